@@ -55,7 +55,7 @@ public final class Main {
             .setOut(new PrintWriter(streams.out(), true, StandardCharsets.UTF_8))
             .setErr(new PrintWriter(streams.err(), true, StandardCharsets.UTF_8))
             .setExecutionExceptionHandler((failure, line, parsed) -> report(failure))
-            .setParameterExceptionHandler((failure, arguments) -> reportUsageError(failure));
+            .setParameterExceptionHandler((failure, arguments) -> reportUsageError(failure, words));
     int code = command.execute(words);
     streams.out().flush();
     streams.err().flush();
@@ -97,9 +97,19 @@ public final class Main {
     return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
   }
 
-  private int reportUsageError(CommandLine.ParameterException failure) {
+  /** Returns a hint if the options of a wrapped command may have been parsed as Baton's own. */
+  private static String separatorHint(CommandLine.ParameterException failure, String[] words) {
+    boolean wrapsCommand =
+        failure.getCommandLine().getCommandSpec().positionalParameters().stream()
+            .anyMatch(parameter -> parameter.paramLabel().equals("COMMAND"));
+    return wrapsCommand && !List.of(words).contains("--")
+        ? "; put -- before the command to run"
+        : "";
+  }
+
+  private int reportUsageError(CommandLine.ParameterException failure, String[] words) {
     String help = failure.getCommandLine().getCommandSpec().qualifiedName() + " --help";
-    streams.printDiagnostic(describe(failure) + "; see: " + help);
+    streams.printDiagnostic(describe(failure) + separatorHint(failure, words) + "; see: " + help);
     return ExitCode.USAGE.number();
   }
 }

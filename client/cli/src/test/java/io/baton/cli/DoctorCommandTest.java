@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.baton.cli.output.Terminal;
 import io.baton.proto.v1.DiskExamination;
+import io.baton.proto.v1.JobRecord;
 import io.baton.tls.Credentials;
 import io.baton.tls.authority.Authority;
 import java.io.IOException;
@@ -89,6 +90,18 @@ final class DoctorCommandTest {
       assertThat(doctor(Map.of(), coordinator.address(), "yaml").out())
           .startsWith("health: WARNING\n")
           .contains("- id: clock-offset\n");
+    }
+  }
+
+  @Test
+  void reportsAnOverdueJob() throws IOException {
+    try (SingleCoordinator coordinator = oldCoordinator()) {
+      coordinator.jobs =
+          List.of(
+              JobRecord.newBuilder().setGroup("g").setName("report").setMissedDueMillis(1).build());
+
+      assertThat(doctor(Map.of(), coordinator.address(), "json").out())
+          .contains("job-problem", "overdue job: report");
     }
   }
 

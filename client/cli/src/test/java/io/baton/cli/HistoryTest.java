@@ -54,7 +54,7 @@ class HistoryTest {
 
     assertThat(run.code()).isZero();
     assertThat(run.err())
-        .isEqualTo("baton: there is no group shceduler at present; see: baton groups\n");
+        .isEqualTo("baton: there is no group \"shceduler\" at present; see: baton groups\n");
   }
 
   @Test

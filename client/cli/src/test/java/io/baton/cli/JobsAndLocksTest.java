@@ -4,16 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.DeleteJobRequest;
 import io.baton.proto.v1.DeleteJobResponse;
+import io.baton.proto.v1.ErrorCode;
+import io.baton.proto.v1.Event;
+import io.baton.proto.v1.GetGroupResponse;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.JobOutcome;
 import io.baton.proto.v1.JobRecord;
+import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.ListJobsRequest;
 import io.baton.proto.v1.ListJobsResponse;
 import io.baton.proto.v1.ListLocksRequest;
 import io.baton.proto.v1.ListLocksResponse;
+import io.baton.proto.v1.LockClaim;
 import io.baton.proto.v1.ReleaseLockRequest;
 import io.baton.proto.v1.ReleaseLockResponse;
+import io.baton.run.job.CommandMember;
 import io.grpc.Status;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -58,7 +68,7 @@ final class JobsAndLocksTest {
 
     assertThat(run("jobs").out().replaceAll(" {2,}", "|").lines())
         .containsExactly(
-            "GROUP|JOB|LAST RUN|OUTCOME|DURATION|RUNNER|NEXT DUE|NOTE",
+            "GROUP|JOB|LAST DUE|OUTCOME|DURATION|RUNNER|NEXT DUE|NOTE",
             "g|report|1970-01-01T01:00:00Z|FAILED|2.50 s|a|1970-01-01T03:00:00Z|"
                 + "OVERDUE: missed 1970-01-01T02:00:00Z; attempt 2; disk full",
             "g|sync|1970-01-01T02:00:00Z|RUNNING|a|1970-01-01T03:00:00Z");
@@ -113,10 +123,12 @@ final class JobsAndLocksTest {
 
   @Test
   void releasesALockOfAGroupNamedRelease() {
-    coordinator.replies(ReleaseLockResponse.getDefaultInstance());
+    coordinator
+        .replies(ReleaseLockResponse.getDefaultInstance())
+        .replies(ListLocksResponse.getDefaultInstance());
 
     assertThat(run("locks release release jobs --reason stuck").out())
-        .startsWith("Released lock jobs of group release.");
+        .startsWith("Released lock \"jobs\" of group release. It can be granted again now.");
     assertThat(coordinator.requests(ReleaseLockRequest.class).get(0))
         .extracting(
             ReleaseLockRequest::getGroup,
@@ -156,6 +168,76 @@ final class JobsAndLocksTest {
 
     assertThat(run.code()).isEqualTo(5);
     assertThat(run.err()).contains("newer than 0.2.0", "baton cluster raise-level");
+  }
+
+  @Test
+  void aReleaseSaysWhenTheLockBecomesFree() {
+    coordinator
+        .replies(ReleaseLockResponse.getDefaultInstance())
+        .replies(
+            ListLocksResponse.newBuilder()
+                .addClaims(LockClaim.newBuilder().setName("a").setPhase("REVOKED"))
+                .build())
+        .replies(
+            GetGroupResponse.newBuilder()
+                .setGroup(Group.newBuilder().setSpec(GroupSpec.newBuilder().setTtlMillis(7_000)))
+                .build());
+
+    assertThat(run("locks release g a").out()).contains("becomes free in about 7s");
+  }
+
+  @Test
+  void deletingARunningJobSuggestsReleasingItsLock() {
+    coordinator.refuses(
+        Status.Code.FAILED_PRECONDITION,
+        ErrorCode.ERROR_CODE_PRECONDITION,
+        "name",
+        "release its lock");
+
+    assertThat(run("jobs delete g a").err())
+        .isEqualTo("baton: release its lock: baton locks release g a\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"status", "status --check g", "status -o json", "status -o json=v2", "top"})
+  void theStatusIncludesTheProblemsOfJobs(String line) {
+    coordinator
+        .replies(
+            GetStatusResponse.newBuilder()
+                .setFeatureLevel(3)
+                .addGroups(Group.newBuilder().setName("g").setJobsOnly(true))
+                .build())
+        .replies(ListJobsResponse.newBuilder().addJobs(FAILED).build());
+
+    assertThat(run(line).out())
+        .contains("WARNING", "g: overdue job: report")
+        .containsOnlyOnce("failed job: report. Try: baton jobs --problems g");
+  }
+
+  @Test
+  void theHistoryHidesRoutineEventsOfCommandsAndFiltersByType() {
+    Event member = Event.newBuilder().setGroup("g").setMember("cron-1").setSession(4).build();
+    coordinator.replies(
+        ListEventsResponse.newBuilder()
+            .addEvents(Event.newBuilder().setType("SESSION_ENDED").setSession(4))
+            .addEvents(member.toBuilder().setType("MEMBER_GONE").setCause(Cause.CAUSE_LEFT))
+            .addEvents(member.toBuilder().setType("JOB_FAILED"))
+            .addEvents(
+                member.toBuilder()
+                    .setType("READINESS_CHANGED")
+                    .putDetails("detail", CommandMember.NOTE))
+            .addEvents(member.toBuilder().setType("MEMBER_JOINED"))
+            .addEvents(
+                Event.newBuilder().setGroup("g").setMember("service").setType("MEMBER_JOINED"))
+            .build());
+
+    assertThat(run("history -n 2").out()).contains("JOB_FAILED", "service");
+    assertThat(run("history --all").out()).hasLineCount(7);
+    assertThat(run("history --type job,member-gone").out())
+        .contains("JOB_FAILED", "MEMBER_GONE")
+        .hasLineCount(3);
+    assertThat(run("history --type jo").err()).contains("no event matches --type jo");
   }
 
   private void replyWithControls() {

@@ -25,7 +25,7 @@ final class OnceAndLockUsageTest {
           once g n --every 400d -- true                  | 2   | --every: must be between
           once g n --every 1h --time-zone UTC -- true    | 2   | --time-zone needs --cron
           once g n --cron daily -- true                  | 2   | must have 5 fields
-          once g n --cron @daily --time-zone X -- true   | 2   | is not a time zone
+          once g n --cron @daily --time-zone X -- true   | 2   | unknown time zone 'X'
           once g n --every 1h --max-attempts 0 -- true   | 2   | --max-attempts: must be at least 1
           once g n --every 1h --max-lateness 1ms -- true | 2   | --max-lateness: must be between
           once g n --every 1h --retry-delay 5 -- true    | 2   | has no unit
@@ -34,7 +34,8 @@ final class OnceAndLockUsageTest {
           lock g -- echo true                            | 2   | GROUP and NAME before --
           lock g n                                       | 2   | COMMAND
           lock G n -- true                               | 2   | is not a valid name
-          lock g n -- ./pom.xml                          | 126 | cannot execute ./pom.xml
+          lock g n -- ./pom.xml                          | 126 | cannot execute "./pom.xml"
+          lock g n ls -l                                 | 2   | put -- before the command
           """)
   void badInputFailsBeforeAnythingIsClaimed(String line, int code, String message)
       throws Exception {

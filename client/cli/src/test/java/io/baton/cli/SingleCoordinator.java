@@ -10,10 +10,14 @@ import io.baton.proto.v1.ExamineRequest;
 import io.baton.proto.v1.ExamineResponse;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Group;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.HelloResponse;
+import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.ListCoordinatorsRequest;
 import io.baton.proto.v1.ListCoordinatorsResponse;
+import io.baton.proto.v1.ListJobsRequest;
+import io.baton.proto.v1.ListJobsResponse;
 import io.baton.proto.v1.ReadClocksRequest;
 import io.baton.proto.v1.ReadClocksResponse;
 import io.baton.tls.Credentials;
@@ -25,6 +29,7 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -39,6 +44,9 @@ final class SingleCoordinator implements AutoCloseable {
   volatile boolean isLeader = true;
 
   volatile long aheadMillis;
+
+  /** The jobs with problems. Each has a group of its own. */
+  volatile List<JobRecord> jobs = List.of();
 
   SingleCoordinator(Credentials credentials, Optional<DiskExamination> disk) throws IOException {
     NettyServerBuilder builder =
@@ -86,11 +94,23 @@ final class SingleCoordinator implements AutoCloseable {
           out,
           GetStatusResponse.newBuilder()
               .setClusterName("prod")
+              .setFeatureLevel(jobs.isEmpty() ? 0 : 3)
+              .addAllGroups(
+                  jobs.stream()
+                      .map(
+                          job ->
+                              Group.newBuilder().setName(job.getGroup()).setJobsOnly(true).build())
+                      .toList())
               .setClusterId("c-1")
               .setLeaderId(isLeader ? "n1" : "")
               .setAtMillis(System.currentTimeMillis() + aheadMillis)
               .addCoordinators(self())
               .build());
+    }
+
+    @Override
+    public void listJobs(ListJobsRequest request, StreamObserver<ListJobsResponse> out) {
+      send(out, ListJobsResponse.newBuilder().addAllJobs(jobs).build());
     }
 
     @Override

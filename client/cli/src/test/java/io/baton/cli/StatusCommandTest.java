@@ -49,7 +49,7 @@ final class StatusCommandTest {
     assertThat(orders.code()).isZero();
     assertThat(cart.out()).startsWith("DOWN: group cart\n  cart has no active member");
     assertThat(cart.code()).isEqualTo(11);
-    assertThat(missing.err()).contains("there is no group card");
+    assertThat(missing.err()).contains("there is no group \"card\"");
     assertThat(missing.code()).isEqualTo(6);
   }
 

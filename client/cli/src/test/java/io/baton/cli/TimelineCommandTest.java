@@ -168,7 +168,7 @@ class TimelineCommandTest {
     CommandRun run = run(Terminal.NONE, "timeline x");
 
     assertThat(run.code()).isEqualTo(6);
-    assertThat(run.err()).contains("there is no group x");
+    assertThat(run.err()).contains("there is no group \"x\"");
     assertThat(run.out()).isEmpty();
   }
 

@@ -92,7 +92,8 @@ class WatchTest {
     CommandRun run = watch("nosuch");
 
     assertThat(run.err())
-        .startsWith("baton: there is no group nosuch at present; waiting for it to be created\n");
+        .startsWith(
+            "baton: there is no group \"nosuch\" at present; waiting for it to be created\n");
     assertThat(first.requests(WatchRequest.class)).hasSize(1);
   }
 

@@ -3,6 +3,7 @@ package io.baton.coordinator.ui;
 import com.google.gson.Gson;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.health.GroupHealth;
+import io.baton.health.JobHealth;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -51,7 +52,8 @@ final class PageJson {
   static String row(Group group, List<Member> members, List<JobRecord> problemJobs, long atMillis) {
     List<Problem> problems = new ArrayList<>(GroupProblems.of(group, members, atMillis));
     if (!group.getDeleting()) {
-      problems.addAll(JobProblems.of(group.getName(), problemJobs));
+      String command = JobHealth.listCommand(group.getName());
+      JobHealth.problems(problemJobs).forEach(text -> problems.add(Problem.warning(text, command)));
     }
     Map<String, List<Lease>> leases =
         group.getLeasesList().stream().collect(Collectors.groupingBy(Lease::getMember));

@@ -70,7 +70,8 @@ final class ShellJobsIT {
 
     assertThat(shell(line, "echo $BATON_JOB >&2; exit 42").awaitExit(42)).isEqualTo("failing\n");
     assertThat(shell(line, "exit 42").awaitExit(0)).isEmpty();
-    assertThat(query("jobs batch -o json")).contains("the command exited with status 42");
+    assertThat(query("jobs batch -o json")).contains("the command ended with exit code 42");
+    assertThat(query("history batch")).contains("JOB_FAILED").doesNotContain("READINESS_CHANGED");
   }
 
   @Test
@@ -83,7 +84,20 @@ final class ShellJobsIT {
     first.process().destroy();
 
     assertThat(first.awaitExit(143)).isEqualTo("started\n");
-    assertThat(second.awaitExit(0)).isEqualTo("2\n");
+    assertThat(second.awaitExit(0)).endsWith("attempt 2 of 2 is starting\n2\n");
+  }
+
+  @Test
+  void eachFailedAttemptIsReportedInOneLine() throws Exception {
+    assertThat(
+            shell("once batch twice --every 366d --max-attempts 2 --retry-delay 1s", "exit 3")
+                .awaitExit(3))
+        .contains(
+            "attempt 1 of 2 failed: the command ended with exit code 3; the retry delay is 1s")
+        .hasLineCount(3);
+
+    baton("once batch broken --cron", "* * * * * *", "--", "false")
+        .awaitOutput("failed: the command ended with exit code 1\n");
   }
 
   @Test
@@ -101,12 +115,14 @@ final class ShellJobsIT {
 
   @Test
   void aLockExcludesOtherCommandsAndItsMembersTakeNoLease() throws Exception {
-    Invocation holder = shell("lock batch mutex", HOLD + "echo first >order; exit 9");
+    Invocation holder =
+        shell("lock batch mutex --member first", HOLD + "echo first >order; exit 9");
     holder.awaitOutput("started");
     Invocation waiter = shell("lock batch mutex", "cat order");
     Invocation cancelled = shell("lock batch mutex --member cancelled", "echo ran");
 
-    assertThat(shell("lock batch mutex --no-wait", "true").awaitExit(5)).contains("is taken");
+    assertThat(shell("lock batch mutex --no-wait", "true").awaitExit(5))
+        .contains("\"mutex\" is taken by first;");
     assertThat(shell("lock batch mutex --wait 1s", "true").awaitExit(5)).contains("is taken");
     until(() -> query("locks batch -o json").contains("cancelled"));
     assertThat(group.actives()).isEmpty();
@@ -126,7 +142,7 @@ final class ShellJobsIT {
 
     assertThat(query("locks release batch stuck --yes")).contains("stuck");
 
-    assertThat(holder.awaitExit(7)).contains("term\n", "lost the lock stuck");
+    assertThat(holder.awaitExit(7)).contains("term\n", "lost the lock \"stuck\"");
     assertThat(next.awaitExit(0)).isEmpty();
   }
 

@@ -13,6 +13,7 @@ import io.baton.operator.internal.Deadline;
 import io.baton.operator.internal.Endpoint;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.JobRecord;
 import io.baton.tls.Credentials;
 import io.baton.tls.HostPort;
 import java.time.Duration;
@@ -70,10 +71,12 @@ public final class FactCollector implements AutoCloseable {
    *
    * @param statusCompleter adds the groups and members that did not fit into the leader's first
    *     status response
+   * @param problemJobReader reads the jobs that need attention from the leader
    */
   public ClusterFacts facts(
       ClientFacts client,
-      BiFunction<HostPort, GetStatusResponse, GetStatusResponse> statusCompleter) {
+      BiFunction<HostPort, GetStatusResponse, GetStatusResponse> statusCompleter,
+      BiFunction<HostPort, GetStatusResponse, List<JobRecord>> problemJobReader) {
     ClusterRoster first = ClusterRoster.of(contacts(List.of(), client.endpoints()));
     ClusterRoster asked = contactRemaining(first);
     Optional<Leader> leader = leader(asked);
@@ -86,7 +89,11 @@ public final class FactCollector implements AutoCloseable {
                 status ->
                     contactRemaining(new ClusterRoster(asked.contacts(), Optional.of(status))))
             .orElse(asked);
-    return new ClusterFacts(Instant.now(), client, roster, examineAll(roster), roundMicros);
+    List<JobRecord> jobs =
+        leader
+            .map(found -> problemJobReader.apply(found.endpoint(), found.status()))
+            .orElse(List.of());
+    return new ClusterFacts(Instant.now(), client, roster, examineAll(roster), roundMicros, jobs);
   }
 
   /**

@@ -70,7 +70,7 @@ public final class CliContext {
     return options.timeout.isZero() ? defaultTimeout : options.timeout;
   }
 
-  ClusterClient connect() {
+  public ClusterClient connect() {
     return connect(timeout());
   }
 

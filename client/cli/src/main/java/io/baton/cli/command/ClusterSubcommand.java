@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 public abstract class ClusterSubcommand implements Callable<Integer> {
   private static final Pattern NO_GROUP = Pattern.compile("there is no group ([^ ;]+)");
 
+  private static final Pattern UNKNOWN_NAME =
+      Pattern.compile("(there is no (?:group|job|lock)) ([^;]+?)(?= in group |;|$)");
+
   public final CliContext context;
 
   public ClusterSubcommand(CliContext context) {
@@ -30,9 +33,20 @@ public abstract class ClusterSubcommand implements Callable<Integer> {
       try {
         return run(cluster).number();
       } catch (CommandFailure failure) {
-        throw failure.code() == ExitCode.NOT_FOUND ? withSuggestion(failure, cluster) : failure;
+        throw failure.code() == ExitCode.NOT_FOUND
+            ? withQuotedName(withSuggestion(failure, cluster))
+            : failure;
       }
     }
+  }
+
+  /** Quotes the name that was not found, which could otherwise be read as part of the sentence. */
+  private static CommandFailure withQuotedName(CommandFailure failure) {
+    return new CommandFailure(
+        failure.code(),
+        failure.lines().stream()
+            .map(line -> UNKNOWN_NAME.matcher(line).replaceFirst("$1 \"$2\""))
+            .toList());
   }
 
   /**

@@ -3,6 +3,7 @@ package io.baton.cli.doctor;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.ExamineResponse;
 import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.JobRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -13,18 +14,21 @@ import java.util.Optional;
  * @param now the current time on this machine's wall clock
  * @param roundMicros the latencies of a few linearizable reads, which take the same path as a
  *     renewal; empty if no leader responded
+ * @param problemJobs the jobs that are overdue, or whose last run failed or was interrupted
  */
 public record ClusterFacts(
     Instant now,
     ClientFacts client,
     ClusterRoster roster,
     List<CoordinatorFacts> examinations,
-    List<Long> roundMicros) {
+    List<Long> roundMicros,
+    List<JobRecord> problemJobs) {
   private static final long RECENT_MILLIS = 3_000;
 
   public ClusterFacts {
     examinations = List.copyOf(examinations);
     roundMicros = List.copyOf(roundMicros);
+    problemJobs = List.copyOf(problemJobs);
   }
 
   /** Returns the status if it came from a leader that a majority confirmed. */

@@ -2,8 +2,10 @@ package io.baton.cli.doctor;
 
 import io.baton.cli.text.HealthStatus;
 import io.baton.cli.text.StatusDiagnosis;
+import io.baton.health.JobHealth;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
+import io.baton.proto.v1.JobRecord;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -16,11 +18,11 @@ final class ServiceCheck {
   static CheckReport of(ClusterFacts facts) {
     return facts
         .confirmedStatus()
-        .map(ServiceCheck::of)
+        .map(status -> of(status, facts.problemJobs()))
         .orElse(new CheckReport("groups", "", List.of()));
   }
 
-  private static CheckReport of(GetStatusResponse status) {
+  private static CheckReport of(GetStatusResponse status, List<JobRecord> problemJobs) {
     Map<HealthStatus, List<Group>> groups = new EnumMap<>(HealthStatus.class);
     for (Group group : status.getGroupsList()) {
       // Spec warnings were shown when the spec was applied, and TimingCheck checks the TTLs.
@@ -37,6 +39,14 @@ final class ServiceCheck {
     List<Group> degraded = groups.getOrDefault(HealthStatus.WARNING, List.of());
     if (!degraded.isEmpty()) {
       findings.add(finding("group-problem", Finding.Severity.WARNING, status, degraded));
+    }
+    if (!problemJobs.isEmpty()) {
+      findings.add(
+          Finding.warning(
+              "job-problem",
+              "",
+              String.join("; ", JobHealth.problems(problemJobs)),
+              "baton jobs --problems"));
     }
     if (status.getGroupsOfOldCopy() > 0) {
       findings.add(

@@ -17,7 +17,7 @@ public final class JobTable {
     return new Table<JobRecord>()
         .text("GROUP", JobRecord::getGroup)
         .text("JOB", JobRecord::getName)
-        .text("LAST RUN", job -> time(job.getDueMillis()))
+        .text("LAST DUE", job -> time(job.getDueMillis()))
         .text("OUTCOME", job -> EnumNames.of(job.getOutcome()))
         .number("DURATION", JobTable::duration)
         .text("RUNNER", JobRecord::getMember)

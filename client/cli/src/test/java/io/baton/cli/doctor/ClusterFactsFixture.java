@@ -196,7 +196,8 @@ final class ClusterFactsFixture {
                 certificates.getOrDefault("", List.of())),
             roster,
             roster.responding().stream().map(contact -> examination(contact.id())).toList(),
-            roundMicros));
+            roundMicros,
+            List.of()));
   }
 
   private CoordinatorFacts examination(String id) {

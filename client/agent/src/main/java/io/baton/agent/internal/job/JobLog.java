@@ -4,7 +4,9 @@ import io.baton.agent.internal.protocol.JobRequest;
 import io.baton.agent.internal.protocol.JobStatus;
 import io.baton.agent.job.Job;
 import io.baton.agent.job.JobRun;
+import io.baton.agent.lock.LockLostException;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -55,7 +57,16 @@ public final class JobLog {
   }
 
   void failed(JobRun run, Throwable failure) {
-    LOG.error("{} failed", run, failure);
+    if (failure.getStackTrace().length == 0
+        || failure instanceof InterruptedException
+        || failure instanceof LockLostException) {
+      LOG.error(
+          "{} failed: {}",
+          run,
+          Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+    } else {
+      LOG.error("{} failed", run, failure);
+    }
   }
 
   void schedulingFailed(Job job, Throwable failure) {

@@ -1,16 +1,14 @@
 package io.baton.cli.command.group;
 
 import io.baton.cli.command.CliContext;
-import io.baton.cli.command.ClusterSubcommand;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.operator.internal.EnumNames;
+import io.baton.operator.internal.PagedLister;
+import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.ReleaseLockRequest;
 import io.baton.proto.v1.ReleaseLockResponse;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Implements {@code baton locks release}, which takes a lock from its holders. */
 @Command(
@@ -19,32 +17,15 @@ import picocli.CommandLine.Parameters;
       "Take a lock from its holders, and end its minimum hold time.",
       "The lock is not granted again until the holders' deadlines have passed."
     })
-public final class LockReleaseCommand extends ClusterSubcommand {
-  @Parameters(index = "0", paramLabel = "GROUP", description = "Group name.")
-  String group = "";
-
-  @Parameters(index = "1", paramLabel = "NAME", description = "Lock name.")
-  String name = "";
-
-  @Option(
-      names = {"-y", "--yes"},
-      description = "Do not prompt for confirmation.")
-  boolean yes;
-
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
-  String reason = "";
-
+public final class LockReleaseCommand extends JobOrLockCommand {
   public LockReleaseCommand(CliContext context) {
     super(context);
   }
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    String subject = EnumNames.printable("lock " + name + " of group " + group);
-    String question = "Release " + subject + "? Its holders must stop their work.";
-    if (!yes && context.streams().interactive() && !context.streams().confirm(question)) {
-      throw new CommandFailure(ExitCode.FAILED, "nothing was released");
-    }
+    String subject = subject("lock");
+    confirm("Release " + subject + "? Its holders must stop their work.", "nothing was released");
     ReleaseLockRequest request =
         ReleaseLockRequest.newBuilder()
             .setActor(context.actor(reason))
@@ -52,12 +33,25 @@ public final class LockReleaseCommand extends ClusterSubcommand {
             .setName(name)
             .build();
     ReleaseLockResponse response = context.operator(cluster).groups().releaseLock(request);
-    context.print(
-        response,
-        () ->
-            "Released "
-                + subject
-                + ". It can be granted again once its holders' deadlines have passed.");
+    context.print(response, () -> "Released " + subject + ". " + availability(cluster));
     return ExitCode.OK;
+  }
+
+  /** Says when the lock becomes free. The release has succeeded even if that cannot be read. */
+  private String availability(ClusterClient cluster) {
+    try {
+      if (new PagedLister(cluster, false)
+          .locks(group).getClaimsList().stream()
+              .noneMatch(
+                  claim -> claim.getName().equals(name) && claim.getPhase().equals("REVOKED"))) {
+        return "It can be granted again now.";
+      }
+      long ttlMillis = context.operator(cluster).groups().get(group).getSpec().getTtlMillis();
+      return "It becomes free in about "
+          + TimeFormats.setting(ttlMillis)
+          + " (the group's TTL), when its holders' deadlines have passed.";
+    } catch (CommandFailure unknown) {
+      return "It becomes free after the group's TTL.";
+    }
   }
 }

@@ -15,6 +15,7 @@ import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.PagedLister;
 import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.JobRecord;
 import io.baton.tls.Credentials;
 import io.baton.tls.HostPort;
 import java.util.List;
@@ -54,7 +55,8 @@ public final class DoctorCommand implements Callable<Integer> {
             context.hasEnvironmentEndpoints(),
             CertificateReader.of(credentials));
     try (FactCollector collector = new FactCollector(credentials, context.timeout())) {
-      Assessment assessment = Assessment.of(collector.facts(client, this::fetchRemainingPages));
+      Assessment assessment =
+          Assessment.of(collector.facts(client, this::fetchRemainingPages, this::fetchProblemJobs));
       context.printPlain(
           () -> json(assessment), display -> AssessmentText.render(assessment, display));
       return assessment.code().number();
@@ -62,15 +64,27 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   private GetStatusResponse fetchRemainingPages(HostPort leader, GetStatusResponse status) {
-    try (ClusterClient cluster =
-        new ClusterClient(
-            List.of(leader), context.credentials(), context.timeout(), context::notice)) {
+    try (ClusterClient cluster = connect(leader)) {
       return new PagedLister(cluster, true).complete(status);
     } catch (CommandFailure failure) {
       context.notice(
           "warning: only the first page of groups is checked: " + failure.lines().get(0));
       return status;
     }
+  }
+
+  private List<JobRecord> fetchProblemJobs(HostPort leader, GetStatusResponse status) {
+    try (ClusterClient cluster = connect(leader)) {
+      return ProblemJobs.read(context.operator(cluster), status);
+    } catch (CommandFailure failure) {
+      context.notice("warning: the jobs are not checked: " + failure.lines().get(0));
+      return List.of();
+    }
+  }
+
+  private ClusterClient connect(HostPort leader) {
+    return new ClusterClient(
+        List.of(leader), context.credentials(), context.timeout(), context::notice);
   }
 
   private static JsonObject json(Assessment assessment) {

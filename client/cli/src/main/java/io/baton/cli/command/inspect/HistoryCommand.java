@@ -64,6 +64,20 @@ public final class HistoryCommand extends ClusterSubcommand {
       description = "Show only events with one of these causes, such as SESSION_EXPIRED,FORCED.")
   List<Cause> causes = new ArrayList<>();
 
+  @Option(
+      names = "--type",
+      paramLabel = "TYPE",
+      split = ",",
+      description =
+          "Show only events of these types, such as JOB_FAILED,LEASE_GRANTED. The first word of a type, such as JOB, selects all types that begin with it.")
+  List<String> types = new ArrayList<>();
+
+  @Option(
+      names = "--all",
+      description =
+          "Also show how each baton once and baton lock joins and leaves its group. Implied by --member, --type and --cause, and by JSON and YAML output.")
+  boolean all;
+
   @Option(names = "--handovers", description = "Show only completed handovers, one per row.")
   boolean handovers;
 
@@ -102,7 +116,9 @@ public final class HistoryCommand extends ClusterSubcommand {
             until.equals(Instant.MAX) ? Long.MAX_VALUE : until.toEpochMilli(),
             member,
             Set.copyOf(causes),
-            handovers);
+            handovers,
+            types,
+            hidesRoutine());
     ListEventsResponse found =
         HistoryPages.read(context.operator(cluster).history(), request, filter, limit);
     List<Event> events = new ArrayList<>(found.getEventsList());
@@ -120,9 +136,22 @@ public final class HistoryCommand extends ClusterSubcommand {
     }
     reportCompaction(cluster, found);
     if (events.isEmpty() && !group.isEmpty() && cluster.isGroupMissing(group)) {
-      context.notice("there is no group " + group + " at present; see: baton groups");
+      context.notice("there is no group \"" + group + "\" at present; see: baton groups");
+    } else if (events.isEmpty() && !types.isEmpty()) {
+      context.notice(
+          "no event matches --type "
+              + String.join(",", types)
+              + "; types look like JOB_FAILED or LEASE_GRANTED");
     }
     return ExitCode.OK;
+  }
+
+  private boolean hidesRoutine() {
+    return !all
+        && member.isEmpty()
+        && types.isEmpty()
+        && causes.isEmpty()
+        && !context.isMachineReadable();
   }
 
   private String table(List<Event> events, Display display) {

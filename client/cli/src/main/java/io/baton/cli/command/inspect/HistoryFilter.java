@@ -2,6 +2,8 @@ package io.baton.cli.command.inspect;
 
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -13,19 +15,32 @@ import java.util.Set;
  * @param causes the causes to match, or an empty set to match all events
  * @param handovers whether to match only events that complete a handover; if so, {@code causes}
  *     applies to the handover's cause
+ * @param types the event types to match, or their first words; empty to match all events
+ * @param hidesRoutine whether the reader omits the {@link CommandMemberEvents}
  */
 record HistoryFilter(
-    long sinceMillis, long untilMillis, String member, Set<Cause> causes, boolean handovers) {
+    long sinceMillis,
+    long untilMillis,
+    String member,
+    Set<Cause> causes,
+    boolean handovers,
+    List<String> types,
+    boolean hidesRoutine) {
   /**
    * The assumed maximum clock skew between coordinators. Each event has the wall-clock time of the
    * leader that recorded it, so an older event may have a later timestamp.
    */
   private static final long SKEW_MILLIS = 60_000;
 
-  static final HistoryFilter ALL = new HistoryFilter(0, Long.MAX_VALUE, "", Set.of(), false);
+  static final HistoryFilter ALL =
+      new HistoryFilter(0, Long.MAX_VALUE, "", Set.of(), false, List.of(), false);
 
   HistoryFilter {
     causes = Set.copyOf(causes);
+    types =
+        types.stream()
+            .map(type -> type.strip().toUpperCase(Locale.ROOT).replace('-', '_'))
+            .toList();
   }
 
   boolean matches(Event event) {
@@ -36,6 +51,7 @@ record HistoryFilter(
             || event.getMember().equals(member)
             || event.getHandover().getFrom().equals(member))
         && (!handovers || event.hasHandover())
+        && (types.isEmpty() || types.stream().anyMatch(type -> hasType(event, type)))
         && (causes.isEmpty() || causes.contains(cause));
   }
 
@@ -46,5 +62,9 @@ record HistoryFilter(
 
   boolean matchesAll() {
     return equals(ALL);
+  }
+
+  private static boolean hasType(Event event, String type) {
+    return (event.getType() + "_").startsWith(type + "_");
   }
 }

@@ -21,6 +21,7 @@ final class HistoryPages {
   private final HistoryFilter filter;
   private final int limit;
   private final List<Event> found = new ArrayList<>();
+  private final CommandMemberEvents commandMembers = new CommandMemberEvents();
 
   private HistoryPages(
       EventHistory history, ListEventsRequest query, HistoryFilter filter, int limit) {
@@ -101,6 +102,12 @@ final class HistoryPages {
    * if there is nothing more to read.
    */
   private long collect(ListEventsResponse page) {
+    if (filter.hidesRoutine()) {
+      // The events of one invocation may span two pages.
+      commandMembers.scan(page.getEventsList());
+      commandMembers.scan(found);
+      found.removeIf(commandMembers::isRoutine);
+    }
     for (Event event : page.getEventsList()) {
       if (found.size() == limit) {
         return event.getRevision();
@@ -108,7 +115,7 @@ final class HistoryPages {
       if (query.getNewestFirst() && filter.endsSearch(event)) {
         return 0;
       }
-      if (filter.matches(event)) {
+      if (filter.matches(event) && !(filter.hidesRoutine() && commandMembers.isRoutine(event))) {
         found.add(event);
       }
     }

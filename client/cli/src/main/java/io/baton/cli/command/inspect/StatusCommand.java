@@ -53,7 +53,8 @@ public final class StatusCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient cluster) {
     Operator operator = context.operator(cluster);
     GetStatusResponse fullStatus = fetchStatus(operator, read.local);
-    GetStatusResponse status = group.isEmpty() ? fullStatus : filterByGroup(fullStatus);
+    GetStatusResponse response = group.isEmpty() ? fullStatus : filterByGroup(fullStatus);
+    GetStatusResponse status = ProblemJobs.addAsWarnings(operator, response);
     Set<String> respondingCoordinators = respondingCoordinators(cluster, fullStatus);
     StatusDiagnosis diagnosis =
         group.isEmpty()
@@ -61,11 +62,11 @@ public final class StatusCommand extends ClusterSubcommand {
             : StatusDiagnosis.ofGroup(status, status.getGroups(0));
     int possibleLevel = check ? 0 : possibleLevel(cluster, fullStatus);
     if (context.format() == OutputFormat.json) {
-      context.print(StatusJson.of(status, diagnosis, possibleLevel));
+      context.print(StatusJson.of(response, status, diagnosis, possibleLevel));
     } else {
       context.print(
           status,
-          () -> StatusJson.plain(status, diagnosis, possibleLevel),
+          () -> StatusJson.plain(response, status, diagnosis, possibleLevel),
           display ->
               check
                   ? diagnosis.text()

@@ -21,9 +21,15 @@ final class StatusJson {
    * Returns the status for {@code -o json}. Adds the {@code health} of the cluster and of each
    * group, the {@code problems}, and the feature level that the cluster can be raised to, if there
    * is one.
+   *
+   * @param status the response with the problems of jobs added, which determines the health
    */
-  static String of(GetStatusResponse status, StatusDiagnosis diagnosis, int possibleLevel) {
-    JsonObject json = JsonParser.parseString(ProtoJson.pretty(status)).getAsJsonObject();
+  static String of(
+      GetStatusResponse response,
+      GetStatusResponse status,
+      StatusDiagnosis diagnosis,
+      int possibleLevel) {
+    JsonObject json = JsonParser.parseString(ProtoJson.pretty(response)).getAsJsonObject();
     if (possibleLevel > 0) {
       json.addProperty("possible_level", possibleLevel);
     }
@@ -31,8 +37,12 @@ final class StatusJson {
   }
 
   /** Returns the status and the diagnosis for {@code -o json=v2} and {@code -o yaml}. */
-  static JsonObject plain(GetStatusResponse status, StatusDiagnosis diagnosis, int possibleLevel) {
-    JsonObject json = PlainJson.of(status);
+  static JsonObject plain(
+      GetStatusResponse response,
+      GetStatusResponse status,
+      StatusDiagnosis diagnosis,
+      int possibleLevel) {
+    JsonObject json = PlainJson.of(response);
     json.addProperty("possibleLevel", possibleLevel > 0 ? possibleLevel : status.getFeatureLevel());
     return addDiagnosis(json, status, diagnosis);
   }

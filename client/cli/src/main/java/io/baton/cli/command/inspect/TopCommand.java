@@ -120,7 +120,8 @@ public final class TopCommand extends ClusterSubcommand {
   private String text(ClusterClient cluster, GetStatusResponse status) {
     Display display = context.display();
     Set<String> answering = StatusCommand.respondingCoordinators(cluster, status);
-    return WrappedText.fit(TopText.render(status, answering, display), display.columns());
+    GetStatusResponse withJobs = ProblemJobs.addAsWarnings(context.operator(cluster), status);
+    return WrappedText.fit(TopText.render(withJobs, answering, display), display.columns());
   }
 
   private void sleep() {

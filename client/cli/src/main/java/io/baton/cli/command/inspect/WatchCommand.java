@@ -53,7 +53,8 @@ public final class WatchCommand extends ClusterSubcommand {
       validateSnapshotOptions();
     }
     if (!group.isEmpty() && cluster.isGroupMissing(group)) {
-      context.notice("there is no group " + group + " at present; waiting for it to be created");
+      context.notice(
+          "there is no group \"" + group + "\" at present; waiting for it to be created");
     }
     if (snapshot) {
       context.operator(cluster).groups().watch(group, this::print);

@@ -5,6 +5,7 @@ import static io.baton.cli.command.sidecar.LockingSubcommand.valid;
 import io.baton.agent.job.Job;
 import io.baton.agent.job.Schedule;
 import io.baton.files.Quantities;
+import io.baton.files.Spelling;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.job.CronExpression;
@@ -87,7 +88,11 @@ final class JobOptions {
     } catch (DateTimeException e) {
       throw new CommandFailure(
           ExitCode.USAGE,
-          "--time-zone: '" + timeZone + "' is not a time zone, such as Europe/Berlin");
+          "--time-zone: unknown time zone '"
+              + timeZone
+              + "'"
+              + Spelling.suggestion(String.valueOf(timeZone), ZoneId.getAvailableZoneIds())
+              + "; use an IANA name such as America/New_York, or an offset such as +02:00");
     }
   }
 

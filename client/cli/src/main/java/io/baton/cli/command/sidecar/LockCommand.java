@@ -5,11 +5,15 @@ import io.baton.agent.lock.LockRequest;
 import io.baton.agent.lock.LocksUnavailableException;
 import io.baton.cli.command.CliContext;
 import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
+import io.baton.operator.internal.PagedLister;
+import io.baton.proto.v1.LockClaim;
 import io.baton.run.job.CommandMember;
 import io.baton.run.job.CommandMember.OnShutdown;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -80,8 +84,30 @@ public final class LockCommand extends LockingSubcommand {
   }
 
   private CommandFailure taken() {
+    List<String> holders = holders();
     return new CommandFailure(
         ExitCode.PRECONDITION,
-        "the lock " + name + " is taken, or this host is drained; see: baton locks " + group);
+        "the lock \""
+            + name
+            + "\" is taken"
+            + (holders.isEmpty()
+                ? ", or this host is drained"
+                : " by " + String.join(", ", holders))
+            + "; see: baton locks "
+            + group);
+  }
+
+  /** Returns the lock's holders, or an empty list if they cannot be listed with this account. */
+  private List<String> holders() {
+    try (ClusterClient cluster = context.connect()) {
+      return new PagedLister(cluster, false)
+          .locks(group).getClaimsList().stream()
+              .filter(claim -> claim.getName().equals(name) && !claim.getPhase().equals("WAITING"))
+              .map(LockClaim::getMember)
+              .filter(member -> !member.isEmpty())
+              .toList();
+    } catch (CommandFailure unknown) {
+      return List.of();
+    }
   }
 }

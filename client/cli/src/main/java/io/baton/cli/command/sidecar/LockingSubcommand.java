@@ -88,7 +88,7 @@ abstract class LockingSubcommand implements Callable<Integer> {
       // A machine that lacks the program must not use up a due time.
       var unused = Spawner.locate(program, InheritedEnvironment.fromLauncher());
     } catch (IOException e) {
-      context.notice(String.valueOf(e.getMessage()));
+      context.notice(cannotExecute(program, e));
       return program.contains("/") && new File(program).exists()
           ? CANNOT_EXECUTE
           : COMMAND_NOT_FOUND;
@@ -99,6 +99,15 @@ abstract class LockingSubcommand implements Callable<Integer> {
     try (CommandMember member = join(level, onShutdown)) {
       return run(member, work);
     }
+  }
+
+  private static String cannotExecute(String program, IOException failure) {
+    String message =
+        String.valueOf(failure.getMessage())
+            .replace("execute " + program, "execute \"" + program + "\"");
+    return program.contains(" ")
+        ? message + "; pass the program and its arguments as separate words, or use sh -c"
+        : message;
   }
 
   /** Without this check, {@code baton lock GROUP -- sudo reboot} would run {@code reboot}. */
@@ -157,7 +166,10 @@ abstract class LockingSubcommand implements Callable<Integer> {
     if (exit.isEmpty()) {
       throw new CommandFailure(
           ExitCode.OUTCOME_OPEN,
-          "lost the lock " + name + ", so the command was stopped; see: baton history " + group);
+          "lost the lock \""
+              + name
+              + "\", so the command was stopped; see: baton history "
+              + group);
     }
     return exit.get().status().shellCode();
   }

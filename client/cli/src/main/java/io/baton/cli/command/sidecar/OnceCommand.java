@@ -1,6 +1,7 @@
 package io.baton.cli.command.sidecar;
 
 import io.baton.agent.job.Job;
+import io.baton.agent.job.JobTask;
 import io.baton.agent.job.JobsUnavailableException;
 import io.baton.agent.job.RunResult;
 import io.baton.agent.job.Schedule;
@@ -69,7 +70,7 @@ public final class OnceCommand extends LockingSubcommand {
     CommandTask task = new CommandTask(member.command());
     RunResult result;
     try {
-      result = member.agent().jobs().runOnce(job, schedule, dueTime, task);
+      result = member.agent().jobs().runOnce(job, schedule, dueTime, reportingRetries(job, task));
     } catch (InterruptedException stopped) {
       return task.lastExit().orElseThrow(() -> stopped).status().shellCode();
     }
@@ -84,6 +85,31 @@ public final class OnceCommand extends LockingSubcommand {
               ExitCode.PRECONDITION,
               "%s missed the period that began at %s: it could not start within %s; see: baton jobs %s"
                   .formatted(job, dueTime, Quantities.text(job.maxLateness()), group));
+    };
+  }
+
+  /** Reports retries, which would otherwise look like a hang followed by repeated output. */
+  private JobTask reportingRetries(Job job, CommandTask task) {
+    return run -> {
+      String attempt =
+          "job \"%s\": attempt %d of %d".formatted(name, run.attempt(), job.maxAttempts());
+      if (run.attempt() > 1) {
+        context.notice(attempt + " is starting");
+      }
+      try {
+        task.run(run);
+      } catch (IOException | RuntimeException e) {
+        if (job.maxAttempts() > 1) {
+          context.notice(
+              attempt
+                  + " failed: "
+                  + e.getMessage()
+                  + (run.attempt() < job.maxAttempts()
+                      ? "; the retry delay is " + Quantities.text(job.retryDelay())
+                      : ""));
+        }
+        throw e;
+      }
     };
   }
 }

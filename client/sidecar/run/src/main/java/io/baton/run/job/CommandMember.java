@@ -24,8 +24,8 @@ import java.util.function.Consumer;
  * takes a lease. It owns the agent and the guard, and handles the process's signals. Thread-safe.
  */
 public final class CommandMember implements AutoCloseable {
-  /** What {@code baton members} shows as the reason why this member is not a candidate. */
-  private static final String NOTE = "runs a command under a lock, and takes no lease";
+  /** The readiness detail, by which {@code baton history} also recognizes such a member. */
+  public static final String NOTE = "runs a command under a lock, and takes no lease";
 
   private static final long LEAVE_TIMEOUT_SECONDS = 5;
 
