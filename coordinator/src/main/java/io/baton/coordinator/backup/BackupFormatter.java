@@ -99,6 +99,14 @@ public final class BackupFormatter {
                     "Waiting:   "
                         + names
                         + ", in which failover is not automatic; run: baton failover GROUP"));
+    groups(state, group -> group.replication() != null)
+        .ifPresent(
+            names ->
+                lines.add(
+                    "Replicas: "
+                        + names
+                        + ", whose primaries may have changed since; run: baton failover GROUP"
+                        + " --to MEMBER --accept-data-loss"));
     if (state.jobs().size() > 0) {
       lines.add(
           "Jobs:      "

@@ -2,6 +2,7 @@ package io.baton.coordinator.codec;
 
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.disk.v1.AcknowledgePeersCommand;
 import io.baton.disk.v1.CloseSessionCommand;
@@ -11,6 +12,8 @@ import io.baton.disk.v1.LapsedCommand;
 import io.baton.disk.v1.LeaveCommand;
 import io.baton.disk.v1.LogRequest;
 import io.baton.disk.v1.OpenSessionCommand;
+import io.baton.disk.v1.ProposeInSyncCommand;
+import io.baton.disk.v1.ReportReplicaCommand;
 import io.baton.disk.v1.ReturnsCommand;
 import io.baton.disk.v1.SetReadinessCommand;
 import io.baton.disk.v1.StartedCommand;
@@ -147,6 +150,29 @@ record AgentCommandCodec(LogRequest.Builder request)
             .setRevision(command.revision()));
   }
 
+  @Override
+  public LogRequest.Builder reportReplica(AgentCommand.ReportReplica command) {
+    MemberReadiness readiness = command.readiness();
+    return request.setReportReplica(
+        ReportReplicaCommand.newBuilder()
+            .setSession(command.session())
+            .setGroup(command.group())
+            .setJoinRevision(command.joinRevision())
+            .setReport(StoredReplicationCodec.encode(command.report()))
+            .setReadinessValue(
+                readiness == null ? 0 : SharedTypeCodec.READINESS.encode(readiness).getNumber())
+            .setReadinessDetail(command.readinessDetail()));
+  }
+
+  @Override
+  public LogRequest.Builder proposeInSync(AgentCommand.ProposeInSync command) {
+    return request.setProposeInSync(
+        ProposeInSyncCommand.newBuilder()
+            .setSession(command.session())
+            .setGroup(command.group())
+            .setProposal(StoredReplicationCodec.encode(command.proposal())));
+  }
+
   /** Returns the request's agent command, or null if it has another kind of command. */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
@@ -202,6 +228,21 @@ record AgentCommandCodec(LogRequest.Builder request)
         var c = request.getAcknowledgePeers();
         yield new AgentCommand.AcknowledgePeers(
             c.getSession(), c.getGroup(), c.getEpoch(), c.getRevision());
+      }
+      case REPORT_REPLICA -> {
+        var c = request.getReportReplica();
+        yield new AgentCommand.ReportReplica(
+            c.getSession(),
+            c.getGroup(),
+            c.getJoinRevision(),
+            StoredReplicationCodec.decode(c.getReport()),
+            c.getReadinessValue() == 0 ? null : SharedTypeCodec.READINESS.decode(c.getReadiness()),
+            c.getReadinessDetail());
+      }
+      case PROPOSE_IN_SYNC -> {
+        var c = request.getProposeInSync();
+        yield new AgentCommand.ProposeInSync(
+            c.getSession(), c.getGroup(), StoredReplicationCodec.decode(c.getProposal()));
       }
       default -> null;
     };

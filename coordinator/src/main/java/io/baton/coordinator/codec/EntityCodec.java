@@ -18,6 +18,7 @@ import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.model.SessionInfo;
 import io.baton.coordinator.state.model.Slot;
@@ -69,6 +70,8 @@ public final class EntityCodec {
       case CLAIM -> image.setClaim(LockCodec.encode((LockClaimState) entity));
       case LOCK_EPOCH -> image.setLockEpoch(((LockEpoch) entity).last());
       case JOB -> image.setJob(StoredJobCodec.encode((JobState) entity));
+      case REPLICATION ->
+          image.setReplication(StoredReplicationCodec.encode((ReplicatedData) entity));
     }
     return image.build().toByteArray();
   }
@@ -103,6 +106,7 @@ public final class EntityCodec {
       case CLAIM -> LockCodec.decode(image.getClaim());
       case LOCK_EPOCH -> new LockEpoch(image.getLockEpoch());
       case JOB -> StoredJobCodec.decode(image.getJob());
+      case REPLICATION -> StoredReplicationCodec.decode(image.getReplication());
       case ENTITY_NOT_SET -> throw new CorruptDataException("stored entity has an unknown kind");
     };
   }

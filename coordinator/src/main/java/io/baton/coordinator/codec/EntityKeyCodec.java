@@ -51,6 +51,7 @@ final class EntityKeyCodec {
       case CLAIM -> 13;
       case LOCK_EPOCH -> 14;
       case JOB -> 15;
+      case REPLICATION -> 16;
     };
   }
 }

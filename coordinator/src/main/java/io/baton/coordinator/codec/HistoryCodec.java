@@ -55,7 +55,8 @@ public final class HistoryCodec {
           CandidateImage.newBuilder()
               .setMember(candidate.member())
               .setRule(RULE.encode(candidate.rule()))
-              .setPosition(candidate.position()));
+              .setPosition(candidate.position())
+              .setLineage(candidate.lineage()));
     }
     return image.build().toByteArray();
   }
@@ -76,7 +77,10 @@ public final class HistoryCodec {
     for (CandidateImage candidate : image.getCandidatesList()) {
       candidates.add(
           new Candidate(
-              candidate.getMember(), RULE.decode(candidate.getRule()), candidate.getPosition()));
+              candidate.getMember(),
+              RULE.decode(candidate.getRule()),
+              candidate.getPosition(),
+              candidate.getLineage()));
     }
     boolean noCause = image.getCause() == io.baton.disk.v1.Cause.CAUSE_UNSPECIFIED;
     return new HistoryEvent(

@@ -38,7 +38,8 @@ record OperatorCommandCodec(LogRequest.Builder request)
             .setGroup(command.group())
             .setSlot(command.slot())
             .setTo(command.to())
-            .setHolderIsDead(command.holderIsDead()));
+            .setHolderIsDead(command.holderIsDead())
+            .setAcceptDataLoss(command.acceptDataLoss()));
   }
 
   @Override
@@ -125,7 +126,7 @@ record OperatorCommandCodec(LogRequest.Builder request)
       case FAILOVER -> {
         var c = request.getFailover();
         yield new OperatorCommand.Failover(
-            c.getGroup(), c.getSlot(), c.getTo(), c.getHolderIsDead());
+            c.getGroup(), c.getSlot(), c.getTo(), c.getHolderIsDead(), c.getAcceptDataLoss());
       }
       case REVOKE -> {
         var c = request.getRevoke();

@@ -49,7 +49,7 @@ final class SlotCodec {
     return record == null ? image.build() : image.setRecord(SharedTypeCodec.encode(record)).build();
   }
 
-  private static SlotImage.Lease encode(Lease lease) {
+  static SlotImage.Lease encode(Lease lease) {
     SlotImage.Lease.Builder image =
         SlotImage.Lease.newBuilder()
             .setMember(lease.member())
@@ -109,7 +109,7 @@ final class SlotCodec {
     return new Slot(
         image.getGroup(),
         image.getIndex(),
-        image.hasLease() ? decode(image, image.getLease()) : null,
+        image.hasLease() ? decode(image.getGroup(), image.getIndex(), image.getLease()) : null,
         image.hasHandover() ? decode(image.getHandover()) : null,
         image.hasPlanned() ? decode(image.getPlanned()) : null,
         image.getWithheldRevision());
@@ -137,10 +137,10 @@ final class SlotCodec {
         planned.getForce());
   }
 
-  private static Lease decode(SlotImage slot, SlotImage.Lease lease) throws CorruptDataException {
+  static Lease decode(String group, int slot, SlotImage.Lease lease) throws CorruptDataException {
     return new Lease(
-        slot.getGroup(),
-        slot.getIndex(),
+        group,
+        slot,
         lease.getMember(),
         lease.getSession(),
         lease.getJoinRevision(),

@@ -63,6 +63,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   private final AgentStream stream;
   private final AgentStreamRegistry.Core core;
   private final PendingTakeovers takeovers;
+  private final PendingReplicaReports replicaReports;
   private final Consumer<AgentConnection> onEnded;
 
   /** The join revision of the last assignment that was sent to the agent, by group. */
@@ -92,6 +93,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     this.stream = stream;
     this.core = core;
     this.takeovers = takeovers;
+    this.replicaReports = new PendingReplicaReports(core);
     this.onEnded = onEnded;
   }
 
@@ -159,6 +161,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     if (message instanceof FromAgent.KeepAlive keepAlive) {
       core.renew(
           new Renewal(session, keepAlive.number(), filterToMemberships(keepAlive.progress())));
+      replicaReports.onKeepAlive(session, keepAlive.replicas());
     } else if (message instanceof FromAgent.Join join) {
       join(join);
     } else if (message instanceof FromAgent.Leave leave) {

@@ -5,10 +5,12 @@ import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.InSyncSet;
 import io.baton.coordinator.state.model.JobAttempt;
 import io.baton.coordinator.state.model.JobTiming;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +27,16 @@ public sealed interface FromAgent {
    * @param number a sequence number that is never reset during the agent's lifetime
    * @param progress the replication progress of the agent's members, by group; a missing group is
    *     unchanged
+   * @param replicas the state of the members' copies of the data, by group
    */
-  record KeepAlive(long number, Map<String, ReplicationProgress> progress) implements FromAgent {}
+  record KeepAlive(
+      long number, Map<String, ReplicationProgress> progress, Map<String, ReplicaReport> replicas)
+      implements FromAgent {
+    /** Creates the keepalive of an agent without replicated data. */
+    public KeepAlive(long number, Map<String, ReplicationProgress> progress) {
+      this(number, progress, Map.of());
+    }
+  }
 
   /** Requests membership in a group. The response echoes {@code joinId}. */
   record Join(
@@ -118,6 +128,8 @@ public sealed interface FromAgent {
    *     not reported
    * @param returns whether the agent is shutting down and is expected to return
    * @param releases the state of its graceful releases
+   * @param replica the state of the member's copy of the data, or null if not reported
+   * @param inSync the proposed in-sync set, or null if there is no proposal
    */
   record Report(
       String group,
@@ -130,7 +142,9 @@ public sealed interface FromAgent {
       long peersRevision,
       long stoppedEpoch,
       boolean returns,
-      Releases releases)
+      Releases releases,
+      @Nullable ReplicaReport replica,
+      @Nullable InSyncSet inSync)
       implements FromAgent {
     /** Creates the report of an agent that predates feature level 3. */
     public Report(
@@ -156,6 +170,35 @@ public sealed interface FromAgent {
           stoppedEpoch,
           returns,
           Releases.NONE);
+    }
+
+    /** Creates the report of a member without replicated data. */
+    public Report(
+        String group,
+        long joinRevision,
+        MemberReadiness readiness,
+        String readinessDetail,
+        List<SlotEpoch> started,
+        List<Lapse> lapsed,
+        List<SlotEpoch> stopped,
+        long peersRevision,
+        long stoppedEpoch,
+        boolean returns,
+        Releases releases) {
+      this(
+          group,
+          joinRevision,
+          readiness,
+          readinessDetail,
+          started,
+          lapsed,
+          stopped,
+          peersRevision,
+          stoppedEpoch,
+          returns,
+          releases,
+          null,
+          null);
     }
   }
 

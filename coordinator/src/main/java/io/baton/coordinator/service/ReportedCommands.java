@@ -6,10 +6,13 @@ import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.InSyncSet;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.ReplicaReport;
+import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.ArrayList;
@@ -37,7 +40,7 @@ final class ReportedCommands {
     this.session = session;
   }
 
-  private static @Nullable Member member(ClusterState state, long sessionId, String groupName) {
+  static @Nullable Member member(ClusterState state, long sessionId, String groupName) {
     Session session = state.session(sessionId);
     Group group = state.group(groupName);
     String id = session == null ? null : session.memberships().get(groupName);
@@ -54,7 +57,7 @@ final class ReportedCommands {
   }
 
   private List<Command> of(FromAgent.Report report) {
-    List<Command> commands = new ArrayList<>();
+    List<Command> commands = replicationCommands(report);
     String name = report.group();
     if (report.returns() && isNewReturn(name)) {
       commands.add(new AgentCommand.Returns(session, name, report.joinRevision()));
@@ -107,6 +110,36 @@ final class ReportedCommands {
     }
     if (agreement != null && hasStopped(report.stoppedEpoch())) {
       commands.add(new AgentCommand.Stopped(session, name, 0, agreement.epoch()));
+    }
+    return commands;
+  }
+
+  /**
+   * Returns the commands about the member's data. They come first, so that a stop finds its final
+   * offset.
+   */
+  private List<Command> replicationCommands(FromAgent.Report report) {
+    List<Command> commands = new ArrayList<>();
+    ReplicatedData data = group == null ? null : group.replication();
+    if (data == null) {
+      return commands;
+    }
+    ReplicaReport replica = report.replica();
+    if (replica != null && member != null && data.isNew(member, replica)) {
+      commands.add(
+          new AgentCommand.ReportReplica(
+              session,
+              report.group(),
+              report.joinRevision(),
+              replica,
+              report.readiness(),
+              report.readinessDetail()));
+    }
+    InSyncSet proposal = report.inSync();
+    if (proposal != null
+        && proposal.isNewerThan(data.inSync())
+        && heldLease(0, proposal.epoch()) != null) {
+      commands.add(new AgentCommand.ProposeInSync(session, report.group(), proposal));
     }
     return commands;
   }

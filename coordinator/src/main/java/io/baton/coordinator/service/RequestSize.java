@@ -78,6 +78,12 @@ final class RequestSize {
     if (command instanceof AgentCommand.OpenSession open) {
       return open.agent().length() + open.account().length();
     }
+    if (command instanceof AgentCommand.ReportReplica replica) {
+      return replica.report().toString().length() + replica.readinessDetail().length();
+    }
+    if (command instanceof AgentCommand.ProposeInSync inSync) {
+      return inSync.proposal().toString().length();
+    }
     if (command instanceof AgentCommand.Lapsed lapsed) {
       return lapsed.detail().length();
     }

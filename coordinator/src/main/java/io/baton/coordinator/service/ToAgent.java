@@ -3,6 +3,7 @@ package io.baton.coordinator.service;
 import io.baton.coordinator.state.command.ClaimRef;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.InSyncSet;
 import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.PeerList;
@@ -62,6 +63,7 @@ public sealed interface ToAgent {
    * @param endedCause the reason why the membership ended, or null if it has not ended
    * @param checks the health checks that the member must run; empty once the membership has ended
    * @param acceptsReleasing whether the cluster is at feature level 3 or higher
+   * @param replication the state of replication, or null if the group has none
    */
   record Assignment(
       long session,
@@ -77,7 +79,8 @@ public sealed interface ToAgent {
       List<LeaseInstruction> leases,
       @Nullable ChangeCause endedCause,
       List<GroupCheck> checks,
-      boolean acceptsReleasing)
+      boolean acceptsReleasing,
+      @Nullable Replication replication)
       implements ToAgent {
     /** Creates an assignment for a cluster below feature level 3. */
     public Assignment(
@@ -108,9 +111,28 @@ public sealed interface ToAgent {
           leases,
           endedCause,
           checks,
-          false);
+          false,
+          null);
     }
   }
+
+  /**
+   * What a member needs to know about its group's replicated data.
+   *
+   * @param positionRequest the revision since which positions count as fresh, or 0 while the slot
+   *     is held
+   * @param dataIds the data ID of each recorded copy, by member
+   * @param primary the member to follow, or null if there is none
+   * @param followers the other members whose copies have the holder's lineage
+   */
+  record Replication(
+      boolean synchronous,
+      long positionRequest,
+      InSyncSet inSync,
+      Map<String, String> dataIds,
+      long syncTimeoutMillis,
+      @Nullable Active primary,
+      List<String> followers) {}
 
   /**
    * The peers that an active member may rely on while no coordinator confirms its lease.

@@ -472,6 +472,7 @@ public final class ClusterState {
       case ACCESS -> access.equals(AccessControl.NONE) ? null : access;
       case CHRONICLE -> historyRetentions.get(key.name());
       case JOB -> jobs.get(key.name(), key.part());
+      case REPLICATION -> group == null ? null : group.replication();
       case CLAIM -> locks.claim(key.number());
       case LOCK_EPOCH -> locks.epoch().equals(LockEpoch.NONE) ? null : locks.epoch();
     };

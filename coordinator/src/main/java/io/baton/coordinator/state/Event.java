@@ -13,6 +13,7 @@ public sealed interface Event
         ReleaseEvent,
         AgreementEvent,
         JobEvent,
+        ReplicationEvent,
         LockRevoked {
   /**
    * Describes this event for the history.
@@ -28,4 +29,9 @@ public sealed interface Event
 
   /** Applies this event by dispatching it to the class that handles its family. */
   void applyTo(EventApplier applier);
+
+  /** Returns whether this event gets a revision and appears in the history. */
+  default boolean isRecorded() {
+    return true;
+  }
 }

@@ -28,6 +28,7 @@ final class EventApplier {
   private final AgreementChanges agreements;
   private final LockChanges locks;
   private final JobChanges jobs;
+  private final ReplicationChanges replication;
 
   EventApplier(ClusterState state, long atMillis) {
     this.state = state;
@@ -36,11 +37,12 @@ final class EventApplier {
     this.jobs = new JobChanges(state, changes);
     this.locks = new LockChanges(state, changes, jobs);
     this.releases = new ReleaseChanges(state, changes);
+    this.replication = new ReplicationChanges(state, changes);
     this.cluster = new ClusterChanges(state, changes, locks, releases);
-    this.groups = new GroupChanges(state, changes, jobs, locks, releases);
-    this.members = new MemberChanges(state, changes, failovers, locks, releases);
+    this.groups = new GroupChanges(state, changes, jobs, locks, releases, replication);
+    this.members = new MemberChanges(state, changes, failovers, locks, releases, replication);
     this.agreements = new AgreementChanges(state, changes);
-    this.leases = new LeaseChanges(state, changes, failovers, agreements, releases);
+    this.leases = new LeaseChanges(state, changes, failovers, agreements, releases, replication);
   }
 
   /** Starts the next command. Its events are attributed to {@code actor}. */
@@ -55,7 +57,9 @@ final class EventApplier {
 
   /** Assigns the event its revision, adds it to the history, and applies it to the state. */
   void applyEvent(Event event) {
-    changes.record(event);
+    if (event.isRecorded()) {
+      changes.record(event);
+    }
     event.applyTo(this);
   }
 
@@ -196,5 +200,9 @@ final class EventApplier {
 
   JobChanges jobs() {
     return jobs;
+  }
+
+  ReplicationChanges replication() {
+    return replication;
   }
 }

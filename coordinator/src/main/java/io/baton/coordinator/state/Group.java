@@ -4,6 +4,7 @@ import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.Collection;
@@ -25,6 +26,7 @@ public final class Group {
   private final TreeMap<String, Member> nonSyncingMembers = new TreeMap<>();
   private final LinkedHashMap<String, Member> formerMembers = new LinkedHashMap<>();
   private GroupInfo info;
+  private @Nullable ReplicatedData replication;
 
   Group(GroupInfo info) {
     this.info = info;
@@ -90,6 +92,15 @@ public final class Group {
 
   void info(GroupInfo next) {
     info = next;
+  }
+
+  /** Returns what is known about the members' data, or null if the group has no replication. */
+  public @Nullable ReplicatedData replication() {
+    return replication;
+  }
+
+  void replication(@Nullable ReplicatedData next) {
+    replication = next;
   }
 
   void put(Slot slot) {

@@ -6,8 +6,10 @@ import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.HostDrainOrder;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.ReplicationMode;
 import java.util.List;
 
 /** Applies {@link GroupEvent}s to the state. */
@@ -17,18 +19,21 @@ final class GroupChanges {
   private final JobChanges jobs;
   private final LockChanges locks;
   private final ReleaseChanges releases;
+  private final ReplicationChanges replication;
 
   GroupChanges(
       ClusterState state,
       RoundChanges changes,
       JobChanges jobs,
       LockChanges locks,
-      ReleaseChanges releases) {
+      ReleaseChanges releases,
+      ReplicationChanges replication) {
     this.state = state;
     this.changes = changes;
     this.jobs = jobs;
     this.locks = locks;
     this.releases = releases;
+    this.replication = replication;
   }
 
   void groupCreated(GroupEvent.GroupCreated event) {
@@ -49,6 +54,7 @@ final class GroupChanges {
       changes.startDelay(event.group(), PendingDelay.Kind.OLD_COPY, 0, PendingDelay.FOREVER_MILLIS);
     }
     addSlots(group);
+    replication.onModeSet(group, ReplicationMode.NONE);
   }
 
   void groupChanged(GroupEvent.GroupChanged event) {
@@ -63,7 +69,20 @@ final class GroupChanges {
         event.group(), PendingDelay.Kind.GATHER, GroupSetting.GATHER, before, event.spec());
     shortenDelays(
         event.group(), PendingDelay.Kind.RETURN, GroupSetting.RETURN_GRACE, before, event.spec());
+    shortenDelays(
+        event.group(),
+        PendingDelay.Kind.POSITIONS,
+        GroupSetting.POSITION_WAIT,
+        before,
+        event.spec());
+    shortenDelays(
+        event.group(),
+        PendingDelay.Kind.CATCH_UP,
+        GroupSetting.CATCH_UP_DEADLINE,
+        before,
+        event.spec());
     releases.specChanged(group, before);
+    replication.onModeSet(group, ReplicationMode.of(before));
     addSlots(group);
     dropFreeSlots(group);
     changes.unsettle(event.group());
@@ -132,6 +151,7 @@ final class GroupChanges {
     Group group = state.requireGroup(event.group());
     locks.dropMinHoldClaims(event.group());
     jobs.removeAll(event.group());
+    replication.remove(group);
     changes.touch(group.info().key());
     group.slots().values().forEach(s -> changes.touch(s.key()));
     group.formerMembers().forEach(m -> changes.touch(m.key()));
@@ -162,6 +182,9 @@ final class GroupChanges {
 
   void groupAcknowledged(GroupEvent.GroupAcknowledged event) {
     Group group = state.requireGroup(event.group());
+    if (StateRestorer.isRolledBack(state, event.group())) {
+      replication.onRollbackAcknowledged(group);
+    }
     for (long failover : group.info().operating().failovers()) {
       changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.FLAP, failover));
     }
@@ -173,7 +196,7 @@ final class GroupChanges {
   void waitPassed(GroupEvent.WaitPassed event) {
     PendingDelay delay = event.passed();
     changes.endDelay(delay.key());
-    if (delay.kind() == PendingDelay.Kind.LOCK_DELAY) {
+    if (HostDrainOrder.GRANT_DELAYS.contains(delay.kind())) {
       changes.recheckHostDrains();
     }
     if (delay.kind() == PendingDelay.Kind.FLAP) {

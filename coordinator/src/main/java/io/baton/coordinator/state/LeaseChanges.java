@@ -9,6 +9,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.FailoverCounter;
 import io.baton.coordinator.state.spec.FailoverPolicy;
@@ -25,18 +26,21 @@ final class LeaseChanges {
   private final FailoverCounter failovers;
   private final AgreementChanges agreements;
   private final ReleaseChanges releases;
+  private final ReplicationChanges replication;
 
   LeaseChanges(
       ClusterState state,
       RoundChanges changes,
       FailoverCounter failovers,
       AgreementChanges agreements,
-      ReleaseChanges releases) {
+      ReleaseChanges releases,
+      ReplicationChanges replication) {
     this.state = state;
     this.changes = changes;
     this.failovers = failovers;
     this.agreements = agreements;
     this.releases = releases;
+    this.replication = replication;
   }
 
   void leaseGranted(LeaseEvent.LeaseGranted event) {
@@ -71,6 +75,7 @@ final class LeaseChanges {
       failovers.count(group, slot);
     }
     changes.put(group, slot.grant(lease));
+    replication.onLeaseGranted(group, lease);
     changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
     state.requireSession(member.session()).hold(event.group(), event.slot());
     changes.markLeaseChanged(lease);
@@ -88,6 +93,7 @@ final class LeaseChanges {
     failovers.endFinishedFailovers(group);
     agreements.onLeaseStarted(started);
     releases.onLeaseStarted(started);
+    replication.onLeaseStarted(group);
     changes.markViewChanged(event.group());
   }
 
@@ -148,6 +154,7 @@ final class LeaseChanges {
     releases.endTimers(lease);
     beginLockDelay(group, event);
     agreements.onLeaseEnded(lease, event.cause());
+    replication.onLeaseEnded(group, lease);
     Session session = state.session(lease.session());
     if (session != null) {
       session.release(event.group(), event.slot());
@@ -232,8 +239,7 @@ final class LeaseChanges {
     Lease.Revocation revocation = lease.revocation();
     Slot.Handover unfinished = lease.started() ? null : slot.handover();
     HandoverRecord earlier = unfinished == null ? null : unfinished.record();
-    Session session = state.session(lease.session());
-    long position = session == null ? 0 : session.progress(lease.group()).position();
+    long position = position(lease);
     ChangeCause cause = revocation == null ? event.cause() : revocation.cause();
     return new Slot.Handover(
         lease.member(),
@@ -245,6 +251,15 @@ final class LeaseChanges {
         cause == ChangeCause.FAILOVER,
         unfinished != null && unfinished.isHandoverDecided(),
         record(lease, event, position, earlier));
+  }
+
+  private long position(Lease lease) {
+    ReplicatedData data = state.requireGroup(lease.group()).replication();
+    if (data != null) {
+      return data.replica(lease.member()).offset();
+    }
+    Session session = state.session(lease.session());
+    return session == null ? 0 : session.progress(lease.group()).position();
   }
 
   /**
@@ -298,6 +313,7 @@ final class LeaseChanges {
     changes.put(
         state.requireGroup(event.group()),
         slot.free((handover == null ? none : handover).approve(event.target(), changes.actor())));
+    replication.acceptLossFor(event.group(), 0);
   }
 
   void failoverWithheld(LeaseEvent.FailoverWithheld event) {

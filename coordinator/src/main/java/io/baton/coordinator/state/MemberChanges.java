@@ -18,6 +18,7 @@ final class MemberChanges {
   private final RoundChanges changes;
   private final LockChanges locks;
   private final ReleaseChanges releases;
+  private final ReplicationChanges replication;
   private final FailoverCounter failovers;
 
   MemberChanges(
@@ -25,11 +26,13 @@ final class MemberChanges {
       RoundChanges changes,
       FailoverCounter failovers,
       LockChanges locks,
-      ReleaseChanges releases) {
+      ReleaseChanges releases,
+      ReplicationChanges replication) {
     this.state = state;
     this.changes = changes;
     this.locks = locks;
     this.releases = releases;
+    this.replication = replication;
     this.failovers = failovers;
   }
 
@@ -116,6 +119,7 @@ final class MemberChanges {
     }
     changes.put(
         group, member.asGone(new Member.Gone(state.revision(), changes.atMillis(), event.cause())));
+    replication.onMemberGone(group, member);
     Member evicted = group.evictOldestFormerMember();
     if (evicted != null) {
       changes.touch(evicted.key());

@@ -14,6 +14,7 @@ import io.baton.coordinator.state.model.LockEpoch;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.SessionInfo;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.model.StoredResponse;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -65,12 +67,17 @@ final class StateImage {
     all.addAll(state.locks().claims());
     state.entity(LockEpoch.KEY).ifPresent(all::add);
     state.jobs().all().forEach(all::add);
+    state.groups().values().stream()
+        .map(Group::replication)
+        .filter(Objects::nonNull)
+        .forEach(all::add);
     return all.stream();
   }
 
   void restore(Stream<Entity> entities) {
     List<Member> members = new ArrayList<>();
     List<Slot> slots = new ArrayList<>();
+    List<ReplicatedData> replicated = new ArrayList<>();
     List<StoredResponse> responses = new ArrayList<>();
     entities.forEach(
         entity -> {
@@ -100,6 +107,8 @@ final class StateImage {
             state.locks().put(epoch);
           } else if (entity instanceof JobState job) {
             state.jobs().put(job);
+          } else if (entity instanceof ReplicatedData data) {
+            replicated.add(data);
           } else if (entity instanceof Slot slot) {
             slots.add(slot);
           } else if (entity instanceof Member member) {
@@ -109,6 +118,7 @@ final class StateImage {
           }
         });
     slots.forEach(this::restore);
+    replicated.forEach(data -> state.requireGroup(data.group()).replication(data));
     restoreMembers(members);
     state.responses().restore(responses);
     state.locks().claims().stream()

@@ -11,6 +11,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.LockEpoch;
 import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.FeatureLevel;
@@ -96,6 +97,10 @@ public final class StateRestorer {
               ? groupInfo.with(
                   groupInfo.operating().pause(new PauseRecord(info.revision(), RESTORE_ACTOR)))
               : groupInfo);
+      ReplicatedData data = group.replication();
+      if (data != null) {
+        kept.add(data.asUnverified(info.revision()));
+      }
       if (!groupInfo.spec().mode().hasSlotPerMember()) {
         group.slots().values().stream()
             .filter(slot -> slot.index() < groupInfo.spec().slots())

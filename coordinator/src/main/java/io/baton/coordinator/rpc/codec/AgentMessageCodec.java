@@ -5,6 +5,7 @@ import io.baton.coordinator.service.OpenRequest;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.proto.v1.AgentMessage;
@@ -82,7 +83,20 @@ public final class AgentMessageCodec {
   private static FromAgent keepAlive(KeepAlive message) {
     return new FromAgent.KeepAlive(
         FieldValidation.positive("keep_alive.number", message.getNumber()),
-        progress(message.getProgressMap()));
+        progress(message.getProgressMap()),
+        replicas(message));
+  }
+
+  private static Map<String, ReplicaReport> replicas(KeepAlive message) {
+    Map<String, ReplicaReport> replicas = new TreeMap<>();
+    for (var entry : message.getProgressMap().entrySet()) {
+      if (entry.getValue().hasReplica()) {
+        replicas.put(
+            entry.getKey(),
+            ReplicationCodec.decode("keep_alive.progress.replica", entry.getValue().getReplica()));
+      }
+    }
+    return replicas;
   }
 
   private static SortedMap<String, ReplicationProgress> progress(
@@ -153,7 +167,13 @@ public final class AgentMessageCodec {
         FieldValidation.number("report.peers_revision", message.getPeersRevision()),
         FieldValidation.number("report.stopped_epoch", message.getStoppedEpoch()),
         message.getReturns(),
-        releases(message));
+        releases(message),
+        message.hasReplica()
+            ? ReplicationCodec.decode("report.replica", message.getReplica())
+            : null,
+        message.hasInSync()
+            ? ReplicationCodec.decode("report.in_sync", message.getInSync())
+            : null);
   }
 
   private static FromAgent.Releases releases(Report message) {

@@ -144,6 +144,10 @@ public final class CoordinatorMessageCodec {
               .setAcknowledged(peers(assignment.peers().acknowledged()))
               .setOffered(peers(assignment.peers().offered())));
     }
+    ToAgent.Replication replication = assignment.replication();
+    if (replication != null) {
+      wire.setReplication(ReplicationCodec.encode(replication));
+    }
     return wire.addAllChecks(CheckCodec.encode(assignment.checks())).build();
   }
 

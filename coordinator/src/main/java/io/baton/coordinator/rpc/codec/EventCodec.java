@@ -73,6 +73,7 @@ public final class EventCodec {
         .setRule(candidate.rule().name())
         .setChosen(candidate.rule().choosesMember())
         .setPosition(candidate.position())
+        .setLineage(candidate.lineage())
         .build();
   }
 }

@@ -163,6 +163,10 @@ public final class EventText {
       case JOB_MISSED -> jobRun(event, "was missed");
       case JOB_FAILED -> jobRun(event, "failed on " + member);
       case JOB_INTERRUPTED -> jobRun(event, "was interrupted on " + member);
+      case IN_SYNC_CHANGED -> ReplicationText.inSyncChanged(event);
+      case REPLICA_DATA_CHANGED -> ReplicationText.dataChanged(event);
+      case CATCH_UP_TIMED_OUT -> ReplicationText.catchUpTimedOut(event);
+      case DATA_LOSS_ACCEPTED -> ReplicationText.dataLossAccepted(event);
       default -> fromTemplate(event);
     };
   }

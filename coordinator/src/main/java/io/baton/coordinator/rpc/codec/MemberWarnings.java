@@ -8,6 +8,7 @@ import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.OnDemoteDeadline;
 import io.baton.coordinator.state.spec.Preference;
+import io.baton.coordinator.state.spec.ReplicationMode;
 import io.baton.coordinator.state.spec.SpreadPolicy;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -86,7 +87,9 @@ final class MemberWarnings {
 
   private Optional<String> maxLag() {
     return warn(
-        spec.preference().maxLag() != Preference.ANY_LAG && members().noneMatch(this::hasPosition),
+        spec.preference().maxLag() != Preference.ANY_LAG
+            && ReplicationMode.of(spec) == ReplicationMode.NONE
+            && members().noneMatch(this::hasPosition),
         () -> "max-lag has no effect: no present member reports a position");
   }
 

@@ -75,7 +75,8 @@ public final class RequestCodec {
             FieldValidation.name("group", request.getGroup()),
             FieldValidation.number("slot", request.getSlot()),
             FieldValidation.nameOrEmpty("to", request.getTo()),
-            request.getHolderIsDead());
+            request.getHolderIsDead(),
+            request.getAcceptDataLoss());
     return request(request.getId(), request.getActor(), command);
   }
 

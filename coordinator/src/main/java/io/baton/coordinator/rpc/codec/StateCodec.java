@@ -57,6 +57,7 @@ public final class StateCodec {
     wire.addAllWarnings(SpecWarnings.of(view.state(), info.name(), info.spec(), safeTtlMillis));
     encode(info.operating(), wire);
     heldBack(group).forEach(wire::addHeldBack);
+    ReplicationCodec.encode(group).ifPresent(wire::setReplication);
     PeerAgreement agreement = view.state().agreement(info.name());
     if (agreement != null && agreement.hasAcknowledgedPeers()) {
       wire.setAgreement(encode(agreement, group));
@@ -166,6 +167,7 @@ public final class StateCodec {
     excludedBy
         .filter(rule -> rule != FailoverRule.HOLDS_A_LEASE)
         .ifPresent(rule -> wire.setExcludedBy(rule.name()));
+    ReplicationCodec.replica(group, member.id()).ifPresent(wire::setReplica);
     Member.Gone gone = member.gone();
     if (gone != null) {
       wire.setGoneCause(WireEnums.cause(gone.cause())).setGoneAtMillis(gone.atMillis());

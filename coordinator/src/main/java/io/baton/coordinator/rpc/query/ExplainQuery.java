@@ -5,6 +5,7 @@ import io.baton.coordinator.rpc.UnaryResponse;
 import io.baton.coordinator.rpc.codec.EventCodec;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.LeaseCodec;
+import io.baton.coordinator.rpc.codec.ReplicationCodec;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.command.Outcome;
@@ -119,6 +120,8 @@ public final class ExplainQuery {
                       .setEpoch(explanation.epoch())
                       .setChosen(explanation.chosen());
               lease(view, group, explanation.slot()).ifPresent(response::setLease);
+              ReplicationCodec.encode(view.state().requireGroup(group))
+                  .ifPresent(response::setReplication);
               FailoverRule heldBack = explanation.heldBack();
               if (heldBack != null) {
                 response.setHeldBack(heldBack.name()).putRules(heldBack.name(), heldBack.text());

@@ -1,9 +1,11 @@
 package io.baton.coordinator.state.command;
 
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.InSyncSet;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.List;
@@ -275,6 +277,49 @@ public sealed interface AgentCommand extends Command {
     }
   }
 
+  /**
+   * Reports the state of the member's copy of the data.
+   *
+   * @param readiness the readiness to apply in the same step, so that no grant sees only half of
+   *     the member's report, or null to leave it as it is
+   */
+  record ReportReplica(
+      long session,
+      String group,
+      long joinRevision,
+      ReplicaReport report,
+      @Nullable MemberReadiness readiness,
+      String readinessDetail)
+      implements AgentCommand {
+    /** Creates a report that leaves the readiness as it is. */
+    public ReportReplica(long session, String group, long joinRevision, ReplicaReport report) {
+      this(session, group, joinRevision, report, null, "");
+    }
+
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.THIRD;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.reportReplica(this);
+    }
+  }
+
+  /** Proposes a new in-sync set. Only the holder of the lease with the proposed epoch may do so. */
+  record ProposeInSync(long session, String group, InSyncSet proposal) implements AgentCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.THIRD;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.proposeInSync(this);
+    }
+  }
+
   /** A visitor with one method per command, so that the compiler reports an unhandled command. */
   interface Handler<R> {
     R openSession(OpenSession command);
@@ -300,5 +345,9 @@ public sealed interface AgentCommand extends Command {
     R enableReleaseRequests(EnableReleaseRequests command);
 
     R releasing(Releasing command);
+
+    R reportReplica(ReportReplica command);
+
+    R proposeInSync(ProposeInSync command);
   }
 }

@@ -50,9 +50,21 @@ public sealed interface OperatorCommand extends Command {
    * @param to the next holder, or empty for the best candidate
    * @param holderIsDead whether the operator asserts that the last holder has stopped, although it
    *     could still be running under a {@link PeerAgreement}
+   * @param acceptDataLoss whether to promote {@code to} despite the replication rules; available
+   *     from feature level 3
    */
-  record Failover(String group, int slot, String to, boolean holderIsDead)
+  record Failover(String group, int slot, String to, boolean holderIsDead, boolean acceptDataLoss)
       implements OperatorCommand {
+    /** Creates a failover that obeys the replication rules. */
+    public Failover(String group, int slot, String to, boolean holderIsDead) {
+      this(group, slot, to, holderIsDead, false);
+    }
+
+    @Override
+    public int neededLevel() {
+      return acceptDataLoss ? FeatureLevel.THIRD : FeatureLevel.FIRST;
+    }
+
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.failover(this);

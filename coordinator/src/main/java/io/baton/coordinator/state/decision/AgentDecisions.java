@@ -323,6 +323,22 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     return lease == null ? noLease(command.epoch()) : releases.releasing(lease, command);
   }
 
+  @Override
+  public Decision reportReplica(AgentCommand.ReportReplica command) {
+    Member member = state.member(command.session(), command.group(), command.joinRevision());
+    return member == null
+        ? noMembership(command.group())
+        : ReplicaDecisions.report(state.requireGroup(command.group()), member, command);
+  }
+
+  @Override
+  public Decision proposeInSync(AgentCommand.ProposeInSync command) {
+    Lease lease = find(command.group(), 0, command.session(), command.proposal().epoch());
+    return lease == null
+        ? noLease(command.proposal().epoch())
+        : InSyncDecisions.propose(state.requireGroup(command.group()), lease, command.proposal());
+  }
+
   private @Nullable Lease find(String groupName, int slot, long session, long epoch) {
     Group group = state.group(groupName);
     return group == null ? null : group.lease(slot, session, epoch);

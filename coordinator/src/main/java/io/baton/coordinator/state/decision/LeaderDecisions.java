@@ -7,14 +7,18 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.GroupEvent;
 import io.baton.coordinator.state.LeaseEvent;
 import io.baton.coordinator.state.MemberEvent;
+import io.baton.coordinator.state.ReplicationEvent;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.FinalPosition;
 import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.GroupRules;
+import io.baton.coordinator.state.policy.SuccessionRules;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -199,8 +203,18 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   private List<Event> events(PendingDelay delay) {
     Event passed = new GroupEvent.WaitPassed(delay);
     return switch (delay.kind()) {
-      case LOCK_DELAY, COOL_DOWN, FLAP, CALM, GATHER, RETURN, RESTORE, OLD_COPY, RECOVERY ->
+      case LOCK_DELAY,
+          COOL_DOWN,
+          FLAP,
+          CALM,
+          GATHER,
+          RETURN,
+          RESTORE,
+          OLD_COPY,
+          RECOVERY,
+          POSITIONS ->
           List.of(passed);
+      case CATCH_UP -> List.of(catchUpEnded(delay));
       case RELEASE -> throw new IllegalStateException("only ReleaseOverdue may end " + delay);
       case PAUSE ->
           List.of(
@@ -218,5 +232,15 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
     Slot slot = state.requireGroup(switchover.group()).slots().get((int) switchover.number());
     Slot.Planned planned = slot == null ? null : slot.planned();
     return planned == null ? "" : planned.to();
+  }
+
+  /** Reports a timeout only if the slot was still waiting for a successor to catch up. */
+  private Event catchUpEnded(PendingDelay delay) {
+    SuccessionRules succession =
+        new GroupRules(state, state.requireGroup(delay.group())).succession();
+    FinalPosition awaited = succession == null ? null : succession.awaitedPosition();
+    return succession == null || awaited == null
+        ? new GroupEvent.WaitPassed(delay)
+        : new ReplicationEvent.CatchUpTimedOut(delay, awaited, succession.target());
   }
 }

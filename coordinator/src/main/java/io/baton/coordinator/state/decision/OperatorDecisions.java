@@ -217,6 +217,10 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     if (wrongTarget != null) {
       return wrongTarget;
     }
+    Decision dataLoss = DataLossDecisions.rejection(rules, command);
+    if (dataLoss != null) {
+      return dataLoss;
+    }
     Slot slot = requireSlot(group, command.slot());
     Lease lease = slot.lease();
     if (lease == null) {
@@ -226,6 +230,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
       }
       List<Event> events = new ArrayList<>(holderDeadEvents);
       events.add(new LeaseEvent.FailoverApproved(command.group(), command.slot(), command.to()));
+      events.addAll(DataLossDecisions.override(rules, command));
       return Decision.accept(Outcome.Done.DONE, events);
     }
     Member holder = group.member(lease.member());
@@ -240,16 +245,17 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
       return noCandidate(group);
     }
     Decision wrongHolder = wrongHolder(lease, "");
-    return wrongHolder != null
-        ? wrongHolder
-        : handover(
+    if (wrongHolder != null) {
+      return wrongHolder;
+    }
+    List<Event> events = new ArrayList<>(DataLossDecisions.override(rules, command));
+    events.add(
+        LeaseTerminations.revoke(
             lease,
+            ChangeCause.FAILOVER,
             command.to(),
-            LeaseTerminations.revoke(
-                lease,
-                ChangeCause.FAILOVER,
-                command.to(),
-                holder == null ? "" : holder.readinessDetail()));
+            holder == null ? "" : holder.readinessDetail()));
+    return handover(lease, command.to(), events);
   }
 
   /**

@@ -92,6 +92,10 @@ final class ReleaseDecisions {
    * only if it reports that it is not ready to start.
    */
   private Optional<Event> regain(Lease lease) {
+    if (state.requireGroup(lease.group()).replication() != null) {
+      // SuccessionRules returns the lease once the holder has reported a fresh position.
+      return Optional.empty();
+    }
     Member holder = state.requireGroup(lease.group()).holder(lease);
     if (holder == null
         || holder.readiness() == MemberReadiness.SYNCING

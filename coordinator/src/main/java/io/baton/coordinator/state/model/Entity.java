@@ -19,7 +19,8 @@ public sealed interface Entity
         AccessControl,
         LockClaimState,
         LockEpoch,
-        JobState {
+        JobState,
+        ReplicatedData {
   /** Returns the key of this entity. */
   Key key();
 
@@ -39,7 +40,8 @@ public sealed interface Entity
     ACCESS,
     CLAIM,
     LOCK_EPOCH,
-    JOB
+    JOB,
+    REPLICATION
   }
 
   /**

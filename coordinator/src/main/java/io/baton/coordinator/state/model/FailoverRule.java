@@ -19,6 +19,11 @@ public enum FailoverRule {
       Kind.EXCLUDES,
       "the previous holder may still be running, and this member is not on its peer list"),
   UNHEALTHY(Kind.EXCLUDES, "a health check is failing, or it failed recently"),
+  NO_POSITION(Kind.EXCLUDES, "it does not report the position of its data"),
+  STALE_POSITION(Kind.EXCLUDES, "it has not reported its position since the slot became free"),
+  NOT_IN_SYNC(Kind.EXCLUDES, "it is not in the in-sync set, so it may lack acknowledged writes"),
+  UNKNOWN_DATA(Kind.EXCLUDES, "its data is not known to be a copy of any primary's data"),
+  BEHIND_FINAL_POSITION(Kind.EXCLUDES, "it is not known to have all writes of the previous holder"),
   LAGS(Kind.EXCLUDES, "its position lags by more than max-lag"),
 
   // ------------------------------------------------------------------ rules that block a grant
@@ -26,6 +31,14 @@ public enum FailoverRule {
   RESTORED(Kind.HOLDS_BACK, "the cluster was restored, and all earlier leases must expire first"),
   LOCK_DELAY(
       Kind.HOLDS_BACK, "the previous holder did not report a stop, so lock-delay must pass first"),
+  DATA_UNVERIFIED(
+      Kind.HOLDS_BACK,
+      "the records of the members' data may be outdated, so an operator must choose the primary"),
+  CATCHING_UP(
+      Kind.HOLDS_BACK,
+      "the successor has until catch-up-deadline to reach the previous holder's final position"),
+  AWAITING_POSITIONS(
+      Kind.HOLDS_BACK, "the members have until position-wait to report fresh positions"),
   FLAPPING(
       Kind.HOLDS_BACK,
       "the group has exhausted its flap-budget, and an operator must acknowledge that"),

@@ -185,7 +185,24 @@ public record HistoryEvent(
     /** An operator deleted the run record of a job. */
     JOB_DELETED("The run record of job {job} of group {group} was deleted."),
     /** An operator released a lock. */
-    LOCK_REVOKED("Lock {lock} of group {group} was released by an operator.");
+    LOCK_REVOKED("Lock {lock} of group {group} was forcibly released."),
+    /**
+     * A group's in-sync set was committed. The details are {@code members}, {@code added} and
+     * {@code removed}.
+     */
+    IN_SYNC_CHANGED,
+    /**
+     * A member reported its first copy of the data, a different copy, or a copy that has lost
+     * writes.
+     */
+    REPLICA_DATA_CHANGED,
+    /**
+     * A successor did not reach the previous holder's final position within {@code
+     * catch-up-deadline}.
+     */
+    CATCH_UP_TIMED_OUT,
+    /** An operator chose a primary regardless of the writes that it may lack. */
+    DATA_LOSS_ACCEPTED;
 
     private final ViewPart viewPart;
     private final String sentence;

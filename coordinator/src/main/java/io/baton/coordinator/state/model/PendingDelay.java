@@ -56,7 +56,11 @@ public record PendingDelay(String group, Kind kind, long number, long revision, 
      * The holder of a slot has had time to recover from an aborted handover, so its health counts
      * again.
      */
-    RECOVERY
+    RECOVERY,
+    /** A free slot stops waiting for members that have not reported a fresh position. */
+    POSITIONS,
+    /** A free slot stops waiting for a successor to reach the previous holder's final offset. */
+    CATCH_UP
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +76,19 @@ public final class GroupRules {
 
   public MemberRules members() {
     return members;
+  }
+
+  /**
+   * Returns the rules for the next primary, or null unless the group has replication and its slot
+   * is free.
+   */
+  public @Nullable SuccessionRules succession() {
+    ReplicaRules replicas = members.replicas();
+    if (replicas == null || group.hasLeases()) {
+      return null;
+    }
+    return new SuccessionRules(
+        group, Objects.requireNonNull(group.slots().get(0)), members, replicas);
   }
 
   public Preference preference() {
@@ -225,6 +239,11 @@ public final class GroupRules {
     }
     if (isLockDelayed(slot.index())) {
       return FailoverRule.LOCK_DELAY;
+    }
+    SuccessionRules succession = succession();
+    FailoverRule replicationRule = succession == null ? null : succession.blockingRule();
+    if (replicationRule != null) {
+      return replicationRule;
     }
     FailoverRule operatorRule = operatorBlockingRule(slot);
     return operatorRule != null ? operatorRule : reservationRule(slot);

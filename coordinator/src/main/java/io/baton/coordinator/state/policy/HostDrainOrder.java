@@ -8,6 +8,7 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -28,6 +29,11 @@ import org.jspecify.annotations.Nullable;
  * result.
  */
 public final class HostDrainOrder {
+  /** The delays during which a free slot still counts as moving. */
+  public static final List<PendingDelay.Kind> GRANT_DELAYS =
+      List.of(
+          PendingDelay.Kind.LOCK_DELAY, PendingDelay.Kind.POSITIONS, PendingDelay.Kind.CATCH_UP);
+
   private final ClusterState state;
   private @Nullable Map<String, SortedSet<String>> movingGroupsByHost;
 
@@ -49,9 +55,10 @@ public final class HostDrainOrder {
   }
 
   private static boolean isDelayed(ClusterState state, Slot slot) {
-    return state.pendingDelay(
-            PendingDelay.keyOf(slot.group(), PendingDelay.Kind.LOCK_DELAY, slot.index()))
-        != null;
+    return GRANT_DELAYS.stream()
+        .anyMatch(
+            kind ->
+                state.pendingDelay(PendingDelay.keyOf(slot.group(), kind, slot.index())) != null);
   }
 
   /** Returns the drained hosts on which the group still has a lease to give up. */

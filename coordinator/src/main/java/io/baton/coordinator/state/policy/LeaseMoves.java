@@ -86,7 +86,7 @@ public final class LeaseMoves {
 
   private @Nullable Event moveIfRequired(Slot slot, Lease lease) {
     Member holder = rules.group().holder(lease);
-    if (holder == null || lease.isPinned()) {
+    if (holder == null || lease.isPinned() || awaitsFollower()) {
       return moveIfUnhealthy(slot, lease);
     }
     if (rules.members().mayBeTakenByDrain(holder)) {
@@ -99,6 +99,17 @@ public final class LeaseMoves {
       return moveUnhealthy(slot, lease, holder);
     }
     return failback(slot, lease, holder);
+  }
+
+  /**
+   * Returns whether a planned move would fail, because no candidate replicates from the holder yet.
+   */
+  private boolean awaitsFollower() {
+    MemberRules members = rules.members();
+    return members.replicas() != null
+        && !areEnoughOthersActive()
+        && rules.group().nonSyncingMembers().stream()
+            .noneMatch(member -> members.isCandidate(member) && members.canCatchUp(member));
   }
 
   private @Nullable Event moveIfUnhealthy(Slot slot, Lease lease) {
@@ -201,7 +212,9 @@ public final class LeaseMoves {
       return null;
     }
     Member preferred = placement.mostPreferred(slot.index());
-    return preferred != null && placement.comparePreference(preferred, holder) < 0
+    return preferred != null
+            && rules.members().canCatchUp(preferred)
+            && placement.comparePreference(preferred, holder) < 0
         ? LeaseTerminations.move(rules.group(), lease, ChangeCause.FAILBACK, preferred.id())
         : null;
   }

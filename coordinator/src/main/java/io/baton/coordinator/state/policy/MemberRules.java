@@ -7,11 +7,13 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
 import io.baton.coordinator.state.spec.SpreadPolicy;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ public final class MemberRules {
   private final Group group;
   private final GroupSpec spec;
   private final @Nullable PeerAgreement agreement;
+  private final @Nullable ReplicaRules replicas;
   private final long highestPosition;
   private final String drainingHost;
   private @Nullable Set<String> drainingHosts;
@@ -37,6 +40,8 @@ public final class MemberRules {
     this.drainingHost = drainingHost;
     this.agreement = agreement;
     this.spec = group.info().spec();
+    ReplicatedData data = group.replication();
+    this.replicas = data == null ? null : new ReplicaRules(state, group, data);
     this.highestPosition = spec.preference().maxLag() == Preference.ANY_LAG ? 0 : highestPosition();
   }
 
@@ -51,7 +56,28 @@ public final class MemberRules {
     if (member.readiness() == MemberReadiness.UNHEALTHY) {
       return FailoverRule.UNHEALTHY;
     }
+    if (replicas != null) {
+      return replicas.exclusionRule(member);
+    }
     return lags(member) ? FailoverRule.LAGS : null;
+  }
+
+  /** Returns the rules for the members' data, or null if the group has no replication. */
+  public @Nullable ReplicaRules replicas() {
+    return replicas;
+  }
+
+  /** Returns whether the member gets a slot if an operator's failover names it. */
+  boolean mayBeNamed(Member member) {
+    return hardExclusionRule(member) == null
+        && (replicas == null || replicas.exclusionRule(member) == null);
+  }
+
+  /**
+   * Returns whether an automatic planned move can expect the member to catch up with the holder.
+   */
+  boolean canCatchUp(Member member) {
+    return replicas == null || replicas.hasLatestLineage(member);
   }
 
   /**
@@ -79,7 +105,7 @@ public final class MemberRules {
    * may still be running under the agreement, only its acknowledged peers qualify, because only
    * they are known to wait for it.
    */
-  private boolean isAllowedByAgreement(Member member) {
+  boolean isAllowedByAgreement(Member member) {
     return agreement == null
         || !agreement.mayBeRunningWithoutLease(group)
         || agreement.acknowledged().containsMember(member);
@@ -115,7 +141,9 @@ public final class MemberRules {
    * member is better than none, but each process is tried only once.
    */
   boolean isLastResort(Member member) {
-    return exclusionRule(member) == FailoverRule.UNHEALTHY && !member.hasYieldedSinceJoin();
+    return exclusionRule(member) == FailoverRule.UNHEALTHY
+        && !member.hasYieldedSinceJoin()
+        && replicas == null;
   }
 
   public boolean isDrained(Member member) {
@@ -163,7 +191,19 @@ public final class MemberRules {
     return !state.requireSession(member.session()).slotsIn(group.info().name()).isEmpty();
   }
 
+  /** Orders members from the least to the most recent position. */
+  Comparator<Member> byPosition() {
+    return Comparator.comparingLong(this::lineage).thenComparingLong(this::position);
+  }
+
+  long lineage(Member member) {
+    return replicas == null ? 0 : replicas.data().replica(member.id()).lineage();
+  }
+
   long position(Member member) {
+    if (replicas != null) {
+      return replicas.data().replica(member.id()).offset();
+    }
     return state.requireSession(member.session()).progress(group.info().name()).position();
   }
 

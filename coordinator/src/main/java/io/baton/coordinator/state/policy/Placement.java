@@ -39,9 +39,7 @@ public final class Placement {
   private List<Criterion> criteria(int slot, Slot.@Nullable Handover handover) {
     Preference preference = rules.preference();
     Criterion position =
-        new Criterion(
-            FailoverRule.MOST_CAUGHT_UP,
-            Comparator.comparingLong(rules.members()::position).reversed());
+        new Criterion(FailoverRule.MOST_CAUGHT_UP, rules.members().byPosition().reversed());
     Criterion priority =
         new Criterion(
             FailoverRule.PRIORITY, Comparator.comparingInt(preference::priority).reversed());
@@ -125,6 +123,11 @@ public final class Placement {
     if (target != null) {
       return choice(target, FailoverRule.TARGET);
     }
+    SuccessionRules succession = rules.succession();
+    Member returning = succession == null ? null : succession.returningHolder();
+    if (returning != null) {
+      return choice(returning, FailoverRule.FORMER_HOLDER);
+    }
     List<Criterion> criteria = criteria(free.index(), free.handover());
     Comparator<Member> order = Criterion.orderOf(criteria);
     List<Member> ranked = rankedCandidates(free, order);
@@ -145,11 +148,27 @@ public final class Placement {
     Slot.Handover handover = free.handover();
     List<Member> all =
         withoutOtherTargets(free, members().filter(rules.members()::isCandidate).sorted(order));
+    SuccessionRules succession = rules.succession();
+    if (succession != null) {
+      all = excludeUnlessAll(all, m -> succession.leaseTakenFrom(m) != null);
+    }
     List<Member> remaining =
-        handover == null ? all : excludeUnlessAll(all, m -> hasJustGivenUp(m, handover));
+        handover == null || hasBestCopyAfterCrash(all, handover)
+            ? all
+            : excludeUnlessAll(all, m -> hasJustGivenUp(m, handover));
     return rules.members().isLevel2OrHigher()
         ? excludeUnlessAll(remaining, Member::startFailed)
         : remaining;
+  }
+
+  /** Returns whether the primary whose service failed has writes that no other candidate has. */
+  private boolean hasBestCopyAfterCrash(List<Member> ranked, Slot.Handover handover) {
+    return rules.members().replicas() != null
+        && handover.cause() == ChangeCause.SERVICE_FAILED
+        && ranked.size() > 1
+        && ranked.get(0).id().equals(handover.from())
+        && !ranked.get(0).startFailed()
+        && rules.members().byPosition().compare(ranked.get(0), ranked.get(1)) > 0;
   }
 
   /** Returns the members that do not match the predicate, or all members if none would remain. */
@@ -199,7 +218,7 @@ public final class Placement {
     }
     boolean eligible =
         handover.approved()
-            ? rules.members().hardExclusionRule(target) == null
+            ? rules.members().mayBeNamed(target)
             : rules.members().isCandidate(target);
     return eligible ? target : null;
   }
@@ -276,7 +295,8 @@ public final class Placement {
   }
 
   private Candidate candidate(Member member, FailoverRule rule) {
-    return new Candidate(member.id(), rule, rules.members().position(member));
+    return new Candidate(
+        member.id(), rule, rules.members().position(member), rules.members().lineage(member));
   }
 
   private int omitted() {

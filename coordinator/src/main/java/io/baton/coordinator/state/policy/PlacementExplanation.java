@@ -121,7 +121,8 @@ public record PlacementExplanation(
 
   private static Candidate markHolderAsWaiting(Candidate candidate, String holder) {
     return candidate.member().equals(holder)
-        ? new Candidate(holder, FailoverRule.NOT_ITS_TURN, candidate.position())
+        ? new Candidate(
+            holder, FailoverRule.NOT_ITS_TURN, candidate.position(), candidate.lineage())
         : candidate;
   }
 }

@@ -5,6 +5,7 @@ import io.baton.coordinator.state.GroupEvent;
 import io.baton.coordinator.state.LeaseEvent;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +21,22 @@ public final class SlotGrant {
     if (chosen == null) {
       return withheld(placement, slot, choice.blockedBy());
     }
-    return rules.wouldFlap(slot)
-        ? new GroupEvent.GroupFlapping(slot.group())
-        : granted(slot, chosen, choice);
+    if (rules.wouldFlap(slot)) {
+      return new GroupEvent.GroupFlapping(slot.group());
+    }
+    SuccessionRules succession = rules.succession();
+    Lease regained = succession == null ? null : succession.leaseTakenFrom(chosen);
+    return regained == null
+        ? granted(slot, chosen, choice)
+        : new LeaseEvent.LeaseGranted(
+            slot.group(),
+            slot.index(),
+            chosen.id(),
+            chosen.id(),
+            ChangeCause.HANDOVER_ABORTED,
+            choice.candidates(),
+            choice.omitted(),
+            regained);
   }
 
   static Event granted(Slot slot, Member member, Placement.Choice choice) {

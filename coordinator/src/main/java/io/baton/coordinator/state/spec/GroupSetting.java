@@ -43,7 +43,37 @@ public enum GroupSetting {
       EnumSet.allOf(GroupMode.class)),
   /** What happens if a holder has not released its lease in time, an {@link OnDemoteDeadline}. */
   ON_DEMOTE_DEADLINE(
-      "on_demote_deadline", FeatureLevel.THIRD, 1, 1, 2, EnumSet.allOf(GroupMode.class));
+      "on_demote_deadline", FeatureLevel.THIRD, 1, 1, 2, EnumSet.allOf(GroupMode.class)),
+
+  /** How the members replicate their data, a {@link ReplicationMode}. */
+  REPLICATION("replication", FeatureLevel.THIRD, 1, 1, 3, EnumSet.of(GroupMode.ACTIVE_PASSIVE)),
+
+  /** How long a free slot waits for the candidates to report fresh positions. */
+  POSITION_WAIT(
+      "position_wait_millis",
+      FeatureLevel.THIRD,
+      2_000,
+      100,
+      StateLimits.MAX_POLICY_MILLIS,
+      EnumSet.of(GroupMode.ACTIVE_PASSIVE)),
+
+  /** How long a planned handover waits for a successor to reach the holder's final offset. */
+  CATCH_UP_DEADLINE(
+      "catch_up_deadline_millis",
+      FeatureLevel.THIRD,
+      3_000,
+      100,
+      StateLimits.MAX_POLICY_MILLIS,
+      EnumSet.of(GroupMode.ACTIVE_PASSIVE)),
+
+  /** How long a standby may hold up writes before it is removed from the in-sync set. */
+  SYNC_TIMEOUT(
+      "sync_timeout_millis",
+      FeatureLevel.THIRD,
+      2_000,
+      100,
+      StateLimits.MAX_POLICY_MILLIS,
+      EnumSet.of(GroupMode.ACTIVE_PASSIVE));
 
   private final String field;
   private final int level;

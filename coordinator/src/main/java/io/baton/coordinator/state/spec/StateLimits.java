@@ -154,6 +154,15 @@ public final class StateLimits {
   /** The maximum of a job's times and durations: the end of the year 9999. Sums cannot overflow. */
   public static final long MAX_JOB_MILLIS = 253_402_300_799_999L;
 
+  /** The maximum number of copies of a group's data that are recorded. */
+  public static final int MAX_REPLICAS = 64;
+
+  /** The maximum length of the identity of a copy. */
+  public static final int MAX_DATA_ID_CHARS = 128;
+
+  /** The number of a group's lineages above which those that no copy has are dropped. */
+  public static final int LINEAGES_KEPT = 16;
+
   private StateLimits() {}
 
   /** Returns whether {@code name} is a valid name for a group, a member or a coordinator. */

@@ -1,0 +1,56 @@
+package io.baton.coordinator.state.model;
+
+import java.util.OptionalLong;
+
+/**
+ * The branch of a service's log that one primary wrote.
+ *
+ * @param epoch the epoch of the primary's lease
+ * @param parent the lineage that this one continues, or 0 if there is none
+ * @param forkOffset the offset up to which this lineage is known to equal its parent
+ * @param startOffset the first offset that the holder reported as a primary, if it has reported one
+ * @param highestOffset the highest offset that was reported in this lineage
+ */
+public record Lineage(
+    long epoch,
+    String primary,
+    long parent,
+    long forkOffset,
+    OptionalLong startOffset,
+    long highestOffset) {
+  /** Stands for a lineage that is not recorded. */
+  public static final Lineage NONE = new Lineage(0, "", 0, 0, OptionalLong.empty(), 0);
+
+  /** Returns whether a follower at this offset has everything that the primary started with. */
+  public boolean isReachedAt(long offset) {
+    return startOffset.isPresent() && offset >= startOffset.getAsLong();
+  }
+
+  /** Returns a copy that accounts for the last report of a copy in this lineage. */
+  Lineage observe(ReplicaRecord replica) {
+    ReplicaReport report = replica.lastReport();
+    boolean starts = startOffset.isEmpty() && report.hasData() && report.sourceEpoch() == epoch;
+    long highest =
+        Math.max(replica.offset(), report.finalEpoch() == epoch ? report.finalOffset() : 0);
+    return new Lineage(
+        epoch,
+        primary,
+        parent,
+        forkOffset,
+        starts ? OptionalLong.of(replica.offset()) : startOffset,
+        Math.max(highestOffset, highest));
+  }
+
+  /** Returns a copy that descends directly from the parent of a dropped lineage. */
+  Lineage bypass(Lineage dropped) {
+    return parent != dropped.epoch
+        ? this
+        : new Lineage(
+            epoch,
+            primary,
+            dropped.parent,
+            dropped.parent == 0 ? forkOffset : Math.min(forkOffset, dropped.forkOffset),
+            startOffset,
+            highestOffset);
+  }
+}

@@ -1,0 +1,87 @@
+package io.baton.coordinator.state.model;
+
+import io.baton.coordinator.state.spec.StateLimits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.LongPredicate;
+
+/**
+ * The tree of a group's lineages, which tells how much of the log two copies have in common.
+ *
+ * @param all the lineages, oldest first
+ */
+public record LineageHistory(List<Lineage> all) {
+  public LineageHistory {
+    all = List.copyOf(all);
+  }
+
+  /** Returns the lineage of the latest grant, or {@link Lineage#NONE}. */
+  public Lineage latest() {
+    return all.isEmpty() ? Lineage.NONE : all.get(all.size() - 1);
+  }
+
+  /** Returns the lineage of an epoch, or {@link Lineage#NONE}. */
+  public Lineage get(long epoch) {
+    return all.stream().filter(each -> each.epoch() == epoch).findFirst().orElse(Lineage.NONE);
+  }
+
+  /**
+   * Returns the offset up to which a copy has the log of a lineage, or empty if they have no known
+   * common ancestor.
+   */
+  public OptionalLong sharedOffset(ReplicaRecord replica, long epoch) {
+    long shared = replica.offset();
+    long older = Math.min(replica.lineage(), epoch);
+    long newer = Math.max(replica.lineage(), epoch);
+    while (older != 0 && older != newer) {
+      Lineage branch = get(newer);
+      shared = Math.min(shared, branch.forkOffset());
+      newer = Math.max(older, branch.parent());
+      older = Math.min(older, branch.parent());
+    }
+    return older == 0 ? OptionalLong.empty() : OptionalLong.of(shared);
+  }
+
+  /** Returns how much of the latest lineage a copy lacks, or empty if that is unknown. */
+  public OptionalLong lag(ReplicaRecord replica) {
+    OptionalLong shared = sharedOffset(replica, latest().epoch());
+    return shared.isEmpty()
+        ? shared
+        : OptionalLong.of(Math.max(0, latest().highestOffset() - shared.getAsLong()));
+  }
+
+  LineageHistory observe(ReplicaRecord replica) {
+    return new LineageHistory(
+        all.stream()
+            .map(each -> each.epoch() == replica.lineage() ? each.observe(replica) : each)
+            .toList());
+  }
+
+  /**
+   * Adds the lineage of a new holder, and drops the oldest unused ones. Their children are linked
+   * to their parents, so that a long series of failed promotions does not make the other copies
+   * unrelated.
+   */
+  LineageHistory fork(long epoch, ReplicaRecord holder, LongPredicate inUse) {
+    List<Lineage> next = new ArrayList<>(all);
+    next.add(
+        new Lineage(
+            epoch,
+            holder.member(),
+            holder.lineage(),
+            holder.offset(),
+            OptionalLong.empty(),
+            holder.offset()));
+    int index = 0;
+    while (next.size() > StateLimits.LINEAGES_KEPT && index < next.size() - 1) {
+      if (inUse.test(next.get(index).epoch())) {
+        index++;
+      } else {
+        Lineage dropped = next.remove(index);
+        next.replaceAll(each -> each.bypass(dropped));
+      }
+    }
+    return new LineageHistory(next);
+  }
+}
