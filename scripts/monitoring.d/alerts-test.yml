@@ -339,3 +339,32 @@ tests:
       - {series: 'baton_group_paused{group="batch"}', values: 0x5}
     promql_expr_test:
       - {expr: *firing, eval_time: 5m}
+
+  - name: a replication problem fires one alert, and an asynchronous group needs no in-sync standby
+    interval: 1m
+    input_series:
+      - {series: 'baton_group_slots{group="alone"}', values: 1x8}
+      - {series: 'baton_group_active_slots{group="alone"}', values: 1x8}
+      - {series: 'baton_group_standbys{group="alone"}', values: 0x8}
+      - {series: 'baton_group_synchronous{group="alone"}', values: 1x8}
+      - {series: 'baton_group_in_sync_standbys{group="alone"}', values: 0x8}
+      - {series: 'baton_group_standbys_not_following{group="alone"}', values: 1x8}
+      - {series: 'baton_group_slots{group="stalled"}', values: 1x8}
+      - {series: 'baton_group_active_slots{group="stalled"}', values: 1x8}
+      - {series: 'baton_group_standbys{group="stalled"}', values: 1x8}
+      - {series: 'baton_group_synchronous{group="stalled"}', values: 1x8}
+      - {series: 'baton_group_in_sync_standbys{group="stalled"}', values: 1x8}
+      - {series: 'baton_group_standbys_not_following{group="stalled"}', values: 1x8}
+      - {series: 'baton_group_slots{group="relaxed"}', values: 1x8}
+      - {series: 'baton_group_active_slots{group="relaxed"}', values: 1x8}
+      - {series: 'baton_group_standbys{group="relaxed"}', values: 1x8}
+      - {series: 'baton_group_synchronous{group="relaxed"}', values: 0x8}
+      - {series: 'baton_group_in_sync_standbys{group="relaxed"}', values: 0x8}
+      - {series: 'baton_group_standbys_not_following{group="relaxed"}', values: 0x8}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 30s}
+      - expr: *firing
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="BatonNoInSyncStandby", group="alone"}', value: 1}
+          - {labels: '{alertname="BatonStandbyNotFollowing", group="stalled"}', value: 1}

@@ -107,12 +107,32 @@ groups:
           action: "Find the affected slots with: baton group describe {{ $labels.group }}"
 
       - alert: BatonNoStandby
-        expr: max by (cluster, group) (baton_group_standbys and baton_group_active_slots >= (baton_group_slots > 0)) == 0
+        expr: |
+          max by (cluster, group) (baton_group_standbys and baton_group_active_slots >= (baton_group_slots > 0)) == 0
+          unless on (cluster, group) (baton_group_synchronous == 1 and baton_group_in_sync_standbys == 0)
         for: 2m
         labels: {severity: warning}
         annotations:
           summary: "Group {{ $labels.group }} has no standby that could take over."
           action: "Check the members with: baton members {{ $labels.group }}"
+
+      - alert: BatonNoInSyncStandby
+        expr: |
+          max by (cluster, group) (baton_group_in_sync_standbys and baton_group_synchronous == 1 and baton_group_active_slots > 0) == 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Group {{ $labels.group }} has no in-sync standby. New writes exist only on its primary, and it cannot fail over."
+          action: "Check the standbys and their lag with: baton explain {{ $labels.group }}"
+
+      - alert: BatonStandbyNotFollowing
+        expr: |
+          max by (cluster, group) (baton_group_standbys_not_following and baton_group_active_slots > 0 and baton_group_standbys > 0) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Group {{ $labels.group }} has {{ $value }} standby(s) that do not replicate from its primary."
+          action: "Find them with: baton members {{ $labels.group }}. Then check their logs."
 
       - alert: BatonFailover
         expr: time() - max by (cluster, group) (baton_group_last_failover_timestamp_seconds > 0) < 300

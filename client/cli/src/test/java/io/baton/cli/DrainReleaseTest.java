@@ -83,6 +83,7 @@ final class DrainReleaseTest {
   @Test
   void aForcedStopIsReportedEvenIfNoPollSawItsLease() {
     coordinator.history = List.of(forcedEnd(52));
+    coordinator.group = Samples::group;
     coordinator.replies(ACCEPTED).replies(NONE);
 
     CommandRun run = run("drain scheduler sched-a");

@@ -32,6 +32,7 @@ import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GetGroupResponse;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupToApply;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.HelloResponse;
@@ -82,6 +83,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,6 +124,9 @@ final class FakeCoordinator implements AutoCloseable {
 
   /** If set, history is served from this list instead of from the queued replies. */
   volatile @Nullable List<Event> history;
+
+  /** If set, {@code GetGroup} is served from here instead of from the queued replies. */
+  volatile @Nullable Supplier<Group> group;
 
   FakeCoordinator() {
     try {
@@ -313,7 +318,13 @@ final class FakeCoordinator implements AutoCloseable {
 
     @Override
     public void getGroup(GetGroupRequest request, StreamObserver<GetGroupResponse> observer) {
-      answer(request, GetGroupResponse.class, observer);
+      Supplier<Group> source = group;
+      if (source == null) {
+        answer(request, GetGroupResponse.class, observer);
+        return;
+      }
+      observer.onNext(GetGroupResponse.newBuilder().setGroup(source.get()).build());
+      observer.onCompleted();
     }
 
     @Override

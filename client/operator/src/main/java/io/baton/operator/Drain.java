@@ -24,7 +24,9 @@ public interface Drain {
   DrainResponse begun();
 
   /**
-   * Blocks until the drained members hold no lease. It does not wait for locks.
+   * Blocks until the drained members hold no lease. It does not wait for locks. In a group with
+   * replication it also waits until a successor has started, and a return of the role counts as an
+   * aborted handover.
    *
    * @param timeout the maximum time to wait, measured from when the drain request was sent
    * @throws OperatorException with {@link ExitCode#FAILED} if one of the handovers was aborted, or

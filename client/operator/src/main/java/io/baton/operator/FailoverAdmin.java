@@ -41,8 +41,8 @@ public interface FailoverAdmin {
    *
    * @param to the id of the member to promote even if it is unhealthy or lagging, or an empty
    *     string for the best candidate
-   * @throws OperatorException with {@link ExitCode#PRECONDITION} if the holder is healthy, or if
-   *     there is no candidate
+   * @throws OperatorException with {@link ExitCode#PRECONDITION} if the holder is healthy, if a
+   *     replication rule excludes the member, or if there is no candidate
    */
   default FailoverResponse failover(String group, String to) {
     return failover(FailoverRequest.newBuilder().setGroup(group).setTo(to).build());
@@ -53,6 +53,19 @@ public interface FailoverAdmin {
    * process has certainly exited.
    */
   FailoverResponse failover(FailoverRequest request);
+
+  /**
+   * Promotes a member of a group with replication, even if it may lack acknowledged writes. {@link
+   * #explain(String)} returns each member's lag, and the history records the loss.
+   *
+   * @param to the id of the member to promote
+   * @throws OperatorException with {@link ExitCode#PRECONDITION} if the holder is healthy, or if
+   *     the member has reported no position
+   */
+  default FailoverResponse failoverAcceptingDataLoss(String group, String to) {
+    return failover(
+        FailoverRequest.newBuilder().setGroup(group).setTo(to).setAcceptDataLoss(true).build());
+  }
 
   /**
    * Revokes the lease of a group's first slot, even if no other member can take over. Sharded and

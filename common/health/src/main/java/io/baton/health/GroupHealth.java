@@ -7,6 +7,7 @@ import io.baton.proto.v1.Mode;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Readiness;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The rules by which the CLI, the status page and the metrics assess a group. Each caller chooses
@@ -33,6 +34,12 @@ public final class GroupHealth {
     }
     if (group.getLeasesCount() > 0) {
       return "a handover is in progress";
+    }
+    Optional<String> wait = ReplicationHealth.waitReason(group.getReplication());
+    if (wait.isPresent()
+        && group.getHeldBackList().stream()
+            .allMatch(slot -> slot.getRule().equals("CATCHING_UP"))) {
+      return wait.get();
     }
     if (group.getHeldBackCount() > 0) {
       return "held back by " + group.getHeldBack(0).getRule();

@@ -1,6 +1,7 @@
 package io.baton.coordinator.ui;
 
 import io.baton.health.GroupHealth;
+import io.baton.health.ReplicationHealth;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
@@ -27,6 +28,7 @@ public final class GroupProblems {
     GroupProblems finder = new GroupProblems(group, members);
     if (!group.getDeleting()) {
       finder.checkSlots(atMillis);
+      ReplicationHealth.problems(group).forEach(text -> finder.warn(text, "explain"));
       finder.checkOperatorActions();
       finder.checkMembers();
       group.getWarningsList().forEach(text -> finder.warn(text, "group describe"));

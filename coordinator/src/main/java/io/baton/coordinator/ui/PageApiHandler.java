@@ -47,6 +47,8 @@ final class PageApiHandler {
               request,
               caller,
               PageApiHandler::limitMembers);
+      case "GetGroup" ->
+          read(AdminServiceGrpc.getGetGroupMethod(), request, caller, apiRequest -> apiRequest);
       case "ListLeases" ->
           read(AdminServiceGrpc.getListLeasesMethod(), request, caller, apiRequest -> apiRequest);
       case "ListJobs" ->

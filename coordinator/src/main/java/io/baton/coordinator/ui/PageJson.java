@@ -79,6 +79,7 @@ final class PageJson {
                 "more", members.size() - listed.size(),
                 "concerns", problems));
     row.put("releasing", group.getLeasesList().stream().filter(Lease::hasRelease).count());
+    row.put("replicated", group.hasReplication());
     row.put("problemJobs", problemJobs.size());
     return GSON.toJson(row);
   }

@@ -9,6 +9,7 @@ import { handoverUrl } from './lanes.js';
 import { now, state } from './live.js';
 import { confirmDrain, confirmSwitchover } from './orders.js';
 import { concernLine } from './overview.js';
+import { loadReplication, replicationSection } from './replication.js';
 import { duration, enumLabel, memberState, memberTone, number, plural, shortTime } from './words.js';
 
 const MAX_MEMBERS = 100;
@@ -24,14 +25,15 @@ async function load(group, previous) {
   const row = rowOf(group);
   // The history is expensive to read, and rarely changes while the group's row stays the same.
   const unchanged = previous && previous.row === row;
-  const [{ members = [], next }, { rules = {} }, { events = [] }, { leases = [] }, jobs] = await Promise.all([
+  const [{ members = [], next }, { rules = {} }, { events = [] }, { leases = [] }, jobs, replication] = await Promise.all([
     read('ListMembers', { group, page: { limit: MAX_MEMBERS } }),
     unchanged ? previous : read('Explain', { group }).catch(ignoreNotFound),
     unchanged ? previous : read('ListEvents', { group, newestFirst: true, limit: MAX_EVENTS }),
     row?.releasing > 0 ? read('ListLeases', { group }) : {},
     row?.problemJobs > 0 ? loadProblemJobs(group) : {},
+    row?.replicated ? loadReplication(group) : {},
   ]);
-  return { row, members, next, rules, events, leases, jobs, knownAt: performance.now() };
+  return { row, members, next, rules, events, leases, jobs, replication, knownAt: performance.now() };
 }
 
 function ignoreNotFound(failure) {
@@ -60,6 +62,7 @@ function draw(name, loaded) {
         loaded.members.map((member) => memberRow(group, member, loaded))),
     loaded.next && h('p', { class: 'muted' }, `Showing the first ${MAX_MEMBERS} members. To list all: `, h('code', null, `baton members ${name}`)),
     !mayOperate && movable && h('p', { class: 'muted' }, 'You have read-only access. To switch over: ', h('code', null, `baton switchover ${name}`)),
+    ...replicationSection(loaded.replication),
     h('h3', null, 'Recent events'),
     loaded.events.length === 0 && h('p', { class: 'muted' }, 'No recent events. For older events: ', h('code', null, `baton history ${name}`)),
     h('ul', { class: 'rows' }, loaded.events.map(eventLine)),

@@ -5,6 +5,7 @@ import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.FailoverKind;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Mode;
+import io.baton.proto.v1.Replication;
 import java.util.List;
 
 /**
@@ -54,6 +55,9 @@ public final class FailoverTime {
     }
     long ttl = spec.getTtlMillis();
     long drift = ttl * DRIFT_PERMILLE / 1_000;
+    boolean replicated =
+        spec.getReplication() == Replication.REPLICATION_ASYNCHRONOUS
+            || spec.getReplication() == Replication.REPLICATION_SYNCHRONOUS;
     long delay = spec.getFailover().getLockDelayMillis();
     long granted = ttl + drift + TICK_MILLIS + delay;
     long promise = promise(spec);
@@ -61,7 +65,8 @@ public final class FailoverTime {
     long withLeaderFailure =
         Math.max(granted, ELECTION_MILLIS + reconnectGraceMillis(spec) + TICK_MILLIS + delay);
     return List.of(
-        "worst-case failover if the active member crashes:",
+        "worst-case failover if the active member crashes"
+            + (replicated ? " and a replica is a candidate (add up to position-wait):" : ":"),
         "  new lease granted: ttl + drift + tick + lock-delay = "
             + sum(ttl, drift, TICK_MILLIS, delay)
             + " = "

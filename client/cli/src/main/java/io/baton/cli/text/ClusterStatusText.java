@@ -59,6 +59,11 @@ public final class ClusterStatusText {
       if (!withheld.isEmpty()) {
         text.append("Only observed: ").append(withheld).append('\n');
       }
+      if (group.hasReplication()) {
+        text.append("Replication: ")
+            .append(ReplicationText.summary(group.getReplication()))
+            .append('\n');
+      }
       List<Member> members = membersOf(group);
       if (!members.isEmpty()) {
         text.append(members(members)).append('\n');

@@ -32,10 +32,15 @@ public final class ExplanationText {
         + new Table<Candidate>()
             .text("MEMBER", Candidate::getMember)
             .text("RULE", Candidate::getRule)
+            .number("LINEAGE", c -> EnumNames.orEmpty(c.getLineage()))
+            .omitIfEmpty()
             .number("POSITION", c -> EnumNames.orEmpty(c.getPosition()))
             .omitIfEmpty()
             .message("MEANING", c -> response.getRulesOrDefault(c.getRule(), ""))
-            .render(response.getCandidatesList(), display);
+            .render(response.getCandidatesList(), display)
+        + (response.hasReplication()
+            ? "\n\n" + ReplicationText.explain(group, response, display)
+            : "");
   }
 
   /**

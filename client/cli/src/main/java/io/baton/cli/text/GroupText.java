@@ -35,6 +35,9 @@ public final class GroupText {
     if (!withheld.isEmpty()) {
       line(text, "Only observed", withheld);
     }
+    if (group.hasReplication()) {
+      line(text, "Replication", ReplicationText.summary(group.getReplication()));
+    }
     if (group.hasAgreement()) {
       line(text, "Relies on peers", describeAgreement(group.getAgreement()));
     }

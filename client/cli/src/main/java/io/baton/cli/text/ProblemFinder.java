@@ -1,6 +1,7 @@
 package io.baton.cli.text;
 
 import io.baton.health.GroupHealth;
+import io.baton.health.ReplicationHealth;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
@@ -122,7 +123,8 @@ final class ProblemFinder {
               + ". Try: baton leases "
               + name);
     } else if (down) {
-      String hint = group.getHeldBackCount() > 0 ? "explain " : "members ";
+      String hint =
+          group.getHeldBackCount() > 0 || group.hasReplication() ? "explain " : "members ";
       problems.add(
           name
               + " has no active member: "
@@ -142,6 +144,9 @@ final class ProblemFinder {
       problems.add(name + " has an active member for only " + actives.count() + " slots" + suffix);
     }
     LeaseText.releaseProblem(group, status.getAtMillis()).ifPresent(problems::add);
+    for (String problem : ReplicationHealth.problems(group)) {
+      problems.add(name + ": " + problem + ". Try: baton explain " + name);
+    }
     problems.addAll(operatorProblems(group));
     for (Lease lease : GroupHealth.slowToStart(group, status.getAtMillis())) {
       problems.add(

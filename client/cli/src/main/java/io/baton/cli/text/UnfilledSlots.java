@@ -77,6 +77,11 @@ record UnfilledSlots(
       case "OLD_COPY" -> "the coordinators' data was rolled back to an older copy";
       case "RESTORED" -> "the cluster was restored: waiting for earlier leases to expire";
       case "LOCK_DELAY" -> "the last holder did not confirm its stop: waiting for lock-delay";
+      case "AWAITING_POSITIONS" -> "waiting for the members to report their positions";
+      case "CATCHING_UP" -> "waiting for a successor to catch up";
+      case "DATA_UNVERIFIED" ->
+          "the records of the data may be stale, so an operator must choose. Try: baton explain "
+              + group.getName();
       case "FLAPPING" -> "the flap budget is exhausted. Try: baton ack " + group.getName();
       case "PAUSED" ->
           group.hasPaused() || !status.hasPaused()

@@ -16,6 +16,7 @@ import io.baton.proto.v1.Noted;
 import io.baton.proto.v1.PendingRelease;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Readiness;
+import io.baton.proto.v1.Replication;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -46,6 +47,7 @@ final class StatusPageAgreesTest {
           group -> group.setPaused(Noted.getDefaultInstance()),
           group -> group.setFlappingSinceRevision(3),
           group -> group.addDrained("m9"),
+          group -> group.getReplicationBuilder().setMode(Replication.REPLICATION_SYNCHRONOUS),
           group -> group.addWarnings("its TTL is short"),
           group -> group.setAgreement(Agreement.newBuilder().setOpen(true)),
           group -> group.addHeldBack(HeldBack.newBuilder().setRule("MANUAL")),

@@ -29,27 +29,21 @@ public record CallFailure(
       Metadata.Key.of("baton-error-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
   private static final Map<String, String> FLAG_BY_FIELD =
-      Map.of(
-          "spec.ttl_millis",
-          "--ttl (in ms)",
-          "spec.promote_millis",
-          "--promote-deadline (in ms)",
-          "spec.demote_millis",
-          "--demote-deadline (in ms)",
-          "wait_millis",
-          "--deadline (in ms)",
-          "raft_address",
-          "--raft",
-          "api_address",
-          "--api",
-          "http_address",
-          "--http",
-          "grant.groups",
-          "--groups",
-          "grant.members",
-          "--members",
-          "grant.name",
-          "NAME");
+      Map.ofEntries(
+          Map.entry("spec.ttl_millis", "--ttl (in ms)"),
+          Map.entry("spec.promote_millis", "--promote-deadline (in ms)"),
+          Map.entry("spec.demote_millis", "--demote-deadline (in ms)"),
+          Map.entry("wait_millis", "--deadline (in ms)"),
+          Map.entry("raft_address", "--raft"),
+          Map.entry("api_address", "--api"),
+          Map.entry("http_address", "--http"),
+          Map.entry("grant.groups", "--groups"),
+          Map.entry("grant.members", "--members"),
+          Map.entry("grant.name", "NAME"),
+          Map.entry("spec.replication", "--replication"),
+          Map.entry("spec.position_wait_millis", "--position-wait (in ms)"),
+          Map.entry("spec.catch_up_deadline_millis", "--catch-up-deadline (in ms)"),
+          Map.entry("spec.sync_timeout_millis", "--sync-timeout (in ms)"));
 
   public static CallFailure of(HostPort endpoint, StatusRuntimeException failure, boolean sent) {
     return of(endpoint, failure.getStatus(), failure.getTrailers(), sent);

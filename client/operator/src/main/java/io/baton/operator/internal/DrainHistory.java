@@ -21,6 +21,7 @@ final class DrainHistory {
   private final List<ForcedStop> forcedStops = new CopyOnWriteArrayList<>();
   private final Map<String, Event> aborts = new LinkedHashMap<>();
   private final Map<Long, Event> revocations = new HashMap<>();
+  private final DrainSuccessors successors;
   private long nextRevision;
 
   /**
@@ -28,7 +29,8 @@ final class DrainHistory {
    *
    * @param group the group's name, or an empty string for all groups
    */
-  DrainHistory(String group, long drainRevision) {
+  DrainHistory(String group, long drainRevision, DrainSuccessors successors) {
+    this.successors = successors;
     this.group = group;
     this.nextRevision = drainRevision + 1;
   }
@@ -46,7 +48,9 @@ final class DrainHistory {
       page = cluster.read(false, stub -> stub.listEvents(request));
       for (Event event : page.getEventsList()) {
         String holder = RemainingLeases.holder(event.getGroup(), event.getMember());
-        if (drained.contains(holder)) {
+        if (event.getType().equals("CATCH_UP_TIMED_OUT")) {
+          successors.onCatchUpTimedOut(event.getGroup());
+        } else if (drained.contains(holder)) {
           apply(holder, event);
         }
       }
@@ -62,9 +66,11 @@ final class DrainHistory {
         }
       }
       case "LEASE_REVOKED" -> revocations.put(event.getEpoch(), event);
-      case "LEASE_ENDED" ->
-          StopEvents.forcedStop(event, revocations.remove(event.getEpoch()))
-              .ifPresent(forcedStops::add);
+      case "LEASE_ENDED" -> {
+        successors.onLeaseEnded(event);
+        StopEvents.forcedStop(event, revocations.remove(event.getEpoch()))
+            .ifPresent(forcedStops::add);
+      }
       default -> {}
     }
   }

@@ -6,6 +6,7 @@ import io.baton.proto.v1.Event;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -16,6 +17,8 @@ public final class DrainProgress {
   private final DrainRequest request;
   private final Consumer<String> progress;
   private ReportSchedule schedule = new ReportSchedule();
+  private ReportSchedule successorSchedule = new ReportSchedule();
+  private Set<String> awaitedGroups = Set.of();
   private boolean optionsShown;
 
   DrainProgress(DrainRequest request, Consumer<String> progress) {
@@ -48,6 +51,35 @@ public final class DrainProgress {
       optionsShown = true;
       progress.accept(ReleaseDescriptions.options(command(request)));
     }
+  }
+
+  void update(DrainSuccessors successors) {
+    boolean changed = !awaitedGroups.equals(successors.groups());
+    if (changed) {
+      awaitedGroups = successors.groups();
+      successorSchedule = new ReportSchedule();
+    }
+    if (changed || successorSchedule.takeIfDue()) {
+      successors.lines().forEach(progress);
+    }
+  }
+
+  CommandFailure returned(String description) {
+    return new CommandFailure(
+        ExitCode.FAILED,
+        List.of(
+            name() + " still holds leases: " + description, "to try again: " + command(request)));
+  }
+
+  CommandFailure timedOut(DrainSuccessors successors, Duration timeout) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        name()
+            + " holds no lease, but no successor has started after "
+            + TimeFormats.setting(timeout.toMillis())
+            + ", so the role may still return; the drain continues");
+    lines.addAll(successors.lines());
+    return new CommandFailure(ExitCode.OUTCOME_OPEN, lines);
   }
 
   CommandFailure timedOut(RemainingLeases remaining, Duration timeout) {

@@ -5,6 +5,7 @@ import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.OnDemoteDeadline;
+import io.baton.proto.v1.Replication;
 import java.util.Collection;
 import java.util.function.Supplier;
 
@@ -30,7 +31,11 @@ public record FeatureLevels(int current, int latest) {
    * request unless a spec has such a setting.
    */
   public static void requireSupportFor(Collection<GroupSpec> specs, ClusterClient cluster) {
-    if (specs.stream().noneMatch(GroupSpec::hasOnDemoteDeadline)) {
+    boolean replicates =
+        specs.stream()
+            .anyMatch(
+                s -> s.hasReplication() && s.getReplication() != Replication.REPLICATION_NONE);
+    if (!replicates && specs.stream().noneMatch(GroupSpec::hasOnDemoteDeadline)) {
       return;
     }
     FeatureLevels levels = of(cluster);
@@ -39,10 +44,12 @@ public record FeatureLevels(int current, int latest) {
     boolean aborts =
         specs.stream()
             .anyMatch(s -> s.getOnDemoteDeadline() == OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT);
-    if ((aborts ? levels.current : levels.latest) < RELEASE_REQUESTS) {
+    if ((aborts || replicates ? levels.current : levels.latest) < RELEASE_REQUESTS) {
       throw new CommandFailure(
           ExitCode.PRECONDITION,
-          "cannot set on-demote-deadline: " + levels.releaseRequestsMissing());
+          "cannot set "
+              + (replicates ? "replication: " : "on-demote-deadline: ")
+              + levels.releaseRequestsMissing());
     }
   }
 

@@ -47,6 +47,7 @@ public final class HandoverTracker {
   private String reason = "";
   private Optional<ForcedStop> forcedStop = Optional.empty();
   private @Nullable Event revocation;
+  private boolean catchUpTimedOut;
   private State state = State.RUNNING;
 
   /**
@@ -75,6 +76,16 @@ public final class HandoverTracker {
    */
   Optional<ForcedStop> forcedStop() {
     return forcedStop;
+  }
+
+  /** Returns whether the old lease has ended, and no new one has been granted yet. */
+  boolean isSlotFree() {
+    return state == State.RUNNING && endedAtMillis != 0 && epoch == 0;
+  }
+
+  /** Returns whether the wait for the target to reach the holder's final offset has timed out. */
+  boolean catchUpTimedOut() {
+    return catchUpTimedOut;
   }
 
   /** Returns the new active member, or an empty string if the switchover is not done. */
@@ -106,6 +117,10 @@ public final class HandoverTracker {
     }
     if (event.getSlot() != request.getSlot()) {
       return null;
+    }
+    if (event.getType().equals("CATCH_UP_TIMED_OUT")) {
+      catchUpTimedOut = true;
+      return line(event, request.getGroup(), "catch-up-deadline passed");
     }
     if (event.getType().equals("SWITCHOVER_DROPPED")) {
       return state == State.WAITING ? notBegun(event, describeDrop(event)) : null;

@@ -1,6 +1,7 @@
 package io.baton.operator.internal;
 
 import io.baton.health.GroupHealth;
+import io.baton.health.ReplicationHealth;
 import io.baton.operator.Switchover.Step;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.Group;
@@ -14,8 +15,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Reports what a switchover is waiting for while the holder finishes its work. No events arrive in
- * that phase, so the monitor polls the lease. Only the waiting thread uses it.
+ * Reports what a switchover is waiting for while the holder finishes its work, or the target
+ * catches up. No events arrive in these phases, so the monitor polls the group. Only the waiting
+ * thread uses it.
  */
 final class ReleaseMonitor {
   private final ClusterClient cluster;
@@ -24,7 +26,9 @@ final class ReleaseMonitor {
   private final HandoverTracker handover;
   private final Consumer<Step> steps;
   private final ReportSchedule schedule = new ReportSchedule();
+  private final ReportSchedule catchUpSchedule = new ReportSchedule();
   private boolean reported;
+  private boolean catchUpReported;
 
   ReleaseMonitor(
       ClusterClient cluster,
@@ -46,6 +50,11 @@ final class ReleaseMonitor {
    * @return how much longer the handover may take by the group's settings; empty if not known now
    */
   Optional<Duration> poll(boolean urgent) {
+    if (handover.isSlotFree()) {
+      return catchUpSchedule.takeIfDue() || (urgent && !catchUpReported)
+          ? reportCatchUp(readGroup())
+          : Optional.empty();
+    }
     if (handover.state() != HandoverTracker.State.RELEASING
         || !(schedule.takeIfDue() || (urgent && !reported))) {
       return Optional.empty();
@@ -79,6 +88,19 @@ final class ReleaseMonitor {
         ? Optional.empty()
         : Optional.of(
             Duration.ofMillis(stopMillis + spec.getTtlMillis() + spec.getPromoteMillis()));
+  }
+
+  private Optional<Duration> reportCatchUp(Group group) {
+    Optional<String> wait = ReplicationHealth.catchUp(group.getReplication(), switchover.getTo());
+    if (wait.isEmpty() || group.getLeasesCount() > 0) {
+      return Optional.empty();
+    }
+    steps.accept(
+        new Step(
+            handover.line(System.currentTimeMillis(), switchover.getGroup(), wait.get()), false));
+    boolean first = !catchUpReported;
+    catchUpReported = true;
+    return first ? Optional.of(DrainSuccessors.allowance(group.getSpec())) : Optional.empty();
   }
 
   private void emitStep(long nowMillis, Lease lease, String text) {

@@ -83,7 +83,7 @@ public final class RemainingLeases {
 
   /** Returns a progress line if the set of holders has changed, and otherwise an empty list. */
   public List<String> changesSince(RemainingLeases before) {
-    if (byHolder.keySet().equals(before.byHolder.keySet())) {
+    if (isEmpty() || byHolder.keySet().equals(before.byHolder.keySet())) {
       return List.of();
     }
     return List.of("waiting for " + String.join(", ", byHolder.keySet()));

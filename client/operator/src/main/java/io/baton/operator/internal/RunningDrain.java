@@ -8,6 +8,7 @@ import io.baton.proto.v1.DrainResponse;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Lease;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -16,7 +17,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Follows a drain until the drained members hold no lease. One thread waits at a time. */
+/**
+ * Follows a drain until the drained members hold no lease, and no role can return to them. One
+ * thread waits at a time.
+ */
 final class RunningDrain implements Drain {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
   private static final Set<ExitCode> RETRYABLE =
@@ -26,6 +30,7 @@ final class RunningDrain implements Drain {
   private final DrainRequest request;
   private final Deadline sentAt;
   private final DrainResponse begun;
+  private final DrainSuccessors successors = new DrainSuccessors();
   private final DrainHistory history;
   private volatile boolean forced;
 
@@ -35,7 +40,8 @@ final class RunningDrain implements Drain {
     this.request = request;
     this.sentAt = sentAt;
     this.begun = begun;
-    this.history = new DrainHistory(request.getMember().getGroup(), begun.getRevision());
+    this.history =
+        new DrainHistory(request.getMember().getGroup(), begun.getRevision(), successors);
   }
 
   @Override
@@ -70,17 +76,28 @@ final class RunningDrain implements Drain {
     DrainProgress report = new DrainProgress(request, progress);
     RemainingLeases before = RemainingLeases.NONE;
     RemainingLeases remaining = readRemainingWithRetry(deadline);
-    while (!remaining.isEmpty()) {
+    Set<String> awaited = new HashSet<>();
+    while (!remaining.isEmpty() || !successors.groups().isEmpty()) {
       Optional<Event> abort = history.abortAmong(remaining);
       if (abort.isPresent()) {
         throw report.aborted(abort.get());
       }
+      Optional<String> returned = successors.returned();
+      if (returned.isPresent()) {
+        throw report.returned(returned.get());
+      }
       report.update(before, remaining);
+      report.update(successors);
+      if (extend && awaited.addAll(successors.groups())) {
+        deadline = deadline.orLater(Deadline.in(timeout.plus(successors.allowance())));
+      }
       if (extend) {
         deadline = extended(deadline, timeout, before, remaining);
       }
       if (deadline.hasPassed()) {
-        throw report.timedOut(remaining, timeout);
+        throw remaining.isEmpty()
+            ? report.timedOut(successors, timeout)
+            : report.timedOut(remaining, timeout);
       }
       deadline.sleep(POLL_INTERVAL);
       before = remaining;
@@ -132,6 +149,7 @@ final class RunningDrain implements Drain {
                 .filter(l -> drained.contains(RemainingLeases.holder(l.getGroup(), l.getMember())))
                 .toList());
     history.catchUp(clients.get(), drained);
+    successors.refresh(clients.get());
     if (forced && !remaining.releasing().isEmpty() && history.abortAmong(remaining).isEmpty()) {
       var unused =
           new HandoverControl(clients.get())

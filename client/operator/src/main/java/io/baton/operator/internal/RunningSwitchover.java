@@ -136,8 +136,26 @@ record RunningSwitchover(
               + " is active"
               + (slot == 0 ? "" : " in slot " + slot)
               + (to.isEmpty() ? " again" : ", not " + to)
+              + detour(handover)
               + "; for details, run: baton history "
               + group);
     }
+  }
+
+  /** Explains why the role did not go to the target, as far as the events show. */
+  private String detour(HandoverTracker handover) {
+    boolean returned = handover.active().equals(begun.getFrom());
+    String outcome = returned ? ": the role returned to the former holder" : "";
+    if (handover.catchUpTimedOut()) {
+      return outcome
+          + ", because "
+          + (request.getTo().isEmpty()
+              ? "no standby caught up"
+              : request.getTo() + " did not catch up")
+          + " within catch-up-deadline";
+    }
+    return returned && handover.forcedStop().isPresent()
+        ? outcome + ", which did not stop cleanly"
+        : outcome;
   }
 }

@@ -38,7 +38,9 @@ import picocli.CommandLine.Option;
       "--timeout limits the whole wait. By default the command waits as long as a holder is "
           + "finishing its work (up to its group's demote-deadline), and gives up after 1m without "
           + "progress. After a timeout (exit code 7) or Ctrl-C the drain continues. An aborted "
-          + "handover exits with 1, a host that cannot be verified with 5, a forced stop with 0."
+          + "handover exits with 1, a host that cannot be verified with 5, a forced stop with 0.",
+      "",
+      "In a group with replication, the command also waits until a successor has caught up and started, and exits with 1 if the role returns to the drained member."
     })
 public final class DrainCommand extends ClusterSubcommand {
   private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(1);

@@ -2,8 +2,11 @@ package io.baton.cli.command.failover;
 
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.text.ReplicationText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.proto.v1.ExplainResponse;
 import io.baton.proto.v1.FailoverRequest;
 import io.baton.proto.v1.FailoverResponse;
 import picocli.CommandLine.Command;
@@ -25,7 +28,7 @@ public final class FailoverCommand extends ClusterSubcommand {
       names = "--to",
       paramLabel = "MEMBER",
       description =
-          "Member to promote, even if it is unhealthy or lagging. Default: the best candidate.")
+          "Member to promote, even if it is unhealthy or, in a group without replication, lagging. Default: the best candidate.")
   String to = "";
 
   @Option(
@@ -43,6 +46,12 @@ public final class FailoverCommand extends ClusterSubcommand {
       })
   boolean holderIsDead;
 
+  @Option(
+      names = "--accept-data-loss",
+      description =
+          "In a group with replication, promote the --to member even if it may lack acknowledged writes. To see what would be lost: baton explain GROUP.")
+  boolean acceptDataLoss;
+
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
@@ -52,6 +61,13 @@ public final class FailoverCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
+    if (acceptDataLoss && to.isEmpty()) {
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          "--accept-data-loss requires --to MEMBER; to compare the members, run: baton explain "
+              + group);
+    }
+    String loss = acceptDataLoss && !context.isMachineReadable() ? describeLoss(cluster) : "";
     FailoverRequest request =
         FailoverRequest.newBuilder()
             .setActor(context.actor(reason))
@@ -59,17 +75,31 @@ public final class FailoverCommand extends ClusterSubcommand {
             .setSlot(slot)
             .setTo(to)
             .setHolderIsDead(holderIsDead)
+            .setAcceptDataLoss(acceptDataLoss)
             .build();
     FailoverResponse response = context.operator(cluster).failovers().failover(request);
     context.print(
         response,
         () ->
-            "Started the failover of "
+            loss
+                + "Started the failover of "
                 + group
                 + ". To follow it: baton watch "
                 + group
                 + " --from-revision "
                 + response.getRevision());
     return ExitCode.OK;
+  }
+
+  /** Must be called before the failover, which makes the target's data the new reference. */
+  private String describeLoss(ClusterClient cluster) {
+    ExplainResponse before = context.operator(cluster).failovers().explain(group);
+    return before.getReplication().getReplicasList().stream()
+        .filter(replica -> replica.getMember().equals(to))
+        .findFirst()
+        .map(
+            replica ->
+                "Promoting " + to + " loses " + ReplicationText.loss(before, replica) + ".\n")
+        .orElse("");
   }
 }

@@ -45,7 +45,7 @@ public final class GroupSetCommand extends ClusterSubcommand {
       throw new CommandFailure(
           ExitCode.USAGE,
           "nothing to set; specify --ttl, --promote-deadline, --demote-deadline or"
-              + " --on-demote-deadline");
+              + " another setting; see: baton group set --help");
     }
     FeatureLevels.requireSupportFor(List.of(spec.spec()), cluster);
     UpdateGroupRequest request =

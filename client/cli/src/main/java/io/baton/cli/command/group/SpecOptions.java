@@ -3,6 +3,7 @@ package io.baton.cli.command.group;
 import io.baton.files.Quantities;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.OnDemoteDeadline;
+import io.baton.proto.v1.Replication;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,20 +38,68 @@ final class SpecOptions {
       description = "What happens at the demote deadline: force the stop, or abort the handover.")
   OnDemoteDeadline onDemoteDeadline = OnDemoteDeadline.ON_DEMOTE_DEADLINE_UNSPECIFIED;
 
+  @Option(
+      names = "--replication",
+      paramLabel = "MODE",
+      converter = ReplicationConverter.class,
+      description = "How the members replicate their data: none, asynchronous or synchronous.")
+  Replication replication = Replication.REPLICATION_UNSPECIFIED;
+
+  @Option(
+      names = "--position-wait",
+      paramLabel = "DURATION",
+      description = "With replication, how long a failover waits for fresh positions.")
+  Duration positionWait = Duration.ZERO;
+
+  @Option(
+      names = "--catch-up-deadline",
+      paramLabel = "DURATION",
+      description =
+          "With replication, how long a planned handover waits for its target to catch up.")
+  Duration catchUpDeadline = Duration.ZERO;
+
+  @Option(
+      names = "--sync-timeout",
+      paramLabel = "DURATION",
+      description =
+          "How long a synchronous standby may hold up writes before it leaves the in-sync set.")
+  Duration syncTimeout = Duration.ZERO;
+
   /** Accepts the same words as a group file. */
   static final class ActionConverter implements ITypeConverter<OnDemoteDeadline> {
     @Override
     public OnDemoteDeadline convert(String text) {
-      try {
-        return Quantities.choice(
-            text,
-            new TreeMap<>(
-                Map.of(
-                    "force", OnDemoteDeadline.ON_DEMOTE_DEADLINE_FORCE,
-                    "abort", OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT)));
-      } catch (IllegalArgumentException invalid) {
-        throw new TypeConversionException(String.valueOf(invalid.getMessage()));
-      }
+      return choice(
+          text,
+          Map.of(
+              "force",
+              OnDemoteDeadline.ON_DEMOTE_DEADLINE_FORCE,
+              "abort",
+              OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT));
+    }
+  }
+
+  /** Accepts the same words as a group file. */
+  static final class ReplicationConverter implements ITypeConverter<Replication> {
+    @Override
+    public Replication convert(String text) {
+      return choice(
+          text,
+          Map.of(
+              "none",
+              Replication.REPLICATION_NONE,
+              "asynchronous",
+              Replication.REPLICATION_ASYNCHRONOUS,
+              "synchronous",
+              Replication.REPLICATION_SYNCHRONOUS));
+    }
+  }
+
+  private static <T> T choice(String text, Map<String, T> choices) {
+    try {
+      return Quantities.choice(text, new TreeMap<>(choices));
+    } catch (IllegalArgumentException invalid) {
+      throw new TypeConversionException(String.valueOf(invalid.getMessage()));
     }
   }
 
@@ -62,6 +111,18 @@ final class SpecOptions {
     GroupSpec.Builder spec = GroupSpec.newBuilder();
     if (onDemoteDeadline != OnDemoteDeadline.ON_DEMOTE_DEADLINE_UNSPECIFIED) {
       spec.setOnDemoteDeadline(onDemoteDeadline);
+    }
+    if (replication != Replication.REPLICATION_UNSPECIFIED) {
+      spec.setReplication(replication);
+    }
+    if (!positionWait.isZero()) {
+      spec.setPositionWaitMillis(positionWait.toMillis());
+    }
+    if (!catchUpDeadline.isZero()) {
+      spec.setCatchUpDeadlineMillis(catchUpDeadline.toMillis());
+    }
+    if (!syncTimeout.isZero()) {
+      spec.setSyncTimeoutMillis(syncTimeout.toMillis());
     }
     return spec.setTtlMillis(ttl.toMillis())
         .setPromoteMillis(promote.toMillis())

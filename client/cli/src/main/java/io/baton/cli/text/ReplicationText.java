@@ -1,0 +1,152 @@
+package io.baton.cli.text;
+
+import io.baton.health.ReplicationHealth;
+import io.baton.proto.v1.Candidate;
+import io.baton.proto.v1.ExplainResponse;
+import io.baton.proto.v1.GroupReplication;
+import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Replica;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Describes a group's replicated data, and what a forced failover would lose. */
+public final class ReplicationText {
+  /** The rules that exclude a member because of its data, and that an operator can override. */
+  private static final Set<String> OVERRIDABLE =
+      Set.of("STALE_POSITION", "UNKNOWN_DATA", "LAGS", "NOT_IN_SYNC", "BEHIND_FINAL_POSITION");
+
+  private ReplicationText() {}
+
+  /** Returns one line with the mode, the primary's offset and the in-sync set. */
+  static String summary(GroupReplication replication) {
+    String primary =
+        replication.getPrimary().isEmpty()
+            ? "no primary yet"
+            : "latest primary "
+                + replication.getPrimary()
+                + " at offset "
+                + replication.getOffset();
+    if (!ReplicationHealth.isSynchronous(replication)) {
+      return "asynchronous; " + primary;
+    }
+    List<String> inSync = ReplicationHealth.inSync(replication);
+    return "synchronous; "
+        + primary
+        + "; in sync: "
+        + (inSync.isEmpty() ? "none" : String.join(", ", inSync));
+  }
+
+  static String lag(Replica replica) {
+    return replica.hasLag() ? Long.toString(replica.getLag()) : "unknown";
+  }
+
+  static String state(Replica replica) {
+    if (replica.getInSync()) {
+      return "in sync";
+    }
+    return replica.getFollowing() ? "following" : "not following";
+  }
+
+  /** Returns the state of a member's copy, or an empty string if it has none. */
+  static String state(Member member) {
+    if (!member.hasReplica()) {
+      return "";
+    }
+    return member.getEpoch() != 0 && !ListTables.isGone(member)
+        ? "primary"
+        : state(member.getReplica());
+  }
+
+  /** Returns the section of {@code baton explain} that lists every recorded copy. */
+  static String explain(String group, ExplainResponse response, Display display) {
+    GroupReplication replication = response.getReplication();
+    List<String> lines = new ArrayList<>();
+    lines.add("Replication: " + summary(replication));
+    lines.add(
+        new Table<Replica>()
+            .text("MEMBER", Replica::getMember)
+            .text("PRESENT", r -> r.getPresent() ? "yes" : "no")
+            .text("DATA", r -> r.getMember().equals(response.getHolder()) ? "primary" : state(r))
+            .number("LINEAGE", Replica::getLineage)
+            .optional()
+            .number("OFFSET", Replica::getOffset)
+            .optional()
+            .number("LAG", ReplicationText::lag)
+            .message(
+                "A FAILOVER TO IT LOSES",
+                r -> r.getMember().equals(response.getHolder()) ? "" : loss(response, r))
+            .render(replication.getReplicasList(), display));
+    if (response.getHolder().isEmpty()) {
+      lines.addAll(advice(group, response));
+    }
+    return String.join("\n", lines);
+  }
+
+  private static List<String> advice(String group, ExplainResponse response) {
+    List<String> lines = new ArrayList<>();
+    if (!isUnverified(response)) {
+      ReplicationHealth.waitReason(response.getReplication())
+          .ifPresent(reason -> lines.add("\nThe group is " + reason + "."));
+    }
+    bestOverride(response)
+        .ifPresent(
+            member ->
+                lines.add(
+                    "To promote %s anyway, and accept the loss:\n  baton failover %s --to %s --accept-data-loss"
+                        .formatted(member, group, member)));
+    return lines;
+  }
+
+  /** Returns the member with the best position, unless the slot can be filled without a loss. */
+  private static Optional<String> bestOverride(ExplainResponse response) {
+    boolean unverified = isUnverified(response);
+    boolean resolvesItself =
+        !response.getChosen().isEmpty()
+            || Set.of("AWAITING_POSITIONS", "CATCHING_UP").contains(response.getHeldBack());
+    if (resolvesItself && !unverified) {
+      return Optional.empty();
+    }
+    List<String> members =
+        response.getCandidatesList().stream()
+            .filter(
+                c ->
+                    OVERRIDABLE.contains(c.getRule())
+                        || (unverified && !c.getRule().equals("NO_POSITION")))
+            .map(Candidate::getMember)
+            .toList();
+    return response.getReplication().getReplicasList().stream()
+        .filter(replica -> members.contains(replica.getMember()))
+        .max(Comparator.comparingLong(Replica::getLineage).thenComparingLong(Replica::getOffset))
+        .map(Replica::getMember);
+  }
+
+  private static boolean isUnverified(ExplainResponse response) {
+    return response.getHeldBack().equals("DATA_UNVERIFIED");
+  }
+
+  /** Says what promoting a copy would lose, as a phrase that follows the word "loses". */
+  public static String loss(ExplainResponse response, Replica replica) {
+    String primary = response.getReplication().getPrimary();
+    if (isUnverified(response)) {
+      return "an unknown amount: the records may be stale";
+    }
+    if (replica.getInSync()) {
+      return "no acknowledged write";
+    }
+    if (primary.isEmpty()) {
+      return "any data that only other members have";
+    }
+    if (!replica.hasLag()) {
+      return "possibly everything: no known history in common with " + primary;
+    }
+    if (replica.getLag() == 0 && replica.getMember().equals(primary)) {
+      return "no reported write";
+    }
+    return (replica.getLag() == 0 ? "" : "its lag of " + replica.getLag() + ", and ")
+        + "any writes since the last report of "
+        + primary;
+  }
+}

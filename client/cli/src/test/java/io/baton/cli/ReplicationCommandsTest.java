@@ -1,0 +1,207 @@
+package io.baton.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.proto.v1.Candidate;
+import io.baton.proto.v1.Cause;
+import io.baton.proto.v1.CreateGroupRequest;
+import io.baton.proto.v1.CreateGroupResponse;
+import io.baton.proto.v1.DrainResponse;
+import io.baton.proto.v1.Event;
+import io.baton.proto.v1.ExplainResponse;
+import io.baton.proto.v1.FailoverRequest;
+import io.baton.proto.v1.FailoverResponse;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.GroupReplication;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.ListLeasesResponse;
+import io.baton.proto.v1.ListMembersResponse;
+import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Replica;
+import io.baton.proto.v1.Replication;
+import io.baton.proto.v1.SwitchoverResponse;
+import io.baton.proto.v1.WatchResponse;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the subcommands on a synchronous group whose standby db2 is behind its primary db1. */
+@Timeout(120)
+final class ReplicationCommandsTest {
+  @AutoClose private final FakeCoordinator coordinator = new FakeCoordinator();
+  private final GroupReplication.Builder replication =
+      GroupReplication.newBuilder()
+          .setMode(Replication.REPLICATION_SYNCHRONOUS)
+          .setPrimary("db1")
+          .setOffset(900)
+          .addReplicas(
+              Replica.newBuilder().setMember("db1").setOffset(900).setLag(0).setInSync(true))
+          .addReplicas(
+              Replica.newBuilder().setMember("db2").setPresent(true).setOffset(600).setLag(300));
+
+  @Test
+  void explainSaysWhomTheGroupWaitsForAndHowToOverrideIt() {
+    coordinator.replies(explanation().build());
+
+    assertThat(run("explain db").out())
+        .contains(
+            "NOT_IN_SYNC",
+            "waiting for db1 to return",
+            "its lag of 300, and any writes since the last report of db1",
+            "baton failover db --to db2 --accept-data-loss");
+  }
+
+  @Test
+  void explainSuggestsNoLossWhileAnotherMemberCanTakeOver() {
+    coordinator.replies(explanation().setChosen("db3").build());
+
+    assertThat(run("explain db").out())
+        .contains("in sync: db1")
+        .doesNotContain("--accept-data-loss");
+  }
+
+  @Test
+  void explainDoesNotTrustTheInSyncSetAfterARestore() {
+    coordinator.replies(explanation().setHeldBack("DATA_UNVERIFIED").build());
+
+    assertThat(run("explain db").out())
+        .contains("may be stale", "--accept-data-loss")
+        .doesNotContain("acknowledged write");
+  }
+
+  @Test
+  void statusReportsTheProblemsOfTheData() {
+    coordinator
+        .replies(GetStatusResponse.newBuilder().addGroups(heldBy("db1")).build())
+        .replies(GetStatusResponse.newBuilder().addGroups(group()).build());
+
+    assertThat(run("status").out())
+        .contains("in sync: db1\n", "no standby is in sync", "db2 does not replicate from db1");
+    assertThat(run("status").out()).contains("no active member: waiting for db1 to return");
+  }
+
+  @Test
+  void anUnknownLagIsNotShownAsZero() {
+    coordinator.replies(
+        ListMembersResponse.newBuilder()
+            .addMembers(
+                Member.newBuilder().setReplica(replication.getReplicasBuilder(1).clearLag()))
+            .build());
+
+    assertThat(run("members").out()).containsPattern("not following +unknown");
+    assertThat(run("members -o json=v2").out())
+        .contains("\"inSync\": false")
+        .doesNotContain("\"lag\": 0");
+  }
+
+  @Test
+  void acceptingALossNeedsATargetAndSaysWhatIsLost() {
+    coordinator.replies(explanation().build()).replies(FailoverResponse.getDefaultInstance());
+
+    assertThat(run("failover db --accept-data-loss").code()).isEqualTo(2);
+    assertThat(run("failover db --to db2 --accept-data-loss").out())
+        .startsWith("Promoting db2 loses its lag of 300");
+    assertThat(coordinator.requests(FailoverRequest.class))
+        .extracting(FailoverRequest::getAcceptDataLoss)
+        .containsOnly(true);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"db2, 0, is drained.", "db1, 1, returned to db1"})
+  void aDrainWaitsForTheSuccessor(String successor, int code, String message) {
+    replication.setFinalOffset(900).getReplicasBuilder(0).setPresent(true);
+    AtomicInteger reads = new AtomicInteger();
+    coordinator.group = () -> reads.getAndIncrement() == 0 ? group() : heldBy(successor);
+    coordinator.history = List.of(event(51, "LEASE_ENDED", "db1", 7));
+    coordinator
+        .replies(DrainResponse.newBuilder().setRevision(50).build())
+        .replies(ListLeasesResponse.getDefaultInstance());
+
+    CommandRun run = run("drain db db1");
+
+    assertThat(run.err() + run.out())
+        .contains("to catch up to offset 900 (db2 is at 600)", message);
+    assertThat(run.code()).isEqualTo(code);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"db1, returned to the former holder", "db3, 'db3 is active, not db2'"})
+  void aSwitchoverFailsIfItsTargetDoesNotCatchUp(String successor, String message) {
+    WatchResponse events =
+        WatchResponse.newBuilder()
+            .addEvents(event(51, "LEASE_ENDED", "db1", 7))
+            .addEvents(event(52, "CATCH_UP_TIMED_OUT", "", 0))
+            .addEvents(event(53, "LEASE_GRANTED", successor, 53))
+            .addEvents(event(54, "LEASE_STARTED", successor, 53))
+            .build();
+    coordinator
+        .replies(SwitchoverResponse.newBuilder().setRevision(50).setFrom("db1").setEpoch(7).build())
+        .watch((request, observer) -> observer.onNext(events));
+
+    CommandRun run = run("switchover db --to db2");
+
+    assertThat(run.err()).contains(message, "db2 did not catch up within catch-up-deadline");
+    assertThat(run.code()).isEqualTo(1);
+  }
+
+  @Test
+  void theSettingsAreSentOnlyToAClusterThatSupportsThem() {
+    String line =
+        "group create db --replication synchronous --position-wait 1s --catch-up-deadline 2s --sync-timeout 3s";
+    coordinator
+        .replies(ReleaseSamples.levels(2, 3))
+        .replies(ReleaseSamples.levels(3, 3))
+        .replies(CreateGroupResponse.getDefaultInstance());
+
+    assertThat(run(line).err()).contains("cannot set replication", "raise-level");
+    assertThat(run(line).code()).isZero();
+    assertThat(coordinator.requests(CreateGroupRequest.class).get(0).getSpec())
+        .extracting(
+            GroupSpec::getReplication,
+            GroupSpec::getPositionWaitMillis,
+            GroupSpec::getCatchUpDeadlineMillis,
+            GroupSpec::getSyncTimeoutMillis)
+        .containsExactly(Replication.REPLICATION_SYNCHRONOUS, 1_000L, 2_000L, 3_000L);
+  }
+
+  private ExplainResponse.Builder explanation() {
+    return ExplainResponse.newBuilder()
+        .setReplication(replication)
+        .addCandidates(Candidate.newBuilder().setMember("db2").setRule("NOT_IN_SYNC"));
+  }
+
+  private Group group() {
+    return Group.newBuilder()
+        .setName("db")
+        .setMembersPresent(1)
+        .setReplication(replication)
+        .build();
+  }
+
+  private Group heldBy(String member) {
+    return group().toBuilder()
+        .addLeases(Lease.newBuilder().setMember(member).setStarted(true))
+        .build();
+  }
+
+  private static Event event(long revision, String type, String member, long epoch) {
+    return Event.newBuilder()
+        .setRevision(revision)
+        .setType(type)
+        .setGroup("db")
+        .setMember(member)
+        .setEpoch(epoch)
+        .setCause(Cause.CAUSE_STOPPED)
+        .build();
+  }
+
+  private CommandRun run(String line) {
+    return CommandRun.of(("--timeout 1m -e " + coordinator.address() + " " + line).split(" "));
+  }
+}

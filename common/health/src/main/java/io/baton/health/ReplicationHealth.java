@@ -1,0 +1,95 @@
+package io.baton.health;
+
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.GroupReplication;
+import io.baton.proto.v1.Replica;
+import io.baton.proto.v1.Replication;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The rules by which the CLI, the status page and the metrics assess a group's replicated data.
+ * They find nothing in a group without replication.
+ */
+public final class ReplicationHealth {
+  private ReplicationHealth() {}
+
+  /** Returns whether the group maintains an in-sync set. */
+  public static boolean isSynchronous(GroupReplication replication) {
+    return replication.getMode() == Replication.REPLICATION_SYNCHRONOUS;
+  }
+
+  /** Returns the copies of the present members other than the latest primary. */
+  public static List<Replica> standbys(GroupReplication replication) {
+    return replication.getReplicasList().stream()
+        .filter(
+            replica ->
+                replica.getPresent() && !replica.getMember().equals(replication.getPrimary()))
+        .toList();
+  }
+
+  /** Returns the members of the in-sync set, including the primary and absent members. */
+  public static List<String> inSync(GroupReplication replication) {
+    return replication.getReplicasList().stream()
+        .filter(Replica::getInSync)
+        .map(Replica::getMember)
+        .toList();
+  }
+
+  /** Says what a free slot is waiting for, if the replicated data is the reason. */
+  public static Optional<String> waitReason(GroupReplication replication) {
+    List<String> inSync = inSync(replication);
+    if (!inSync.isEmpty()
+        && replication.getReplicasList().stream()
+            .noneMatch(replica -> replica.getInSync() && replica.getPresent())) {
+      return Optional.of(
+          "waiting for "
+              + String.join(" or ", inSync)
+              + " to return, because no other member is known to have every acknowledged write");
+    }
+    return catchUp(replication, "");
+  }
+
+  /**
+   * Describes a planned handover's wait for a successor to reach the final offset, if there is one.
+   *
+   * @param target the requested successor, or an empty string for any
+   */
+  public static Optional<String> catchUp(GroupReplication replication, String target) {
+    if (!replication.hasFinalOffset()) {
+      return Optional.empty();
+    }
+    List<String> positions =
+        standbys(replication).stream()
+            .filter(replica -> target.isEmpty() || replica.getMember().equals(target))
+            .map(replica -> replica.getMember() + " is at " + replica.getOffset())
+            .toList();
+    return Optional.of(
+        "waiting for "
+            + (target.isEmpty() ? "a standby" : target)
+            + " to catch up to offset "
+            + replication.getFinalOffset()
+            + (positions.isEmpty() ? "" : " (" + String.join(", ", positions) + ")"));
+  }
+
+  /** Returns the problems of a group that has an active member. */
+  public static List<String> problems(Group group) {
+    if (GroupHealth.activeLeases(group).isEmpty()) {
+      return List.of();
+    }
+    GroupReplication replication = group.getReplication();
+    List<Replica> standbys = standbys(replication);
+    List<String> problems = new ArrayList<>();
+    if (isSynchronous(replication) && standbys.stream().noneMatch(Replica::getInSync)) {
+      problems.add(
+          "no standby is in sync, so new writes may exist only on " + replication.getPrimary());
+    }
+    for (Replica standby : standbys) {
+      if (!standby.getFollowing()) {
+        problems.add(standby.getMember() + " does not replicate from " + replication.getPrimary());
+      }
+    }
+    return problems;
+  }
+}

@@ -1,0 +1,43 @@
+// The section of a group's panel that lists the copies of its replicated data, and what a failover to each would lose.
+
+import { read } from './api.js';
+import { h, pill, table } from './dom.js';
+import { enumLabel, number } from './words.js';
+
+export const loadReplication = (name) => read('GetGroup', { name });
+
+export function replicationSection({ group: { replication, leases = [], heldBack = [] } = {} }) {
+  if (!replication) return [];
+  const { mode, primary, offset = 0, replicas = [] } = replication;
+  const context = { primary, holder: leases[0]?.member, unverified: heldBack.some(({ rule }) => rule === 'DATA_UNVERIFIED') };
+  return [
+    h('h3', null, 'Replication'),
+    h('p', { class: 'muted' }, `${enumLabel(mode)} · ${primary ? `latest primary ${primary} at offset ${number(offset)}` : 'no primary yet'}`),
+    replicas.length > 0 && table('replicas', ['Member', 'Data', 'Lag', 'A failover to it loses'], replicas.map((replica) => replicaRow(replica, context))),
+  ];
+}
+
+function replicaRow(replica, context) {
+  const { member, present, lag } = replica;
+  const holds = member === context.holder;
+  return h('tr', { 'data-key': member },
+    h('th', { scope: 'row' }, h('b', null, member), !present && h('small', null, 'absent')),
+    h('td', null, holds ? pill('ok', 'primary') : statePill(replica)),
+    h('td', null, lag === undefined ? 'unknown' : number(lag)),
+    h('td', null, !holds && loss(replica, context)));
+}
+
+function statePill({ inSync, following }) {
+  if (inSync) return pill('ok', 'in sync');
+  return following ? pill('plain', 'following') : pill('warning', 'not following');
+}
+
+/** Uses the same rules as "baton explain". */
+function loss({ member, inSync, lag }, { primary, unverified }) {
+  if (unverified) return 'an unknown amount: the records may be stale';
+  if (inSync) return 'no acknowledged write';
+  if (!primary) return 'any data that only other members have';
+  if (lag === undefined) return `possibly everything: no known history in common with ${primary}`;
+  if (Number(lag) > 0) return `its lag, and any writes since the last report of ${primary}`;
+  return member === primary ? 'no reported write' : `any writes since the last report of ${primary}`;
+}
