@@ -21,6 +21,7 @@ module io.baton.agent {
   exports io.baton.agent.job;
   exports io.baton.agent.lock;
   exports io.baton.agent.metrics;
+  exports io.baton.agent.replication;
   exports io.baton.agent.runtime;
   exports io.baton.agent.watch;
 

@@ -9,6 +9,7 @@ import io.baton.agent.internal.runtime.AgentSettings;
 import io.baton.agent.internal.runtime.GroupSettings;
 import io.baton.agent.internal.runtime.ListenerAdapter;
 import io.baton.agent.internal.runtime.RunningAgent;
+import io.baton.agent.replication.ReplicatedService;
 import io.baton.agent.runtime.AgentRuntime;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -277,6 +278,23 @@ public final class AgentBuilder {
    */
   public AgentBuilder onResync(Resync resync) {
     group().resync = resync;
+    return this;
+  }
+
+  /**
+   * Declares that the group's members replicate the service's data. The group needs the setting
+   * {@code replication}, and the member needs an {@linkplain #address address}. The member's
+   * readiness follows the service's probe, so {@link Agent#ready} need not be called.
+   */
+  public AgentBuilder replicatedService(ReplicatedService service) {
+    Duration interval = service.probeInterval();
+    if (interval.isNegative() || interval.isZero() || interval.compareTo(Duration.ofHours(1)) > 0) {
+      throw new InvalidSettingException(
+          "replicatedService",
+          "the probe interval must be positive and at most one hour",
+          group().name);
+    }
+    group().replicatedService = service;
     return this;
   }
 

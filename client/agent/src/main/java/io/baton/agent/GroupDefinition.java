@@ -5,6 +5,7 @@ import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.protocol.ReportedLocation;
 import io.baton.agent.internal.runtime.GroupSettings;
 import io.baton.agent.internal.runtime.ListenerAdapter;
+import io.baton.agent.replication.ReplicatedService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,6 +28,7 @@ final class GroupDefinition {
   final List<HealthSettings.NamedCheck> checks = new ArrayList<>();
   final Map<String, Duration> loopMaxAges = new LinkedHashMap<>();
   @Nullable Resync resync;
+  @Nullable ReplicatedService replicatedService;
   boolean allowSpecCommands;
   Function<List<String>, Check> commandRunner = HealthSettings.CHILD_PROCESS;
   boolean checksWhileActive;
@@ -41,6 +43,10 @@ final class GroupDefinition {
     SettingRules.weight(weight, name);
     SettingRules.address(address, name);
     SettingRules.metadata(metadata, name);
+    if (replicatedService != null && address.isEmpty()) {
+      throw new InvalidSettingException(
+          "address", "a replicated service needs an address that its replicas can follow", name);
+    }
     return new GroupSettings(
         name,
         member,
@@ -49,9 +55,11 @@ final class GroupDefinition {
         address,
         metadata,
         new ReportedLocation(host, zone, weight, peerAddress),
-        Objects.requireNonNullElse(readiness, Readiness.SYNCING),
+        Objects.requireNonNullElse(
+            readiness, replicatedService == null ? Readiness.SYNCING : Readiness.READY),
         readiness == Readiness.SYNCING,
         new HealthSettings(
-            checks, loopMaxAges, resync, allowSpecCommands, checksWhileActive, commandRunner));
+            checks, loopMaxAges, resync, allowSpecCommands, checksWhileActive, commandRunner),
+        replicatedService);
   }
 }

@@ -21,8 +21,8 @@ import java.util.Set;
  *
  * <p>{@link #follow} runs on its own thread, concurrently with {@link #probe}. Apart from that, no
  * two calls overlap, nor does any call overlap {@code onActive} or {@code onPassive}. The agent
- * interrupts a call that is no longer needed, and waits for it to return. Every method except
- * {@code follow} must limit its own duration.
+ * interrupts a call that is no longer needed, and waits for it to return, but delays {@code
+ * onPassive} by at most a second. Every method except {@code follow} must limit its own duration.
  */
 public interface ReplicatedService {
   /**

@@ -132,7 +132,8 @@ public final class InboundCodec {
         assignment.getLeasesList().stream().map(InboundCodec::assignedLease).toList(),
         assignment.getMembershipEnded() ? cause(assignment.getEndedCause()) : null,
         assignment.getChecksList().stream().map(InboundCodec::check).toList(),
-        assignment.getAcceptsReleasing());
+        assignment.getAcceptsReleasing(),
+        assignment.hasReplication() ? ReplicationCodec.decode(assignment.getReplication()) : null);
   }
 
   private static CheckDefinition check(Check check) {
@@ -262,17 +263,17 @@ public final class InboundCodec {
         view.getRevision(),
         view.getGroup(),
         view.getSlots(),
-        view.getActiveList().stream()
-            .map(
-                active ->
-                    new ActiveMember(
-                        active.getSlot(),
-                        active.getEpoch(),
-                        active.getMember(),
-                        active.getAddress(),
-                        active.getMetadataMap(),
-                        active.getStarted()))
-            .toList());
+        view.getActiveList().stream().map(InboundCodec::activeMember).toList());
+  }
+
+  static ActiveMember activeMember(io.baton.proto.v1.ActiveMember active) {
+    return new ActiveMember(
+        active.getSlot(),
+        active.getEpoch(),
+        active.getMember(),
+        active.getAddress(),
+        active.getMetadataMap(),
+        active.getStarted());
   }
 
   private static InboundMessage sessionGone(SessionGone gone) {

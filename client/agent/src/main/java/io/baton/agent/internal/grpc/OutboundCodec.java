@@ -5,6 +5,7 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.MemberProgress;
 import io.baton.agent.internal.protocol.OutboundMessage;
+import io.baton.agent.internal.protocol.ReplicaUpdate;
 import io.baton.proto.v1.Acquire;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CloseSession;
@@ -106,6 +107,13 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
     message.releasing().forEach(release -> report.addReleasing(lapse(release)));
     message.demoting().forEach(grant -> report.addDemoting(grant(grant)));
     message.forced().forEach(stop -> report.addForced(forced(stop)));
+    ReplicaUpdate replica = message.replica();
+    if (replica != null) {
+      report.setReplica(ReplicationCodec.encode(replica.report()));
+      if (replica.proposal() != null) {
+        report.setInSync(ReplicationCodec.encode(replica.proposal()));
+      }
+    }
     return AgentMessage.newBuilder().setReport(report).build();
   }
 
@@ -175,6 +183,9 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
         io.baton.proto.v1.Progress.newBuilder().setPosition(progress.position());
     if (progress.resyncPermille() >= 0) {
       builder.setResyncPermille(progress.resyncPermille());
+    }
+    if (progress.replica() != null) {
+      builder.setReplica(ReplicationCodec.encode(progress.replica()));
     }
     return builder.build();
   }

@@ -5,39 +5,49 @@ import io.baton.agent.health.Verdict;
 
 /**
  * Combines the inputs to a member's readiness: the readiness that the service reported, the health
- * checks, and the resync. The worst of them applies. Immutable.
+ * checks, the resync, and the state of replicated data. The worst of them applies. Immutable.
  *
  * @param serviceReadiness the readiness that the service reported
  * @param serviceReason the reason that the service gave
  * @param checks the combined verdict of the health checks
  * @param resyncing whether a resync has yet to succeed
+ * @param replica the verdict on a replicated service; healthy if there is none
  */
 public record ReadinessEvaluator(
-    Readiness serviceReadiness, String serviceReason, Verdict checks, boolean resyncing) {
+    Readiness serviceReadiness,
+    String serviceReason,
+    Verdict checks,
+    boolean resyncing,
+    Verdict replica) {
 
   /** The readiness and reason to report to the cluster. */
   public record Result(Readiness readiness, String detail) {}
 
   public ReadinessEvaluator serviceReadiness(Readiness next, String reason) {
-    return new ReadinessEvaluator(next, reason, checks, resyncing);
+    return new ReadinessEvaluator(next, reason, checks, resyncing, replica);
   }
 
   ReadinessEvaluator checks(Verdict next) {
-    return new ReadinessEvaluator(serviceReadiness, serviceReason, next, resyncing);
+    return new ReadinessEvaluator(serviceReadiness, serviceReason, next, resyncing, replica);
   }
 
   public ReadinessEvaluator resyncing(boolean next) {
-    return new ReadinessEvaluator(serviceReadiness, serviceReason, checks, next);
+    return new ReadinessEvaluator(serviceReadiness, serviceReason, checks, next, replica);
+  }
+
+  public ReadinessEvaluator replica(Verdict next) {
+    return new ReadinessEvaluator(serviceReadiness, serviceReason, checks, resyncing, next);
   }
 
   public Result evaluate() {
+    Verdict worst = replica.reason().isEmpty() ? checks.and(replica) : replica.and(checks);
     if (serviceReadiness == Readiness.UNHEALTHY) {
       return new Result(
           serviceReadiness,
           serviceReason.isEmpty() ? "the service reported itself unhealthy" : serviceReason);
     }
-    if (checks.isUnhealthy()) {
-      return new Result(Readiness.UNHEALTHY, checks.reason());
+    if (worst.isUnhealthy()) {
+      return new Result(Readiness.UNHEALTHY, worst.reason());
     }
     if (serviceReadiness == Readiness.SYNCING && !(resyncing && serviceReason.isEmpty())) {
       return new Result(
@@ -47,8 +57,8 @@ public record ReadinessEvaluator(
     if (resyncing) {
       return new Result(Readiness.SYNCING, "resync in progress");
     }
-    return checks.state() == Verdict.State.UNKNOWN
-        ? new Result(Readiness.SYNCING, checks.reason())
-        : new Result(Readiness.READY, serviceReason.isEmpty() ? checks.reason() : serviceReason);
+    return worst.state() == Verdict.State.UNKNOWN
+        ? new Result(Readiness.SYNCING, worst.reason())
+        : new Result(Readiness.READY, serviceReason.isEmpty() ? worst.reason() : serviceReason);
   }
 }

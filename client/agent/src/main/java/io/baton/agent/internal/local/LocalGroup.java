@@ -10,6 +10,7 @@ import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.OutboundMessage;
+import io.baton.agent.internal.protocol.ReplicationView;
 import java.util.List;
 
 /** A group with one slot and one member, which is granted the lease whenever it is READY. */
@@ -68,7 +69,8 @@ final class LocalGroup {
         granted ? List.of(new InboundMessage.AssignedLease(0, epoch, null)) : List.of(),
         null,
         List.of(),
-        true);
+        true,
+        ReplicationView.EMPTY);
   }
 
   InboundMessage.GroupView view() {

@@ -187,6 +187,18 @@ public final class AgentCore {
     evaluate();
   }
 
+  /**
+   * Records the state of a replicated service together with the readiness, so that the coordinators
+   * never decide on one without the other.
+   */
+  public void setReplica(
+      AgentInstant at, String group, ReplicaUpdate update, Readiness readiness, String detail) {
+    beginInput(at);
+    member(group).setReplica(update);
+    member(group).setReadiness(readiness, detail);
+    evaluate();
+  }
+
   /** Records the service's position and resync progress, which are sent with the next keepalive. */
   public void setProgress(AgentInstant at, String group, MemberProgress progress) {
     beginInput(at);

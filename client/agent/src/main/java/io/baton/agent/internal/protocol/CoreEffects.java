@@ -111,6 +111,12 @@ public interface CoreEffects {
    */
   default void checksChanged(String group, List<CheckDefinition> checks) {}
 
+  /**
+   * Called for each assignment of the current membership, before any of its leases is started. The
+   * view is null if the group has no replication.
+   */
+  default void replicationAssigned(String group, @Nullable ReplicationView view) {}
+
   /** Called when a group's active members, or its number of slots, have changed. */
   void viewChanged(String group, int slots, List<ActiveMember> active);
 

@@ -26,6 +26,7 @@ final class GroupMemberState {
   private final GivenPromises promises;
   private final GroupMemberships memberships = new GroupMemberships();
   private final ReportedState reportedState;
+  private final ReplicaReporting replica = new ReplicaReporting();
   private final LockClaims claims;
   private final OutageTracker outage = new OutageTracker();
   private @Nullable Assignment earlyAssignment;
@@ -98,11 +99,16 @@ final class GroupMemberState {
 
   private void applyAssignment(GroupMembership membership, Assignment assignment) {
     membership.applyAssignment(assignment);
-    if (membership == memberships.current()
-        && assignment.ended() == null
-        && reportedState.checks(assignment.checks())) {
+    if (membership != memberships.current() || assignment.ended() != null) {
+      return;
+    }
+    if (reportedState.checks(assignment.checks())) {
       context.effects().checksChanged(config.group(), assignment.checks());
     }
+    if (replica.onAssignment(assignment)) {
+      membership.reportAgain();
+    }
+    context.effects().replicationAssigned(config.group(), assignment.replication());
   }
 
   /**
@@ -240,6 +246,13 @@ final class GroupMemberState {
 
   void setProgress(MemberProgress next) {
     reportedState.progress(next);
+  }
+
+  void setReplica(ReplicaUpdate update) {
+    GroupMembership current = memberships.current();
+    if (replica.onUpdate(update) && current != null) {
+      current.reportAgain();
+    }
   }
 
   /** Releases all started leases. After a failure the member backs off for longer. */
@@ -507,11 +520,16 @@ final class GroupMemberState {
    * this membership.
    */
   Optional<MemberProgress> takeProgress() {
-    return memberships.current() == null ? Optional.empty() : reportedState.takeProgress();
+    return memberships.current() == null
+        ? Optional.empty()
+        : reportedState.takeProgress(replica.current());
   }
 
   void repeatEndReports() {
     memberships.all().forEach(GroupMembership::repeatEndReports);
+    if (replica.isAwaited()) {
+      memberships.all().forEach(GroupMembership::reportAgain);
+    }
   }
 
   void sendPending(AgentInstant now, JoinIds joinIds, Consumer<OutboundMessage> out) {
@@ -522,7 +540,8 @@ final class GroupMemberState {
               reportedState.reportedReadiness(),
               reportedState.reason(),
               stoppedEpoch(),
-              closing && context.expectsRestart())
+              closing && context.expectsRestart(),
+              replica.current())
           .forEach(out);
     }
     claims.sendPending(memberships.current(), now.nanos(), out);

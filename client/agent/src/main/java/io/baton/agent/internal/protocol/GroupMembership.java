@@ -568,7 +568,12 @@ final class GroupMembership {
    * if no report is due.
    */
   List<OutboundMessage.Report> takeReport(
-      long now, Readiness readiness, String detail, long stoppedEpoch, boolean expectsRestart) {
+      long now,
+      Readiness readiness,
+      String detail,
+      long stoppedEpoch,
+      boolean expectsRestart,
+      @Nullable ReplicaUpdate replica) {
     if (now < nextReport()) {
       return List.of();
     }
@@ -593,7 +598,8 @@ final class GroupMembership {
               part.releasing,
               part.demoting,
               // Sent at every feature level, because the level may rise before the report arrives.
-              part.forced));
+              part.forced,
+              replica));
     }
     return reports;
   }

@@ -74,6 +74,7 @@ public sealed interface InboundMessage {
    * @param ended why the membership has ended, or null if it has not
    * @param checks the health checks in the group's spec
    * @param acceptsReleasing whether the cluster supports graceful releases (feature level 3)
+   * @param replication the state of the replicated data, or null if the group has no replication
    */
   record Assignment(
       long session,
@@ -89,7 +90,8 @@ public sealed interface InboundMessage {
       List<AssignedLease> leases,
       @Nullable Cause ended,
       List<CheckDefinition> checks,
-      boolean acceptsReleasing)
+      boolean acceptsReleasing,
+      @Nullable ReplicationView replication)
       implements InboundMessage {
     public Assignment {
       leases = List.copyOf(leases);

@@ -75,6 +75,7 @@ public sealed interface OutboundMessage {
    * @param releasing the leases that the agent releases gracefully on its own initiative
    * @param demoting the leases that are still stopping for a request that was withdrawn
    * @param forced the entries of {@code stopped} whose work did not finish by itself
+   * @param replica the state of a replicated service's data, or null
    */
   record Report(
       String group,
@@ -89,7 +90,8 @@ public sealed interface OutboundMessage {
       boolean expectsRestart,
       List<Lapse> releasing,
       List<SlotEpoch> demoting,
-      List<ForcedStop> forced)
+      List<ForcedStop> forced,
+      @Nullable ReplicaUpdate replica)
       implements OutboundMessage {
     public Report {
       started = List.copyOf(started);

@@ -4,6 +4,7 @@ import io.baton.agent.Readiness;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes what a member reports about itself: its readiness, the reason for it, and its progress.
@@ -127,12 +128,16 @@ final class ReportedState {
   }
 
   /** Returns the progress for the next keepalive, unless it was already sent. */
-  Optional<MemberProgress> takeProgress() {
-    if (progress.equals(sentProgress)) {
+  Optional<MemberProgress> takeProgress(@Nullable ReplicaUpdate replica) {
+    MemberProgress next =
+        replica == null
+            ? progress
+            : new MemberProgress(progress.position(), progress.resyncPermille(), replica.report());
+    if (next.equals(sentProgress)) {
       return Optional.empty();
     }
-    sentProgress = progress;
-    return Optional.of(progress);
+    sentProgress = next;
+    return Optional.of(next);
   }
 
   // ------------------------------------------------------------------ queries

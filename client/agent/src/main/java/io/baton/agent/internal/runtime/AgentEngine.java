@@ -22,7 +22,9 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.PromiseRequest;
 import io.baton.agent.internal.protocol.PromiseResponse;
+import io.baton.agent.internal.protocol.ReplicationView;
 import io.baton.agent.internal.protocol.StreamCloseReason;
+import io.baton.agent.internal.replication.ReplicaDriver;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -65,6 +67,7 @@ public final class AgentEngine {
   private final @Nullable StateDirectory directory;
   private final GroupRuntimes groupRuntimes = new GroupRuntimes();
   private final Map<String, MemberHealth> health = new LinkedHashMap<>();
+  private final Map<String, ReplicaDriver> replicas = new LinkedHashMap<>();
   private final Set<String> unjoined = new LinkedHashSet<>();
   private final EffectDispatcher effects;
   private final AgentCore core;
@@ -92,6 +95,16 @@ public final class AgentEngine {
     List<MemberConfig> members = new ArrayList<>();
     for (GroupSettings group : settings.groups()) {
       CallbackDispatcher calls = new CallbackDispatcher(runtime.callbacks(), runtime.spare());
+      if (group.replicatedService() != null) {
+        replicas.put(
+            group.group(),
+            new ReplicaDriver(
+                group.group(),
+                group.member(),
+                group.replicatedService(),
+                runtime.log(),
+                () -> updateReplica(group.group())));
+      }
       GroupRuntime groupRuntime =
           new GroupRuntime(
               group,
@@ -99,7 +112,8 @@ public final class AgentEngine {
               calls,
               deferredActions::add,
               () -> healthOf(group.group()),
-              () -> submitCallbackResult(AgentCore::tick));
+              () -> submitCallbackResult(AgentCore::tick),
+              replicas.get(group.group()));
       groupRuntimes.add(group.group(), groupRuntime);
       health.put(
           group.group(), new MemberHealth(group, runtime, new HealthListener(group.group())));
@@ -175,6 +189,7 @@ public final class AgentEngine {
                 updateReadiness(
                     group, evaluator -> evaluator)); // passes the reason to the core as well
     health.values().forEach(MemberHealth::start);
+    replicas.values().forEach(ReplicaDriver::start);
   }
 
   /**
@@ -423,6 +438,7 @@ public final class AgentEngine {
       stopped = true;
     }
     housekeeping.execute(() -> runtime.leaderWatches().unsubscribe(hintListener));
+    replicas.values().forEach(ReplicaDriver::close);
     effects.stop();
     ports.close();
     meters.close();
@@ -507,6 +523,16 @@ public final class AgentEngine {
           healthOf(group).applyChecks(groupRuntime.readinessEvaluator()));
     }
 
+    /** Called under the lock, so that a promotion never starts with an older in-sync set. */
+    @Override
+    public void replicationAssigned(String group, @Nullable ReplicationView view) {
+      ReplicaDriver replica = replicas.get(group);
+      if (replica != null) {
+        replica.onView(view);
+        deferredActions.add(replica::publish);
+      }
+    }
+
     /**
      * Called under the lock. The predecessors stay in the state directory until the last group has
      * been joined.
@@ -532,6 +558,22 @@ public final class AgentEngine {
           groupRuntime.readinessEvaluator(change.apply(groupRuntime.readinessEvaluator()));
           ReadinessEvaluator.Result effective = groupRuntime.readinessEvaluator().evaluate();
           c.setReadiness(now, group, effective.readiness(), effective.detail());
+        });
+  }
+
+  /** Takes the snapshot under the lock, so that an older one cannot overwrite a newer one. */
+  private void updateReplica(String group) {
+    GroupRuntime groupRuntime = groupRuntimes.get(group);
+    drive(
+        (c, now) -> {
+          ReplicaDriver.Snapshot replica = Objects.requireNonNull(replicas.get(group)).snapshot();
+          if (replica.failure() != null) {
+            c.fail(now, group, replica.failure());
+          }
+          groupRuntime.readinessEvaluator(
+              groupRuntime.readinessEvaluator().replica(replica.verdict()));
+          ReadinessEvaluator.Result effective = groupRuntime.readinessEvaluator().evaluate();
+          c.setReplica(now, group, replica.update(), effective.readiness(), effective.detail());
         });
   }
 

@@ -86,7 +86,8 @@ public record AgentSettings(
             new ReportedLocation("", "", 1, ""),
             Readiness.READY,
             false,
-            HealthSettings.NONE);
+            HealthSettings.NONE,
+            null);
     return new AgentSettings(
         List.of(endpoint),
         List.of(member),

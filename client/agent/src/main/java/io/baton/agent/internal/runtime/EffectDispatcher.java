@@ -17,6 +17,7 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.PeerMember;
 import io.baton.agent.internal.protocol.PromiseRequest;
+import io.baton.agent.internal.protocol.ReplicationView;
 import io.baton.agent.internal.transport.GrpcTransport;
 import io.baton.agent.internal.transport.LocalTransport;
 import io.baton.agent.internal.transport.SessionStream;
@@ -58,6 +59,8 @@ final class EffectDispatcher implements CoreEffects {
     void promiseReceived(String group, long number, long promisedMillis);
 
     void checksChanged(String group, List<CheckDefinition> checks);
+
+    void replicationAssigned(String group, @Nullable ReplicationView view);
   }
 
   private final Inputs inputs;
@@ -268,6 +271,11 @@ final class EffectDispatcher implements CoreEffects {
   @Override
   public void checksChanged(String group, List<CheckDefinition> checks) {
     inputs.checksChanged(group, checks);
+  }
+
+  @Override
+  public void replicationAssigned(String group, @Nullable ReplicationView view) {
+    inputs.replicationAssigned(group, view);
   }
 
   @Override

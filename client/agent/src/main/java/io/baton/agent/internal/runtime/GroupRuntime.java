@@ -1,6 +1,7 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.ActiveMember;
+import io.baton.agent.AsyncShardListener;
 import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
@@ -13,6 +14,8 @@ import io.baton.agent.internal.health.ReadinessEvaluator;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.MemberProgress;
+import io.baton.agent.internal.replication.ReplicaDriver;
+import io.baton.agent.internal.replication.ReplicaRoleListener;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +37,7 @@ final class GroupRuntime {
   private static final CompletionStage<?> DONE = CompletableFuture.completedStage(null);
 
   private final GroupSettings settings;
+  private final AsyncShardListener listener;
   private final AgentClock clock;
   private final CallbackDispatcher calls;
   private final Consumer<Runnable> deferred;
@@ -58,6 +62,7 @@ final class GroupRuntime {
    * @param health supplies the member's health checks; not called before the first lease starts
    * @param tasksReturned notifies the core that the last task of a lease that is being released has
    *     returned
+   * @param replica the driver of the group's replicated service, or null if there is none
    */
   GroupRuntime(
       GroupSettings settings,
@@ -65,7 +70,12 @@ final class GroupRuntime {
       CallbackDispatcher calls,
       Consumer<Runnable> deferred,
       Supplier<MemberHealth> health,
-      Runnable tasksReturned) {
+      Runnable tasksReturned,
+      @Nullable ReplicaDriver replica) {
+    this.listener =
+        replica == null
+            ? settings.listener()
+            : new ReplicaRoleListener(settings.listener(), replica);
     this.settings = settings;
     this.clock = clock;
     this.calls = calls;
@@ -81,7 +91,8 @@ final class GroupRuntime {
                     || (healthSettings.checks().isEmpty() && healthSettings.loopMaxAges().isEmpty())
                 ? Verdict.HEALTHY
                 : new Verdict(Verdict.State.UNKNOWN, "health checks have not passed yet"),
-            healthSettings.resync() != null);
+            healthSettings.resync() != null,
+            replica == null ? Verdict.HEALTHY : replica.snapshot().verdict());
   }
 
   GroupSettings settings() {
@@ -214,7 +225,7 @@ final class GroupRuntime {
       starting.get(0).assertHeld();
     }
     live.forEach(lease -> notifiedLeases.put(lease, true));
-    CompletionStage<?> started = settings.listener().onAssigned(List.copyOf(live));
+    CompletionStage<?> started = listener.onAssigned(List.copyOf(live));
     return started.thenCompose(
         unused -> health.get().onActivated(() -> live.stream().allMatch(HeldLease::hasEnded)));
   }
@@ -225,7 +236,7 @@ final class GroupRuntime {
       gate.awaitExit(ended.get(i));
       notifiedLeases.remove(ended.get(i));
     }
-    return toNotify.isEmpty() ? DONE : settings.listener().onRevoked(toNotify, cause);
+    return toNotify.isEmpty() ? DONE : listener.onRevoked(toNotify, cause);
   }
 
   /**

@@ -4,13 +4,16 @@ import io.baton.agent.AsyncShardListener;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.protocol.ReportedLocation;
+import io.baton.agent.replication.ReplicatedService;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The validated settings of one of an agent's groups, as collected by the builder.
  *
  * @param batched whether the listener takes several leases in one call
  * @param managed whether the program set SYNCING explicitly, and so manages readiness itself
+ * @param replicatedService the service whose data the members replicate, or null
  */
 public record GroupSettings(
     String group,
@@ -22,7 +25,8 @@ public record GroupSettings(
     ReportedLocation site,
     Readiness readiness,
     boolean managed,
-    HealthSettings health) {
+    HealthSettings health,
+    @Nullable ReplicatedService replicatedService) {
   public GroupSettings {
     metadata = Map.copyOf(metadata);
   }

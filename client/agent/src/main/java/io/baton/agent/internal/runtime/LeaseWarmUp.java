@@ -109,7 +109,8 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
         List.of(new InboundMessage.AssignedLease(0, 1, null, release)),
         null,
         List.of(),
-        true);
+        true,
+        null);
   }
 
   // ------------------------------------------------------------------ listener

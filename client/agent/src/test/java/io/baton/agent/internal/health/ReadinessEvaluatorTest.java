@@ -36,7 +36,7 @@ final class ReadinessEvaluatorTest {
       Readiness expected,
       String detail) {
     ReadinessEvaluator evaluator =
-        new ReadinessEvaluator(SYNCING, "", Verdict.HEALTHY, false)
+        new ReadinessEvaluator(SYNCING, "", Verdict.HEALTHY, false, Verdict.HEALTHY)
             .serviceReadiness(serviceReadiness, "service")
             .checks(new Verdict(checks, "checks"))
             .resyncing(resyncing);

@@ -314,7 +314,8 @@ class AgentCorePropertiesTest {
           List.copyOf(assignedLeases),
           null,
           List.of(),
-          acceptsReleasing);
+          acceptsReleasing,
+          null);
     }
 
     private void sendAssignment() {

@@ -240,7 +240,8 @@ final class CoreScript implements CoreEffects {
         List.of(assigned),
         null,
         checks,
-        acceptsReleasing);
+        acceptsReleasing,
+        null);
   }
 
   Assignment endedAssignment(Cause cause, AssignedLease... assigned) {
@@ -258,7 +259,8 @@ final class CoreScript implements CoreEffects {
         List.of(assigned),
         cause,
         List.of(),
-        acceptsReleasing);
+        acceptsReleasing,
+        null);
   }
 
   static AssignedLease hold(int slot, long epoch) {

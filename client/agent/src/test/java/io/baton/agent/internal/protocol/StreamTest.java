@@ -83,7 +83,8 @@ class StreamTest {
             List.of(hold(30)),
             null,
             List.of(),
-            false));
+            false,
+            null));
     assertThat(script.core.leases()).isEmpty();
   }
 
@@ -510,7 +511,8 @@ class StreamTest {
             List.of(stop(30)),
             null,
             List.of(),
-            false));
+            false,
+            null));
     assertThat(script.sent(OutboundMessage.Report.class))
         .allMatch(report -> report.stopped().isEmpty());
     script.onPassiveReturns(30);

@@ -82,7 +82,8 @@ class AgentEngineTest {
             Readiness.READY,
             false,
             new HealthSettings(
-                List.of(check), Map.of(), null, false, false, HealthSettings.CHILD_PROCESS));
+                List.of(check), Map.of(), null, false, false, HealthSettings.CHILD_PROCESS),
+            null);
     return new AgentSettings(
         List.of("nowhere:1"),
         List.of(group),

@@ -1,0 +1,180 @@
+package io.baton.agent.internal.replication;
+
+import io.baton.agent.internal.protocol.InSyncSet;
+import io.baton.agent.internal.protocol.ReplicationView;
+import io.baton.agent.replication.ReplicaStatus;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maintains the in-sync set for one epoch of a primary. Not thread-safe.
+ *
+ * <p>The invariant is that the service waits for every standby that the coordinators may consider
+ * in sync: the members of the committed set, and those of a proposal whose outcome is unknown.
+ *
+ * <ul>
+ *   <li>To add a standby, the service first starts waiting for it. The primary's next offset is a
+ *       barrier that covers all earlier writes. The standby is proposed once it has confirmed that.
+ *   <li>To remove a standby, the smaller set is committed first, and then the service stops
+ *       waiting.
+ * </ul>
+ */
+final class InSyncPlanner {
+  private static final long NO_BARRIER = Long.MAX_VALUE;
+
+  /** A standby that is being added. Its data ID is noted before its barrier is taken. */
+  private record Admission(String dataId, long barrier) {}
+
+  private final String self;
+  private final String dataId;
+  private final long epoch;
+  private final StandbyProgress progress = new StandbyProgress();
+  private final Map<String, Admission> admissions = new TreeMap<>();
+  private ReplicationView view;
+  private ReplicaStep.@Nullable SetStandbys inEffect;
+  private @Nullable InSyncSet proposal;
+  private long sequence;
+
+  InSyncPlanner(String self, String dataId, long epoch, ReplicationView view) {
+    this.self = self;
+    this.dataId = dataId;
+    this.epoch = epoch;
+    this.view = view;
+  }
+
+  void onView(ReplicationView next) {
+    if (next.inSync().epoch() > epoch) {
+      return; // A successor's set must never release this primary from waiting.
+    }
+    view = next;
+    if (proposal != null && next.inSync().confirms(proposal)) {
+      proposal = null;
+    }
+    if (!next.synchronous()) {
+      admissions.clear();
+    }
+  }
+
+  /** Stops waiting for all standbys, because the group no longer has replication. */
+  void onReplicationDisabled() {
+    proposal = null;
+    onView(ReplicationView.EMPTY);
+  }
+
+  /** Handles a probe in which the service was the primary. */
+  void onProbe(ReplicaStatus primary, long now) {
+    progress.onProbe(primary, now);
+    if (!view.synchronous()) {
+      return;
+    }
+    admissions
+        .entrySet()
+        .removeIf(
+            entry ->
+                holdsUpWrites(entry.getKey())
+                    || !entry.getValue().dataId().equals(view.dataIds().get(entry.getKey())));
+    if (proposal != null) {
+      return;
+    }
+    if (view.inSync().epoch() != epoch) {
+      propose(Map.of(), 0);
+      return;
+    }
+    takeBarriers(primary.offset());
+    beginAdmissions();
+    proposeChanges();
+  }
+
+  private void takeBarriers(long offset) {
+    Set<String> awaited = inEffect == null ? Set.of() : inEffect.synchronous();
+    admissions.replaceAll(
+        (standby, admission) ->
+            admission.barrier() == NO_BARRIER && awaited.contains(standby)
+                ? new Admission(admission.dataId(), offset)
+                : admission);
+  }
+
+  private void beginAdmissions() {
+    for (Map.Entry<String, String> copy : view.dataIds().entrySet()) {
+      String standby = copy.getKey();
+      if (view.followers().contains(standby)
+          && !view.inSync().members().containsKey(standby)
+          && progress.keepsUp(standby)) {
+        admissions.putIfAbsent(standby, new Admission(copy.getValue(), NO_BARRIER));
+      }
+    }
+  }
+
+  private void proposeChanges() {
+    Map<String, String> standbys = committedStandbys();
+    standbys.keySet().removeIf(this::holdsUpWrites);
+    long offset = view.inSync().offset();
+    for (Map.Entry<String, Admission> entry : admissions.entrySet()) {
+      long barrier = Math.max(offset, entry.getValue().barrier());
+      if (progress.hasReached(entry.getKey(), barrier)
+          && standbys.keySet().stream().allMatch(other -> progress.hasReached(other, barrier))) {
+        standbys.put(entry.getKey(), entry.getValue().dataId());
+        offset = barrier;
+      }
+    }
+    if (!standbys.equals(committedStandbys())) {
+      propose(standbys, offset);
+      admissions.keySet().removeAll(standbys.keySet());
+    }
+  }
+
+  private void propose(Map<String, String> standbys, long offset) {
+    Map<String, String> members = new TreeMap<>(standbys);
+    members.put(self, dataId);
+    proposal = new InSyncSet(epoch, ++sequence, members, offset);
+  }
+
+  private Map<String, String> committedStandbys() {
+    Map<String, String> standbys = new TreeMap<>(view.inSync().members());
+    standbys.remove(self);
+    return standbys;
+  }
+
+  private boolean holdsUpWrites(String standby) {
+    return progress.holdsUpWrites(standby, TimeUnit.MILLISECONDS.toNanos(view.syncTimeoutMillis()));
+  }
+
+  /** Returns the call that the service needs, or null if its standbys are set correctly. */
+  ReplicaStep.@Nullable SetStandbys pendingChange() {
+    Set<String> awaited = new TreeSet<>(admissions.keySet());
+    awaited.addAll(view.inSync().members().keySet());
+    if (proposal != null) {
+      awaited.addAll(proposal.members().keySet());
+    }
+    Set<String> all = new TreeSet<>(view.dataIds().keySet());
+    all.addAll(awaited);
+    all.remove(self);
+    awaited.remove(self);
+    ReplicaStep.SetStandbys needed = new ReplicaStep.SetStandbys(all, awaited);
+    return needed.equals(inEffect) ? null : needed;
+  }
+
+  /** Records which standbys the service has now, or null if a failure has left that unknown. */
+  void onStandbysSet(ReplicaStep.@Nullable SetStandbys applied) {
+    inEffect = applied;
+  }
+
+  /** Returns the proposal that the coordinators have yet to confirm, or null if there is none. */
+  @Nullable InSyncSet proposal() {
+    return proposal;
+  }
+
+  /** Returns whether the service has stopped waiting for the previous primary's standbys. */
+  boolean hasTakenOver() {
+    return (!view.synchronous() || view.inSync().epoch() == epoch) && pendingChange() == null;
+  }
+
+  /** Returns whether a standby is about to be added. */
+  boolean isAdmitting() {
+    return proposal == null && !admissions.isEmpty();
+  }
+}

@@ -1,0 +1,267 @@
+package io.baton.agent.internal.replication;
+
+import io.baton.agent.ActiveMember;
+import io.baton.agent.Lease;
+import io.baton.agent.health.Verdict;
+import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.concurrent.RuntimeThreads;
+import io.baton.agent.internal.protocol.ReplicaUpdate;
+import io.baton.agent.internal.protocol.ReplicationView;
+import io.baton.agent.replication.ReplicaStatus;
+import io.baton.agent.replication.ReplicatedService;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out the decisions of a {@link ReplicaTracker}, with one thread for the steps and one for
+ * following. Thread-safe.
+ *
+ * <p>The agent calls this class under its own lock. Neither the service nor the agent is therefore
+ * ever called under this object's monitor.
+ */
+public final class ReplicaDriver {
+  private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /**
+   * What the agent needs to know about the service.
+   *
+   * @param failure why the lease must be given up, or null if it need not
+   */
+  public record Snapshot(ReplicaUpdate update, Verdict verdict, @Nullable String failure) {}
+
+  private final String group;
+  private final ReplicatedService service;
+  private final ReplicaTracker tracker;
+  private final AsyncLog log;
+  private final Runnable onChange;
+  private @Nullable ServiceCall<?> step;
+  private @Nullable ServiceCall<?> follow;
+  private boolean promoted;
+  private boolean closed;
+
+  /**
+   * Creates a driver, which does nothing until {@link #start}.
+   *
+   * @param onChange called when the {@link #snapshot} may have changed
+   */
+  public ReplicaDriver(
+      String group, String member, ReplicatedService service, AsyncLog log, Runnable onChange) {
+    this.group = group;
+    this.service = service;
+    this.log = log;
+    this.onChange = onChange;
+    this.tracker =
+        new ReplicaTracker(
+            member, service.supportsSynchronousReplication(), service.probeInterval().toNanos());
+  }
+
+  public void start() {
+    RuntimeThreads.named("baton-probe-" + group).newThread(() -> repeat(this::runStep)).start();
+    RuntimeThreads.named("baton-follow-" + group).newThread(() -> repeat(this::runFollow)).start();
+  }
+
+  /** Handles an assignment. {@link #publish} must follow, outside the agent's lock. */
+  public synchronized void onView(@Nullable ReplicationView view) {
+    tracker.onView(view, System.nanoTime());
+    notifyAll();
+  }
+
+  public synchronized Snapshot snapshot() {
+    boolean failed = promoted && tracker.phase() == ReplicaPhase.FAILED;
+    return new Snapshot(tracker.update(), tracker.verdict(), failed ? tracker.failure() : null);
+  }
+
+  /** Interrupts the calls that are no longer needed, and lets the agent take a snapshot. */
+  public void publish() {
+    interruptObsoleteCalls();
+    onChange.run();
+  }
+
+  private void interruptObsoleteCalls() {
+    ServiceCall<?> obsoleteStep;
+    ServiceCall<?> obsoleteFollow;
+    synchronized (this) {
+      obsoleteStep = closed || tracker.phase() == ReplicaPhase.DEMOTING ? step : null;
+      obsoleteFollow = closed || tracker.isFollowObsolete() ? follow : null;
+      notifyAll();
+    }
+    if (obsoleteStep != null) {
+      obsoleteStep.interrupt();
+    }
+    if (obsoleteFollow != null) {
+      obsoleteFollow.interrupt();
+    }
+  }
+
+  /** Interrupts the running calls, and starts no others. */
+  public void close() {
+    synchronized (this) {
+      closed = true;
+    }
+    interruptObsoleteCalls();
+  }
+
+  // ------------------------------------------------------------------ role changes
+
+  /** Blocks until the service may be promoted. Throws if it must not. */
+  void prepare(Lease lease) throws InterruptedException {
+    synchronized (this) {
+      tracker.beginPromotion(lease.epoch(), System.nanoTime());
+    }
+    publish();
+    awaitPromotionPhase(lease);
+  }
+
+  /** Blocks until the promoted service acknowledges writes under its own in-sync set. */
+  void confirm(Lease lease) throws InterruptedException {
+    synchronized (this) {
+      tracker.onPromoted(System.nanoTime());
+      notifyAll();
+      awaitPromotionPhase(lease);
+      promoted = true;
+    }
+    publish();
+  }
+
+  private synchronized void awaitPromotionPhase(Lease lease) throws InterruptedException {
+    while (tracker.phase().isStarting() && lease.isHeld()) {
+      TimeUnit.NANOSECONDS.timedWait(this, RETRY_DELAY_NANOS);
+    }
+    lease.assertHeld();
+    if (tracker.phase() == ReplicaPhase.FAILED) {
+      throw new IllegalStateException(tracker.failure());
+    }
+  }
+
+  /** Interrupts the running step, and waits for it for at most the given time. */
+  void beginDemotion(long timeoutNanos) throws InterruptedException {
+    synchronized (this) {
+      promoted = false;
+      tracker.beginDemotion(System.nanoTime());
+    }
+    interruptObsoleteCalls();
+    long deadline = System.nanoTime() + timeoutNanos;
+    synchronized (this) {
+      awaitTime(() -> step == null ? Long.MIN_VALUE : deadline);
+    }
+  }
+
+  /** Blocks until the final offset, if there is one, has been passed to the agent. */
+  void endDemotion(boolean clean) {
+    synchronized (this) {
+      tracker.onDemoted(clean, System.nanoTime());
+      notifyAll();
+      try {
+        while (tracker.phase() == ReplicaPhase.FINISHING && !closed) {
+          wait();
+        }
+      } catch (InterruptedException outOfTime) {
+        tracker.onDemoted(false, System.nanoTime());
+        Thread.currentThread().interrupt();
+      }
+    }
+    publish();
+  }
+
+  // ------------------------------------------------------------------ the threads
+
+  private interface Iteration {
+    void run() throws InterruptedException;
+  }
+
+  private void repeat(Iteration iteration) {
+    while (!isClosed()) {
+      try {
+        iteration.run();
+      } catch (InterruptedException | RuntimeException | Error e) {
+        log.error("group " + group + ": unexpected error while driving the replicated service", e);
+        LockSupport.parkNanos(RETRY_DELAY_NANOS);
+      }
+    }
+  }
+
+  private synchronized boolean isClosed() {
+    return closed;
+  }
+
+  /** Waits until the supplied time, which may change meanwhile, or until the driver is closed. */
+  private synchronized void awaitTime(LongSupplier time) throws InterruptedException {
+    for (long now = System.nanoTime(); !closed && now < time.getAsLong(); now = System.nanoTime()) {
+      long until = time.getAsLong();
+      TimeUnit.NANOSECONDS.timedWait(this, until == Long.MAX_VALUE ? until : until - now);
+    }
+  }
+
+  private void runStep() throws InterruptedException {
+    ReplicaStep next;
+    ServiceCall<ReplicaStatus> call = new ServiceCall<>();
+    synchronized (this) {
+      awaitTime(tracker::nextStepAt);
+      if (closed) {
+        return;
+      }
+      next = Objects.requireNonNull(tracker.takeStep(System.nanoTime()));
+      step = call;
+    }
+    ReplicaStatus status = call.run(() -> perform(next));
+    synchronized (this) {
+      step = null;
+      if (status != null) {
+        tracker.onProbed(status, System.nanoTime());
+      } else {
+        tracker.onStepEnded(call.error(), System.nanoTime());
+      }
+    }
+    publish();
+    if (next instanceof ReplicaStep.SetStandbys) {
+      warnIfFailed(call, "cannot set the standbys");
+    } else if (next instanceof ReplicaStep.Demote) {
+      warnIfFailed(call, "cannot demote the service");
+    }
+  }
+
+  private @Nullable ReplicaStatus perform(ReplicaStep next) throws Exception {
+    if (next instanceof ReplicaStep.SetStandbys change) {
+      service.setStandbys(change.standbys(), change.synchronous());
+      return null;
+    } else if (next instanceof ReplicaStep.Demote) {
+      service.demoteUnexpectedPrimary();
+      return null;
+    }
+    return Objects.requireNonNull(service.probe(), "probe() returned null");
+  }
+
+  private void runFollow() throws InterruptedException {
+    ActiveMember primary;
+    ServiceCall<Void> call = new ServiceCall<>();
+    synchronized (this) {
+      awaitTime(tracker::nextFollowAt);
+      if (closed) {
+        return;
+      }
+      primary = Objects.requireNonNull(tracker.takeFollow(System.nanoTime()));
+      follow = call;
+    }
+    call.run(
+        () -> {
+          onChange.run();
+          service.follow(primary);
+          return null;
+        });
+    synchronized (this) {
+      follow = null;
+      tracker.onFollowEnded(call.error(), System.nanoTime());
+    }
+    publish();
+    warnIfFailed(call, "cannot follow " + primary.member());
+  }
+
+  private void warnIfFailed(ServiceCall<?> call, String what) {
+    if (call.error() != null && !call.wasInterrupted()) {
+      log.warn("group " + group + ": " + what + ": " + call.error());
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package io.baton.agent.internal.replication;
+
+import io.baton.agent.internal.protocol.ReplicaReport;
+import io.baton.agent.replication.ReplicaStatus;
+import io.baton.agent.replication.ReplicaStatus.ServiceRole;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The latest knowledge about the service, and the report made from it. Not thread-safe. */
+final class ReplicaObservation {
+  private static final int MAX_FAILED_PROBES = 3;
+  private static final ReplicaStatus UNKNOWN = ReplicaStatus.unavailable("probing the service");
+
+  private ReplicaStatus status = UNKNOWN;
+  private long sourceEpoch;
+  private long positionRequest;
+  private long finalEpoch;
+  private long finalOffset;
+  private Map<String, Long> standbyOffsets = Map.of();
+  private int failedProbes;
+  private String failure = "";
+  private ReplicaReport report = new ReplicaReport(1, "", 0, 0, false, 0, 0, 0, Map.of());
+
+  /**
+   * Records the result of a probe.
+   *
+   * @param members the known members; other consumers of the primary's log are not reported
+   */
+  void record(ReplicaStatus next, long source, Set<String> members) {
+    status = next;
+    sourceEpoch = source;
+    standbyOffsets = new TreeMap<>(next.standbyOffsets());
+    standbyOffsets.keySet().retainAll(members);
+    if (next.role() == ServiceRole.PRIMARY && !next.ready()) {
+      recordFailure(notReadyReason());
+    } else {
+      failedProbes = 0;
+    }
+  }
+
+  void recordFailure(String reason) {
+    failedProbes = Math.min(failedProbes + 1, MAX_FAILED_PROBES);
+    failure = reason;
+  }
+
+  /** Discards the position, because the service may have changed since it was observed. */
+  void invalidate() {
+    status = UNKNOWN;
+    sourceEpoch = 0;
+    standbyOffsets = Map.of();
+  }
+
+  /** Marks the recorded position as the response to a request for fresh positions. */
+  void respondTo(long request) {
+    positionRequest = request;
+  }
+
+  /** Marks the recorded offset as the end of an epoch. */
+  void markFinal(long epoch) {
+    finalEpoch = epoch;
+    finalOffset = status.offset();
+  }
+
+  ReplicaStatus status() {
+    return status;
+  }
+
+  /** Returns why the service counts as unhealthy, or null if it does not. */
+  @Nullable String persistentFailure() {
+    return failedProbes == MAX_FAILED_PROBES ? failure : null;
+  }
+
+  String notReadyReason() {
+    return status.detail().isEmpty() ? "the service is not ready" : status.detail();
+  }
+
+  /** Returns the report, with a new sequence number if it has changed. */
+  ReplicaReport report() {
+    if (!report.equals(build(report.sequence()))) {
+      report = build(report.sequence() + 1);
+    }
+    return report;
+  }
+
+  private ReplicaReport build(long sequence) {
+    return new ReplicaReport(
+        sequence,
+        status.dataId(),
+        status.offset(),
+        sourceEpoch,
+        status.following(),
+        positionRequest,
+        finalEpoch,
+        finalOffset,
+        standbyOffsets);
+  }
+}

@@ -1,0 +1,302 @@
+package io.baton.agent.internal.replication;
+
+import io.baton.agent.ActiveMember;
+import io.baton.agent.health.Verdict;
+import io.baton.agent.internal.protocol.ReplicaUpdate;
+import io.baton.agent.internal.protocol.ReplicationView;
+import io.baton.agent.replication.ReplicaStatus;
+import io.baton.agent.replication.ReplicaStatus.ServiceRole;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what the agent asks of a replicated service, and what it reports about the service. It
+ * has no clock, I/O or threads, and is not thread-safe. Times are in nanoseconds.
+ *
+ * <p>The caller runs the {@linkplain #takeStep steps} one at a time, and {@linkplain #takeFollow
+ * follow calls} beside them. After every input, it passes {@link #update} and {@link #verdict} to
+ * the protocol core together. It runs the listener in the phases PROMOTING and DEMOTING.
+ */
+public final class ReplicaTracker {
+  /** The probe interval while a decision waits for the result. */
+  private static final long FAST_PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** How long fast probes last while the slot is free. */
+  private static final long ELECTION_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private static final long NEVER = Long.MAX_VALUE;
+  private static final long NOW = Long.MIN_VALUE;
+
+  private final String self;
+  private final boolean supportsSynchronous;
+  private final long intervalNanos;
+  private final FollowPlanner follow = new FollowPlanner();
+  private final ReplicaObservation observation = new ReplicaObservation();
+  private ReplicationView view = ReplicationView.EMPTY;
+  private String misconfiguration = "";
+  private @Nullable PrimaryTerm term;
+  private @Nullable ReplicaStep running;
+  private long positionRequest;
+  private long electionEndsAt = NOW;
+  private long probeAt = NOW;
+
+  /** Whether a failed step has to wait for the next probe before it is repeated. */
+  private boolean backingOff;
+
+  /** Whether the running probe began before the latest change, so that its result is discarded. */
+  private boolean probeOutdated;
+
+  /** Whether a probe has ended since the service was last told to follow or to change its role. */
+  private boolean probed;
+
+  public ReplicaTracker(String self, boolean supportsSynchronous, long intervalNanos) {
+    this.self = self;
+    this.supportsSynchronous = supportsSynchronous;
+    this.intervalNanos = intervalNanos;
+  }
+
+  /** Handles an assignment. The view is null if the group has no replication. */
+  public void onView(@Nullable ReplicationView next, long now) {
+    view = Objects.requireNonNullElse(next, ReplicationView.EMPTY);
+    misconfiguration = findMisconfiguration(next);
+    if (view.positionRequest() != 0 && view.positionRequest() != positionRequest) {
+      positionRequest = view.positionRequest();
+      electionEndsAt = now + ELECTION_NANOS;
+      probeAgain();
+    }
+    if (term != null && next == null) {
+      term.inSync().onReplicationDisabled();
+    } else if (term != null) {
+      term.inSync().onView(supportsSynchronous ? view : ReplicationView.EMPTY);
+    }
+    advance(now);
+  }
+
+  private String findMisconfiguration(@Nullable ReplicationView next) {
+    if (next == null) {
+      return "the service replicates data, so its group needs the setting \"replication\"";
+    }
+    return next.synchronous() && !supportsSynchronous
+        ? "the service does not support \"replication: synchronous\""
+        : "";
+  }
+
+  // ------------------------------------------------------------------ role changes
+
+  /** Begins a lease. The phase becomes PROMOTING or FAILED once the steps have run. */
+  public void beginPromotion(long epoch, long now) {
+    String chosen = view.dataIds().getOrDefault(self, observation.status().dataId());
+    term = new PrimaryTerm(self, epoch, chosen, view);
+    enter(ReplicaPhase.PREPARING, now);
+  }
+
+  /** Handles the return of {@code onActive}. The phase becomes PRIMARY or FAILED later. */
+  public void onPromoted(long now) {
+    PrimaryTerm current = Objects.requireNonNull(term);
+    follow.setSource(current.epoch(), current.dataId());
+    enter(ReplicaPhase.CONFIRMING, now);
+  }
+
+  /** Ends the lease, in any phase. A step that is still running should be interrupted. */
+  public void beginDemotion(long now) {
+    if (phase() == ReplicaPhase.PROMOTING) {
+      follow.setSource(0, ""); // A failed promotion may have written to the log.
+    }
+    enter(ReplicaPhase.DEMOTING, now);
+  }
+
+  /**
+   * Handles the return of {@code onPassive}. The stop may be reported once the phase is PASSIVE.
+   *
+   * @param clean whether the service was demoted in an orderly way, and so has a final offset
+   */
+  public void onDemoted(boolean clean, long now) {
+    observation.invalidate();
+    enter(clean ? ReplicaPhase.FINISHING : ReplicaPhase.PASSIVE, now);
+  }
+
+  private void enter(ReplicaPhase next, long now) {
+    if (term != null) {
+      term.enter(next);
+    }
+    probed = false;
+    probeAgain();
+    advance(now);
+  }
+
+  private void probeAgain() {
+    probeOutdated = true;
+    probeAt = NOW;
+  }
+
+  private void advance(long now) {
+    if (term != null && running == null) {
+      term.advance();
+    }
+    if (phase() == ReplicaPhase.PASSIVE) {
+      term = null;
+    }
+    ActiveMember primary = view.primary();
+    boolean follows = term == null && primary != null && !primary.member().equals(self);
+    follow.setPrimary(follows ? primary : null, now);
+  }
+
+  // ------------------------------------------------------------------ steps
+
+  /** Returns when {@link #takeStep} has a step, or {@code Long.MAX_VALUE} if it needs an input. */
+  public long nextStepAt() {
+    if (running != null
+        || follow.isObsolete()
+        || !(phase().verifiesRole() || phase().isDemoted())) {
+      return NEVER;
+    }
+    return pendingChange() != null ? NOW : probeAt;
+  }
+
+  /** Returns the step to run now, or null if none is due. */
+  public @Nullable ReplicaStep takeStep(long now) {
+    if (now < nextStepAt()) {
+      return null;
+    }
+    ReplicaStep change = pendingChange();
+    running = change != null ? change : new ReplicaStep.Probe();
+    probeOutdated = false;
+    return running;
+  }
+
+  private @Nullable ReplicaStep pendingChange() {
+    if (backingOff) {
+      return null;
+    } else if (isUnexpectedPrimary()) {
+      return follow.isRunning() ? null : new ReplicaStep.Demote();
+    }
+    return term == null ? null : term.pendingChange();
+  }
+
+  private boolean isUnexpectedPrimary() {
+    return phase().isDemoted() && observation.status().role() == ServiceRole.PRIMARY;
+  }
+
+  /** Handles the result of a probe. */
+  public void onProbed(ReplicaStatus status, long now) {
+    if (!probeOutdated) {
+      if (term == null && status.role() == ServiceRole.PRIMARY) {
+        follow.setSource(0, ""); // The service may have accepted writes of its own.
+      }
+      if (term == null && !follow.isRunning()) {
+        follow.onProbe(status, now);
+        observation.respondTo(positionRequest);
+      }
+      observation.record(status, follow.sourceEpochOf(status), view.dataIds().keySet());
+      if (term != null) {
+        if (term.isFinal(status)) {
+          observation.markFinal(term.epoch());
+        }
+        term.onProbe(status, now);
+      }
+      scheduleProbe(now);
+    }
+    running = null;
+    advance(now);
+  }
+
+  /**
+   * Handles the end of any step other than a successful probe.
+   *
+   * @param error the reason why the step failed, or null if it succeeded
+   */
+  public void onStepEnded(@Nullable String error, long now) {
+    if (running instanceof ReplicaStep.SetStandbys step) {
+      if (term != null) {
+        term.onStandbysSet(step, error);
+      }
+      backingOff = error != null;
+    } else if (running instanceof ReplicaStep.Demote) {
+      backingOff = true;
+    } else if (!probeOutdated) {
+      onProbeFailed("the probe failed: " + error, now);
+    }
+    running = null;
+    advance(now);
+  }
+
+  private void onProbeFailed(String reason, long now) {
+    observation.recordFailure(reason);
+    if (term == null) {
+      observation.invalidate();
+    } else {
+      term.onProbeFailed(observation.persistentFailure() != null, reason);
+    }
+    scheduleProbe(now);
+  }
+
+  private void scheduleProbe(long now) {
+    boolean fast =
+        term != null ? term.awaitsProbe() : view.positionRequest() != 0 && now < electionEndsAt;
+    probeAt = now + (fast ? Math.min(FAST_PROBE_NANOS, intervalNanos) : intervalNanos);
+    probed = true;
+    backingOff = false;
+  }
+
+  // ------------------------------------------------------------------ following
+
+  /** Returns when a follow call is due, or {@code Long.MAX_VALUE} if that needs an input. */
+  public long nextFollowAt() {
+    return probed && !isUnexpectedPrimary() ? follow.dueAt() : NEVER;
+  }
+
+  /** Returns the primary to follow now, or null if no call is due. */
+  public @Nullable ActiveMember takeFollow(long now) {
+    return now < nextFollowAt() ? null : follow.begin();
+  }
+
+  /** Returns whether the running follow call must be interrupted. */
+  public boolean isFollowObsolete() {
+    return follow.isObsolete() || (follow.isRunning() && isUnexpectedPrimary());
+  }
+
+  /** Handles the end of a follow call, with a null error for success. */
+  public void onFollowEnded(@Nullable String error, long now) {
+    follow.end(error, now);
+    probed = false;
+    probeAgain();
+  }
+
+  // ------------------------------------------------------------------ results
+
+  public ReplicaPhase phase() {
+    return term == null ? ReplicaPhase.PASSIVE : term.phase();
+  }
+
+  /** Returns the reason for the phase FAILED. */
+  public String failure() {
+    return term == null ? "" : term.failure();
+  }
+
+  /** Returns what to report to the coordinators. */
+  public ReplicaUpdate update() {
+    return new ReplicaUpdate(observation.report(), term == null ? null : term.inSync().proposal());
+  }
+
+  /** Returns the service's part of the member's readiness. UNKNOWN stands for SYNCING. */
+  public Verdict verdict() {
+    String failure = observation.persistentFailure();
+    if (!misconfiguration.isEmpty()) {
+      return new Verdict(Verdict.State.ILL, misconfiguration);
+    } else if (isUnexpectedPrimary()) {
+      return new Verdict(Verdict.State.ILL, "the service is a primary without a lease");
+    } else if (failure != null) {
+      return new Verdict(Verdict.State.ILL, failure);
+    } else if (term != null) {
+      return Verdict.HEALTHY;
+    }
+    String following = follow.describe();
+    if (probed && observation.status().ready() && !follow.isRunning() && !follow.isPending()) {
+      // A replica that cannot follow stays a candidate, because the primary may be at fault.
+      return new Verdict(Verdict.State.WELL, following);
+    }
+    return new Verdict(
+        Verdict.State.UNKNOWN, following.isEmpty() ? observation.notReadyReason() : following);
+  }
+}
