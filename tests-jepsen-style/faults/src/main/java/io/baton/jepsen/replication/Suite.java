@@ -21,12 +21,22 @@ record Suite(
       case "postgres" -> postgres(Configuration.ALL);
       case "stale-standby" -> postgres(List.of(new Configuration(true, 2)));
       case "random" -> postgres(List.of(new Configuration(true, 2), new Configuration(true, 3)));
+      case "redis" -> redis();
       default -> throw new IllegalArgumentException("unknown trial " + trial);
     };
   }
 
   private static Suite postgres(List<Configuration> configurations) {
     return new Suite(new Postgres(), "patroni", PatroniManager::new, configurations, Fault.COMMON);
+  }
+
+  private static Suite redis() {
+    return new Suite(
+        new Redis(),
+        "sentinel",
+        (testbed, name, configuration, machines) -> new SentinelManager(testbed, name, machines),
+        List.of(new Configuration(false, 2), new Configuration(false, 3)),
+        RedisFaults.ALL);
   }
 
   FailoverManager.Factory factory(String system) {

@@ -1,0 +1,285 @@
+package io.baton.jepsen.recipe;
+
+import static io.baton.jepsen.recipe.RedisNode.eventually;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the actions of the Redis recipe against real servers. Requires redis-server. */
+@Tag("long")
+@Timeout(180)
+final class RedisRecipeIT {
+  private static final String AOF = "appendonly yes\nappendfsync always";
+
+  private final List<RedisNode> nodes = new ArrayList<>();
+  @TempDir Path directory;
+
+  @AfterEach
+  void stopServers() {
+    nodes.forEach(RedisNode::close);
+  }
+
+  @Test
+  void aPrimaryRestartsReadOnlyWithANewDataIdEvenAfterConfigRewrite() throws Exception {
+    RedisNode node = primary();
+    String dataId = node.run("probe").get("data");
+    node.request("CONFIG SET replica-read-only no");
+    assertThat(node.request("CONFIG REWRITE")).isEqualTo("OK");
+
+    node.crashAndRestart();
+
+    assertThat(node.request("SET key other")).startsWith("READONLY");
+    assertThat(node.run("probe"))
+        .containsEntry("role", "replica")
+        .doesNotContainEntry("data", dataId)
+        .doesNotContainKey("following");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRestartedPrimaryDoesNotWipeAReplicaThatReconnects(boolean oldSnapshot) throws Exception {
+    RedisNode primary = primary();
+    RedisNode replica = node().start().follow(primary);
+    if (oldSnapshot) {
+      primary.request("SAVE");
+    }
+    primary.request("SET key latest");
+    replica.awaitValue("key", "latest");
+
+    primary.crashAndRestart();
+    eventually(() -> primary.request("INFO commandstats").contains("cmdstat_psync"));
+
+    assertThat(primary.request("INFO stats")).contains("sync_full:0");
+    assertThat(replica.failureOf("follow")).contains("is not a primary");
+    assertThat(replica.request("GET key")).isEqualTo("latest");
+    assertThat(replica.offset()).isGreaterThan(primary.offset());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"appendonly no", AOF})
+  void afterAllRestartThePrimaryOutranksAStaleAndAnEmptyCopy(String persistence) throws Exception {
+    RedisNode primary = primary(persistence);
+    RedisNode stale = node(persistence).start().follow(primary);
+    awaitAppendOnlyFile(stale);
+    stale.crashAndRestart();
+    primary.request("SET key latest");
+    primary.request("SAVE");
+
+    primary.crashAndRestart();
+
+    long offset = primary.offset();
+    assertThat(stale.offset()).isLessThan(offset).isGreaterThan(node().start().offset());
+    primary.run("promote");
+    assertThat(primary.offset()).isGreaterThanOrEqualTo(offset);
+    assertThat(stale.follow(primary).offset()).isGreaterThanOrEqualTo(offset);
+  }
+
+  @Test
+  void theOffsetOfAPrimaryWithoutReplicasCountsItsWrites() throws Exception {
+    RedisNode primary = primary("repl-diskless-sync-delay 5");
+    long before = primary.offset();
+
+    primary.request("SET key " + "x".repeat(100));
+
+    assertThat(primary.offset()).isGreaterThan(before + 100);
+  }
+
+  @Test
+  void aStalledReplicaReachesTheFinalOffsetAfterTheDemotion() throws Exception {
+    RedisNode first = primary("repl-ping-replica-period 1");
+    RedisNode second = node().start().follow(first);
+    first.request("SET key streaming");
+    second.awaitValue("key", "streaming");
+    second.server().freeze();
+    // These 30 MB exceed the socket buffers and the backlog.
+    first.request("EVAL redis.call('SET','large',string.rep('x',3e7)) 0");
+    first.request("SET key last");
+
+    first.run("demote");
+    long finalOffset = first.offset();
+    assertThat(first.request("SET key rejected")).startsWith("READONLY");
+    second.server().releaseAll();
+
+    eventually(() -> second.offset() == finalOffset);
+    eventually(() -> second.request("INFO").matches("(?s).*master_last_io_seconds_ago:[2-9].*"));
+    assertThat(first.offset()).as("the offset after a PING period").isEqualTo(finalOffset);
+    second.run("promote");
+    assertThat(second.offset()).isGreaterThanOrEqualTo(finalOffset);
+    assertThat(second.request("GET key")).isEqualTo("last");
+    assertThat(first.follow(second).run("probe")).containsEntry("following", "yes");
+    assertThat(second.request("INFO stats")).contains("sync_full:0");
+    assertThat(first.savedCopies()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PING", "SUBSCRIBE channel"})
+  void aDemotionDisconnectsClients(String command) throws Exception {
+    RedisNode primary = primary();
+    try (Socket client = new Socket(InetAddress.getLoopbackAddress(), primary.port())) {
+      client.setSoTimeout(30_000);
+      client.getOutputStream().write((command + "\r\n").getBytes(US_ASCII));
+      assertThat(client.getInputStream().read()).isPositive();
+
+      primary.run("demote");
+
+      assertThat(client.getInputStream().readAllBytes()).endsWith('\n');
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"replica-serve-stale-data no", AOF})
+  void divergedDataIsSavedOnceDespiteRetriesAndRestarts(String setting) throws Exception {
+    RedisNode former = primary(setting);
+    RedisNode successor = node().start().follow(former);
+    successor.run("promote");
+    former.request("SET key unique");
+    former.run("demote");
+    successor.request("ACL SETUSER default -psync -sync");
+
+    assertThat(former.withPrimary(successor).failureOf("follow")).contains("does not replicate");
+    former.crashAndRestart();
+    successor.request("ACL SETUSER default +@all");
+    former.follow(successor);
+
+    assertThat(former.request("GET key")).isEqualTo("value");
+    assertThat(former.savedCopies()).hasSize(1);
+    RedisNode restored = node();
+    Files.copy(former.savedCopies().get(0), restored.directory.resolve("dump.rdb"));
+    assertThat(restored.start().request("GET key")).isEqualTo("unique");
+  }
+
+  @Test
+  void aReplicaThatRestartsFromItsAppendOnlyFileSavesNoCopy() throws Exception {
+    RedisNode primary = primary();
+    RedisNode replica = node(AOF).start().follow(primary);
+    awaitAppendOnlyFile(replica);
+
+    replica.crashAndRestart();
+
+    assertThat(replica.request("GET key")).isEqualTo("value");
+    assertThat(replica.follow(primary).savedCopies()).isEmpty();
+  }
+
+  @Test
+  void dataThatCannotBeSavedIsReplacedOnlyOnRequest() throws Exception {
+    RedisNode former = primary("save 3600 1");
+    former.request("SET key unique");
+    former.run("demote");
+    Path obstacle = Files.createDirectory(former.directory.resolve("dump.rdb"));
+
+    assertThat(former.withPrimary(primary()).failureOf("follow")).contains("cannot save");
+    assertThat(former.request("GET key")).isEqualTo("unique");
+    assertThat(former.run("probe")).doesNotContainKey("ready");
+
+    Files.delete(obstacle);
+    former.environment.put("BATON_REDIS_KEEP_DATA", "no");
+    former.run("follow");
+    assertThat(former.savedCopies()).isEmpty();
+  }
+
+  @Test
+  void aLoadingServerIsNotReadyAndHasNoPosition() throws Exception {
+    RedisNode node = primary("rdbcompression no");
+    node.request("-r 5000 EVAL redis.call('SET',redis.call('INCR','n'),string.rep('x',1024)) 0");
+    node.request("SAVE");
+    node.close();
+    node.configure("key-load-delay 50000", "loading-process-events-interval-bytes 1024");
+
+    node.launch();
+    eventually(() -> node.run("probe").get("role").equals("replica"));
+
+    assertThat(node.run("probe")).containsOnlyKeys("role", "detail");
+  }
+
+  @Test
+  void actionsFailOnErrorRepliesAndOnAFrozenServer() throws Exception {
+    RedisNode node = primary();
+    node.request("ACL SETUSER default -replicaof");
+    assertThat(node.failureOf("demote")).contains("NOPERM");
+
+    node.server().freeze();
+    assertThat(node.failureOf("probe")).contains("no response");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"s3cret \\\"$x' \\\\ \\x41\"", "'s3cret \\' \"\\n'", "s3cret#*"})
+  void requirepassInAnIncludedFileIsEnoughToReplicate(String password) throws Exception {
+    Files.writeString(directory.resolve("auth.conf"), "RequirePass " + password);
+    RedisNode replica = node("include ../auth*.conf").start();
+
+    replica.follow(primary("include ../auth.conf")).awaitValue("key", "value");
+
+    replica.environment.put("REDISCLI_AUTH", "wrong-s3cret");
+    assertThat(replica.failureOf("probe")).contains("WRONGPASS").doesNotContain("s3cret");
+  }
+
+  @Test
+  void anAclUserNeedsOnlyTheDocumentedCommands() throws Exception {
+    String user =
+        "user baton on >s3cret +info +ping +role +replicaof +client|kill +config|get +config|set"
+            + " +bgsave +sync +psync +replconf";
+    RedisNode first = node("user default off", user);
+    RedisNode second = node("user default off", user);
+    for (RedisNode node : nodes) {
+      node.environment.put("BATON_REDIS_USER", "baton");
+      node.environment.put("REDISCLI_AUTH", "s3cret");
+      node.start();
+    }
+
+    first.run("promote");
+    second.follow(first);
+    first.run("demote");
+    second.run("promote");
+
+    assertThat(first.follow(second).run("probe")).containsEntry("following", "yes");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cluster-enabled yes, cluster mode",
+    "dir missing, missing or not writable",
+    "include redis.conf, includes itself",
+    "rename-command CONFIG hidden, needs the command CONFIG"
+  })
+  void checkRejectsAnUnusableConfiguration(String setting, String message) throws Exception {
+    assertThat(node(setting).failureOf("check")).contains(message);
+  }
+
+  @Test
+  void checkRejectsAPortOnWhichAServerAlreadyListens() throws Exception {
+    assertThat(node().start().failureOf("check")).contains("another server listens");
+  }
+
+  private static void awaitAppendOnlyFile(RedisNode node) {
+    eventually(
+        () -> !node.request("INFO").matches("(?s).*aof_rewrite_(in_progress|scheduled):1.*"));
+  }
+
+  private RedisNode node(String... settings) throws Exception {
+    RedisNode node = new RedisNode(directory.resolve("node " + nodes.size()));
+    nodes.add(node);
+    node.configure(settings);
+    return node;
+  }
+
+  private RedisNode primary(String... settings) throws Exception {
+    RedisNode node = node(settings).start();
+    node.run("promote");
+    assertThat(node.request("SET key value")).isEqualTo("OK");
+    return node;
+  }
+}
