@@ -179,6 +179,7 @@ final class ReplicationCommandsTest {
   private Group group() {
     return Group.newBuilder()
         .setName("db")
+        .setSpec(GroupSpec.newBuilder().setMinActive(1))
         .setMembersPresent(1)
         .setReplication(replication)
         .build();

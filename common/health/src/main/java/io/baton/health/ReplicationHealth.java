@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rules by which the CLI, the status page and the metrics assess a group's replicated data.
- * They find nothing in a group without replication.
+ * The rules by which the admin client, the CLI and the status page assess a group's replicated
+ * data. They find nothing in a group without replication.
  */
 public final class ReplicationHealth {
   private ReplicationHealth() {}
@@ -57,12 +57,16 @@ public final class ReplicationHealth {
    * @param target the requested successor, or an empty string for any
    */
   public static Optional<String> catchUp(GroupReplication replication, String target) {
-    if (!replication.hasFinalOffset()) {
+    List<Replica> successors =
+        standbys(replication).stream()
+            .filter(replica -> target.isEmpty() || replica.getMember().equals(target))
+            .toList();
+    if (!replication.hasFinalOffset()
+        || successors.stream().anyMatch(replica -> replica.hasLag() && replica.getLag() == 0)) {
       return Optional.empty();
     }
     List<String> positions =
-        standbys(replication).stream()
-            .filter(replica -> target.isEmpty() || replica.getMember().equals(target))
+        successors.stream()
             .map(replica -> replica.getMember() + " is at " + replica.getOffset())
             .toList();
     return Optional.of(

@@ -19,10 +19,12 @@ final class GroupMeters {
 
   private final KeyedMeters<GroupStatsCollector> totals;
   private final KeyedMeters<GroupStats> groups;
+  private final KeyedMeters<ReplicationStats> replication;
 
   GroupMeters(MeterGroup meters) {
     this.totals = KeyedMeters.single(meters, GroupMeters::registerTotals);
     this.groups = KeyedMeters.byLabel("group", meters, GroupMeters::registerGroup);
+    this.replication = KeyedMeters.byLabel("group", meters, GroupMeters::registerReplication);
   }
 
   /**
@@ -30,9 +32,14 @@ final class GroupMeters {
    */
   void update(Optional<GroupStatsCollector> groupStats, long nowMillis) {
     totals.update(groupStats);
-    groups.update(
-        groupStats.map(all -> all.mostUrgent(MAX_GROUPS, nowMillis)).orElse(List.of()).stream()
-            .collect(Collectors.toMap(GroupStats::name, group -> group)));
+    List<GroupStats> urgent =
+        groupStats.map(all -> all.mostUrgent(MAX_GROUPS, nowMillis)).orElse(List.of());
+    groups.update(urgent.stream().collect(Collectors.toMap(GroupStats::name, group -> group)));
+    replication.update(
+        urgent.stream()
+            .filter(group -> group.replication().isPresent())
+            .collect(
+                Collectors.toMap(GroupStats::name, group -> group.replication().orElseThrow())));
   }
 
   private static void registerTotals(MeterGroup meters, Supplier<GroupStatsCollector> all) {
@@ -102,5 +109,28 @@ final class GroupMeters {
         "Time at which the group's last failover completed, or 0 if there was none since this"
             + " coordinator started.",
         () -> group.get().failovers().lastMillis() / 1000.0);
+  }
+
+  private static void registerReplication(MeterGroup meters, Supplier<ReplicationStats> stats) {
+    meters.flag(
+        "baton_group_synchronous",
+        "Whether the group's replication is synchronous.",
+        () -> stats.get().synchronous());
+    meters.gauge(
+        "baton_group_in_sync_standbys",
+        "Standbys that have every acknowledged write.",
+        () -> stats.get().inSync());
+    meters.gauge(
+        "baton_group_standbys_not_following",
+        "Standbys that do not replicate from the current primary.",
+        () -> stats.get().notFollowing());
+    meters.gauge(
+        "baton_group_min_lag",
+        "Lag of the best standby, or infinity if no standby has a known lag.",
+        () -> stats.get().minLag());
+    meters.gauge(
+        "baton_group_max_lag",
+        "Highest known lag of a standby, or 0 if there is none.",
+        () -> stats.get().maxLag());
   }
 }

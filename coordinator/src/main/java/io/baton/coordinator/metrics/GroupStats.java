@@ -41,7 +41,8 @@ record GroupStats(
     int standbys,
     boolean paused,
     boolean flapping,
-    GroupFailovers failovers) {
+    GroupFailovers failovers,
+    Optional<ReplicationStats> replication) {
 
   /**
    * Computes the statistics of a group, in time proportional to its number of members and slots.
@@ -84,7 +85,8 @@ record GroupStats(
         GroupHealth.standbys(mode.isSharded(), mode.hasSlotPerMember(), held, candidates),
         info.operating().pause() != null || state.cluster().pause() != null,
         info.operating().isFlapping(),
-        failovers);
+        failovers,
+        ReplicationStats.of(group));
   }
 
   boolean lacksActive() {

@@ -95,6 +95,7 @@ final class GroupStatsCollector {
     FAILED_OVER,
     HANDOVER_WAITING,
     WITHOUT_STANDBY,
+    STANDBY_NOT_FOLLOWING,
     PAUSED,
     HEALTHY
   }
@@ -118,6 +119,9 @@ final class GroupStatsCollector {
     }
     if (group.standbys() == 0 && group.active() > 0) {
       return Urgency.WITHOUT_STANDBY;
+    }
+    if (group.replication().filter(stats -> stats.notFollowing() > 0).isPresent()) {
+      return Urgency.STANDBY_NOT_FOLLOWING;
     }
     return group.paused() ? Urgency.PAUSED : Urgency.HEALTHY;
   }

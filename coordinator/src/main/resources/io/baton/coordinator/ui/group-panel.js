@@ -62,7 +62,7 @@ function draw(name, loaded) {
         loaded.members.map((member) => memberRow(group, member, loaded))),
     loaded.next && h('p', { class: 'muted' }, `Showing the first ${MAX_MEMBERS} members. To list all: `, h('code', null, `baton members ${name}`)),
     !mayOperate && movable && h('p', { class: 'muted' }, 'You have read-only access. To switch over: ', h('code', null, `baton switchover ${name}`)),
-    ...replicationSection(loaded.replication),
+    ...replicationSection(loaded.replication, loaded.members),
     h('h3', null, 'Recent events'),
     loaded.events.length === 0 && h('p', { class: 'muted' }, 'No recent events. For older events: ', h('code', null, `baton history ${name}`)),
     h('ul', { class: 'rows' }, loaded.events.map(eventLine)),

@@ -6,10 +6,10 @@ import { enumLabel, number } from './words.js';
 
 export const loadReplication = (name) => read('GetGroup', { name });
 
-export function replicationSection({ group: { replication, leases = [], heldBack = [] } = {} }) {
+export function replicationSection({ group: { replication, leases = [], heldBack = [] } = {} }, members) {
   if (!replication) return [];
   const { mode, primary, offset = 0, replicas = [] } = replication;
-  const context = { primary, holder: leases[0]?.member, unverified: heldBack.some(({ rule }) => rule === 'DATA_UNVERIFIED') };
+  const context = { primary, members, holder: leases[0]?.member, unverified: heldBack.some(({ rule }) => rule === 'DATA_UNVERIFIED') };
   return [
     h('h3', null, 'Replication'),
     h('p', { class: 'muted' }, `${enumLabel(mode)} · ${primary ? `latest primary ${primary} at offset ${number(offset)}` : 'no primary yet'}`),
@@ -33,9 +33,9 @@ function statePill({ inSync, following }) {
 }
 
 /** Uses the same rules as "baton explain". */
-function loss({ member, inSync, lag }, { primary, unverified }) {
+function loss({ member, inSync, lag }, { primary, members, unverified }) {
   if (unverified) return 'an unknown amount: the records may be stale';
-  if (inSync) return 'no acknowledged write';
+  if (inSync && members.find(({ id }) => id === member)?.excludedBy !== 'NOT_IN_SYNC') return 'no acknowledged write';
   if (!primary) return 'any data that only other members have';
   if (lag === undefined) return `possibly everything: no known history in common with ${primary}`;
   if (Number(lag) > 0) return `its lag, and any writes since the last report of ${primary}`;

@@ -108,7 +108,8 @@ final class MeasuredNode implements ReplicatedLog {
     for (String line : registry.scrape().lines().filter(l -> !l.startsWith("#")).toList()) {
       int space = line.lastIndexOf(' ');
       values.put(
-          line.substring(0, space).replace("\"", ""), Double.valueOf(line.substring(space + 1)));
+          line.substring(0, space).replace("\"", ""),
+          Double.valueOf(line.substring(space + 1).replace("+Inf", "Infinity")));
     }
     return values;
   }

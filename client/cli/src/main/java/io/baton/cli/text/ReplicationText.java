@@ -133,7 +133,13 @@ public final class ReplicationText {
     if (isUnverified(response)) {
       return "an unknown amount: the records may be stale";
     }
-    if (replica.getInSync()) {
+    // The rule also excludes a member of the set whose offset has gone back.
+    boolean excluded =
+        response.getCandidatesList().stream()
+            .anyMatch(
+                c ->
+                    c.getMember().equals(replica.getMember()) && c.getRule().equals("NOT_IN_SYNC"));
+    if (replica.getInSync() && !excluded) {
       return "no acknowledged write";
     }
     if (primary.isEmpty()) {

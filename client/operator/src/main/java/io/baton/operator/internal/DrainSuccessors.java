@@ -55,7 +55,8 @@ final class DrainSuccessors {
       boolean succeeded =
           GroupHealth.activeLeases(group).stream()
               .anyMatch(lease -> !lease.getMember().equals(ended.getMember()));
-      if (succeeded || !group.hasReplication() || group.getDeleting()) {
+      boolean canReturn = group.hasReplication() && group.getSpec().getMinActive() > 0;
+      if (succeeded || !canReturn || group.getDeleting()) {
         endedLeases.remove(ended.getGroup());
       } else {
         pending.put(ended.getGroup(), group);
