@@ -12,10 +12,30 @@
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
+      <directory>src/main/dist/recipes</directory>
+      <outputDirectory>recipes</outputDirectory>
+      <fileMode>0755</fileMode>
+      <includes>
+        <include>*</include>
+      </includes>
+      <excludes>
+        <exclude>*.*</exclude>
+      </excludes>
+    </fileSet>
+    <fileSet>
+      <directory>src/main/dist/recipes</directory>
+      <outputDirectory>recipes</outputDirectory>
+      <includes>
+        <include>*.yaml</include>
+        <include>*.d/**</include>
+      </includes>
+    </fileSet>
+    <fileSet>
       <directory>src/main/dist</directory>
       <outputDirectory>.</outputDirectory>
       <excludes>
         <exclude>bin/**</exclude>
+        <exclude>recipes/**</exclude>
       </excludes>
     </fileSet>
   </fileSets>

@@ -12,15 +12,22 @@ import org.jspecify.annotations.Nullable;
 final class ColdMode implements CommandMode {
   private final SupervisedCommand command;
   private final MemberStatus status;
+  private final Signal stopSignal;
 
-  ColdMode(SupervisedCommand command, MemberStatus status) {
+  ColdMode(SupervisedCommand command, MemberStatus status, Signal stopSignal) {
     this.command = command;
     this.status = status;
+    this.stopSignal = stopSignal;
   }
 
   @Override
   public void activate(LeaseEnvironment environment) throws IOException, InterruptedException {
     command.start(environment);
+  }
+
+  @Override
+  public String deactivationStep() {
+    return "sending " + stopSignal;
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ final class CommandKeeper {
   private final MemberStatus status;
   private final CommandMetrics metrics;
   private final RestartPolicy restarts;
+  private final CountDownLatch started = new CountDownLatch(1);
 
   /**
    * The end of the backoff period after the member has given up, during which it is not a
@@ -56,6 +58,17 @@ final class CommandKeeper {
   /** Keeps the member ready for a promotion. */
   void keepPassive() {
     run(this::watchPassive);
+    started.countDown();
+  }
+
+  /** Waits for the first {@link #keepPassive}, which would undo an earlier {@link #pause}. */
+  void awaitStarted() throws InterruptedException {
+    started.await();
+  }
+
+  /** Ends the backoff period, because the command works again. The keeper must be paused. */
+  void endBackoff() {
+    retryAt = MonotonicDeadline.after(Duration.ZERO);
   }
 
   private synchronized void run(Task task) {
@@ -153,7 +166,7 @@ final class CommandKeeper {
   /** Logs the exit, and ends the supervisor if the command has completed its work. */
   private boolean isFinished(ProgramExit exit) {
     status.log(exit.describe("the command"));
-    if (!exit.isSuccess()) {
+    if (!exit.isSuccess() || !mode.canFinish()) {
       metrics.failures.incrementAndGet();
       return false;
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the active and passive roles to the command. See {@link ColdMode} and {@link WarmMode}.
- * The methods are called by one thread at a time.
+ * Applies the active and passive roles to the command. See {@link ColdMode}, {@link WarmMode} and
+ * {@link RecipeMode}. The methods are called by one thread at a time.
  */
 interface CommandMode {
   /** Makes the command active, and starts it first if it is not running. */
@@ -23,6 +23,17 @@ interface CommandMode {
    * @throws io.baton.agent.ForcedStopException if it had to be killed
    */
   void deactivate(Lease lease, LeaseEnvironment environment, MonotonicDeadline deadline);
+
+  /** Describes for the log what {@link #deactivate} does. */
+  String deactivationStep();
+
+  /** Called after every lease, even if the command was killed instead of deactivated. */
+  default void onLeaseEnded() {}
+
+  /** Returns whether exit status 0 means that the command has completed its work. */
+  default boolean canFinish() {
+    return true;
+  }
 
   /**
    * Prepares the command for a promotion, and reports the member READY.

@@ -4,13 +4,17 @@ import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
+import io.baton.agent.replication.ReplicatedService;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.os.Signal;
+import io.baton.run.recipe.Recipe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +29,7 @@ final class CommandRoleListener implements RoleListener {
   private final SupervisedCommand command;
   private final CommandMode mode;
   private final CommandKeeper keeper;
+  private final @Nullable RecipeService service;
   private final LeaseDeadline leaseDeadline;
   private volatile @Nullable Lease lease;
 
@@ -35,22 +40,40 @@ final class CommandRoleListener implements RoleListener {
   private volatile Duration shutdownGrace;
 
   /**
-   * Creates the listener; nothing runs before {@link #start}.
+   * Creates the listener, and checks the recipe if there is one. The command does not run before
+   * {@link #start}.
    *
    * @throws IllegalArgumentException if a role switch is malformed
+   * @throws IOException if the recipe's check fails
    */
   CommandRoleListener(
-      RunSettings settings, GuardClient guard, MemberStatus status, CommandMetrics metrics) {
+      RunSettings settings, GuardClient guard, MemberStatus status, CommandMetrics metrics)
+      throws IOException, InterruptedException {
     this.settings = settings;
     this.guard = guard;
     this.status = status;
-    command = new SupervisedCommand(settings, guard, metrics);
-    RunSettings.Warm warm = settings.warm();
-    mode =
-        warm == null
-            ? new ColdMode(command, status)
-            : new WarmMode(settings, warm, command, guard, status);
-    keeper = new CommandKeeper(settings, mode, command, status, metrics);
+    RunSettings.Replicated replicated = settings.replicated();
+    if (replicated == null) {
+      command = new SupervisedCommand(settings, guard, metrics);
+      service = null;
+      RunSettings.Warm warm = settings.warm();
+      mode =
+          warm == null
+              ? new ColdMode(command, status, settings.stop().signal())
+              : new WarmMode(settings, warm, command, guard, status);
+      keeper = new CommandKeeper(settings, mode, command, status, metrics);
+    } else {
+      Map<String, String> variables = LeaseEnvironment.passive(settings).variables();
+      Recipe recipe =
+          Recipe.check(
+              guard, replicated.recipe(), settings.command(), replicated.address(), variables);
+      Signal signal =
+          replicated.useRecipeStopSignal() ? recipe.stopSignal() : settings.stop().signal();
+      command = new SupervisedCommand(settings.withStopSignal(signal), guard, metrics);
+      service = new RecipeService(settings, recipe, command, status, metrics);
+      mode = service.mode();
+      keeper = service.keeper();
+    }
     leaseDeadline = new LeaseDeadline(guard);
     shutdownGrace = settings.stop().graceOrDefault();
   }
@@ -58,6 +81,11 @@ final class CommandRoleListener implements RoleListener {
   /** Makes the member a standby. */
   void start() {
     keeper.keepPassive();
+  }
+
+  /** Returns the service for the agent to drive, if the command has a recipe. */
+  Optional<ReplicatedService> replicatedService() {
+    return Optional.ofNullable(service);
   }
 
   boolean holdsLease() {
@@ -118,11 +146,7 @@ final class CommandRoleListener implements RoleListener {
         keeper.pause();
         MonotonicDeadline deadline = stopDeadline(ending, cause);
         if (command.isRunning()) {
-          String step =
-              settings.warm() == null
-                  ? "sending " + settings.stop().signal()
-                  : "applying --on-passive";
-          status.log("giving up the lease (" + label(cause) + "): " + step);
+          status.log("giving up the lease (" + label(cause) + "): " + mode.deactivationStep());
         }
         linger(deadline);
         mode.deactivate(ending, LeaseEnvironment.of(settings, ending), deadline);
@@ -136,6 +160,7 @@ final class CommandRoleListener implements RoleListener {
       throw e;
     } finally {
       leaseDeadline.end();
+      mode.onLeaseEnded();
       lease = null;
       deleteEpochFile();
       status.log("passive: " + label(cause));

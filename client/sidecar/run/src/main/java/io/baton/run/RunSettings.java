@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param forking whether the command daemonizes, and so keeps running after its first process has
  *     exited
- * @param warm the settings for a command that runs in both roles, or null if the command runs only
- *     while the member is active
+ * @param warm the settings for a command that runs in both roles and is switched by hooks, or null
+ * @param replicated the settings for a service with a recipe, or null. It excludes {@code warm}
  * @param restarts how often a failed command is restarted within {@code restartWindow} before the
  *     member gives up its lease
  * @param epochFile the file to which the lease variables are written, or null for none
@@ -25,6 +25,7 @@ public record RunSettings(
     boolean forking,
     Containment containment,
     @Nullable Warm warm,
+    @Nullable Replicated replicated,
     Stop stop,
     int restarts,
     Duration restartWindow,
@@ -32,6 +33,36 @@ public record RunSettings(
   public RunSettings {
     command = List.copyOf(command);
   }
+
+  /** Returns whether the command runs only while the member is active. */
+  boolean isCold() {
+    return warm == null && replicated == null;
+  }
+
+  RunSettings withStopSignal(Signal signal) {
+    return new RunSettings(
+        group,
+        member,
+        command,
+        forking,
+        containment,
+        warm,
+        replicated,
+        new Stop(signal, stop.linger(), stop.grace()),
+        restarts,
+        restartWindow,
+        epochFile);
+  }
+
+  /**
+   * The settings for a replicated service, which a recipe starts, probes and switches.
+   *
+   * @param address the address at which the other members reach the service
+   * @param startTimeout how long a primary may take to recover from a crash
+   * @param useRecipeStopSignal whether the recipe chooses the stop signal, because the user has not
+   */
+  public record Replicated(
+      Path recipe, String address, Duration startTimeout, boolean useRecipeStopSignal) {}
 
   /**
    * The actions that switch the role of a command that runs in both roles. Each action is a signal

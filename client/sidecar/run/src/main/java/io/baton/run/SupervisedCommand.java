@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,12 +19,18 @@ import org.jspecify.annotations.Nullable;
  * or await it.
  */
 final class SupervisedCommand {
+  /** The instance number that no instance has. */
+  static final long NOT_RUNNING = 0;
+
   private final RunSettings settings;
   private final GuardClient guard;
   private final CommandMetrics metrics;
 
   /** The exit of the latest instance; null before the first start. */
   private volatile @Nullable CompletableFuture<ProgramExit> exit;
+
+  /** The number of the latest instance. It is raised before {@link #exit} is replaced. */
+  private final AtomicLong instance = new AtomicLong();
 
   SupervisedCommand(RunSettings settings, GuardClient guard, CommandMetrics metrics) {
     this.settings = settings;
@@ -36,20 +43,43 @@ final class SupervisedCommand {
     return latest != null && !latest.isDone();
   }
 
+  /** Returns whether the instance with this number is running. */
+  boolean isRunning(long number) {
+    return isRunning() && instance.get() == number;
+  }
+
+  /** Returns the number of the running instance, or {@link #NOT_RUNNING}. */
+  long runningInstance() {
+    return isRunning() ? instance.get() : NOT_RUNNING;
+  }
+
   /** Starts a new instance, after killing one that is still running. */
   void start(LeaseEnvironment environment) throws IOException, InterruptedException {
+    start(new Program(settings.command(), environment.variables()));
+  }
+
+  /** Starts a new instance through a program that executes the command. */
+  void start(Program program) throws IOException, InterruptedException {
     if (isRunning()) {
       kill();
     }
+    instance.incrementAndGet();
     try {
-      exit =
-          guard.startCommand(
-              new Program(settings.command(), environment.variables()), settings.forking());
+      exit = guard.startCommand(program, settings.forking());
     } catch (InterruptedException e) {
       kill();
       throw e;
     }
     metrics.starts.incrementAndGet();
+  }
+
+  /** Returns the exit of the latest instance. */
+  CompletableFuture<ProgramExit> latestExit() {
+    CompletableFuture<ProgramExit> latest = exit;
+    if (latest == null) {
+      throw new IllegalStateException("the command was never started");
+    }
+    return latest;
   }
 
   /** Waits until the latest instance has exited. */
@@ -59,12 +89,8 @@ final class SupervisedCommand {
 
   /** Waits until the latest instance has exited, and returns empty after the deadline. */
   Optional<ProgramExit> awaitExit(MonotonicDeadline deadline) throws InterruptedException {
-    CompletableFuture<ProgramExit> latest = exit;
-    if (latest == null) {
-      throw new IllegalStateException("the command was never started");
-    }
     try {
-      return Optional.of(latest.get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS));
+      return Optional.of(latestExit().get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS));
     } catch (TimeoutException e) {
       return Optional.empty();
     } catch (ExecutionException e) {

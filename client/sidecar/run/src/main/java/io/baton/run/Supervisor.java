@@ -63,7 +63,10 @@ public final class Supervisor implements AutoCloseable {
     SupervisorMarker marker = stateDirectory == null ? null : new SupervisorMarker(stateDirectory);
     guard = startGuard(settings.containment(), inheritance, marker);
     status = new AgentStatus(settings.group(), this::logStatus, finished::countDown);
-    probe = new StartProbe(settings.command().get(0), inheritance, guard);
+    RunSettings.Replicated replicated = settings.replicated();
+    String program =
+        replicated == null ? settings.command().get(0) : replicated.recipe().toString();
+    probe = new StartProbe(program, inheritance, guard);
     CommandMetrics metrics = new CommandMetrics();
     boolean started = false;
     try {
@@ -102,7 +105,7 @@ public final class Supervisor implements AutoCloseable {
    * @param agentBuilder the agent's connection and identity, with the group already named
    * @param stateDirectory null for none
    * @param log receives one line for each event
-   * @throws IOException if the guard cannot be started
+   * @throws IOException if the guard cannot be started, or the recipe's check fails
    * @throws IllegalArgumentException if a setting is invalid
    */
   public static Supervisor start(
@@ -142,8 +145,9 @@ public final class Supervisor implements AutoCloseable {
         .listener(listener)
         .emergencyHook(lease -> listener.emergencyStop())
         // A cold command can be checked only while it runs.
-        .checksWhileActive(settings.warm() == null)
+        .checksWhileActive(settings.isCold())
         .specCommandRunner(arguments -> checkInGuard(new Program(arguments, variables)));
+    listener.replicatedService().ifPresent(agentBuilder::replicatedService);
     Duration grace = settings.stop().grace();
     return grace == null ? agentBuilder : agentBuilder.closeTimeout(grace.plus(CLOSE_ALLOWANCE));
   }

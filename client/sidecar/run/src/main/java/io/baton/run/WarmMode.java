@@ -96,6 +96,11 @@ final class WarmMode implements CommandMode {
   }
 
   @Override
+  public String deactivationStep() {
+    return "applying --on-passive";
+  }
+
+  @Override
   public void deactivate(Lease lease, LeaseEnvironment environment, MonotonicDeadline deadline) {
     boolean wasActive = role == Role.ACTIVE;
     role = Role.UNKNOWN;

@@ -19,6 +19,7 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
   final CommandRoleListener listener;
   final CommandMetrics metrics = new CommandMetrics();
   final List<String> failures = new CopyOnWriteArrayList<>();
+  final List<String> log = new CopyOnWriteArrayList<>();
   volatile Duration leaseRemaining = Duration.ofHours(1);
   volatile Duration demoteDeadline = Duration.ofMinutes(1);
   volatile boolean ready;
@@ -29,8 +30,10 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
       String line,
       RunSettings.@Nullable Warm warm,
       @Nullable Duration stopGrace,
-      int restarts) {
-    RunSettings settings =
+      int restarts)
+      throws IOException, InterruptedException {
+    this(
+        guard,
         new RunSettings(
             "jobs",
             "a",
@@ -38,10 +41,15 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
             false,
             Containment.SUBREAPER,
             warm,
+            null,
             new RunSettings.Stop(Signal.TERM, Duration.ZERO, stopGrace),
             restarts,
             Duration.ofMinutes(10),
-            null);
+            null));
+  }
+
+  SupervisorFixture(GuardClient guard, RunSettings settings)
+      throws IOException, InterruptedException {
     listener = new CommandRoleListener(settings, guard, this, metrics);
     listener.start();
   }
@@ -86,7 +94,9 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
   }
 
   @Override
-  public void log(String line) {}
+  public void log(String line) {
+    log.add(line);
+  }
 
   @Override
   public void close() {

@@ -31,12 +31,13 @@ final class WarmModeTest extends RealGuardTest {
   private static final String STOP_SERVICE =
       "until [ -e pid ]; do sleep 0.01; done; pid=$(cat pid); rm pid; kill $pid";
 
-  private void start(String script, String onActive, String onPassive, Duration startTimeout) {
+  private void start(String script, String onActive, String onPassive, Duration startTimeout)
+      throws Exception {
     RunSettings.Warm warm = new RunSettings.Warm(onActive, onPassive, startTimeout);
     command = new SupervisorFixture(guard, scripts.line(script), warm, null, 3);
   }
 
-  private void startWithSignal(String script, String onActive) {
+  private void startWithSignal(String script, String onActive) throws Exception {
     RunSettings.Warm warm = new RunSettings.Warm(onActive, "SIGUSR2", TIMEOUT);
     command = new SupervisorFixture(guard, scripts.line(script), warm, Duration.ofMillis(100), 3);
   }

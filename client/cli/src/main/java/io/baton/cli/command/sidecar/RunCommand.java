@@ -6,6 +6,7 @@ import io.baton.operator.internal.CommandFailure;
 import io.baton.run.RunSettings;
 import io.baton.run.Supervisor;
 import io.baton.run.os.Signal;
+import io.baton.run.recipe.RecipeLocator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -55,6 +56,15 @@ public final class RunCommand implements Callable<Integer> {
   @Mixin ContainmentOption containment = new ContainmentOption();
 
   @Option(
+      names = "--recipe",
+      paramLabel = "NAME|PATH",
+      description =
+          "Run a replicated service, as the primary while active and otherwise as a replica: postgres,"
+              + " redis, valkey, or the path of your own recipe. Needs --address, and a group with"
+              + " `replication`. The command is restarted even if it exits with status 0.")
+  @Nullable String recipe;
+
+  @Option(
       names = "--warm",
       description =
           "Keep the command running in both roles, and switch it with --on-active and --on-passive."
@@ -84,7 +94,8 @@ public final class RunCommand implements Callable<Integer> {
       paramLabel = "DURATION",
       description =
           "How long --on-passive or --on-active is retried if it fails after the command has"
-              + " started. Default: 30s.")
+              + " started. With --recipe, how long a primary may take to recover from a crash"
+              + " before the group fails over. Default: 30s.")
   Duration startTimeout = Duration.ofSeconds(30);
 
   @Option(
@@ -98,8 +109,8 @@ public final class RunCommand implements Callable<Integer> {
   @Option(
       names = "--stop-signal",
       paramLabel = "SIGNAL",
-      description = "The signal that stops the command gracefully. Default: TERM.")
-  String stopSignal = "TERM";
+      description = "The signal that stops the command gracefully. Default: TERM, or the recipe's.")
+  @Nullable String stopSignal;
 
   @Option(
       names = "--stop-grace",
@@ -159,10 +170,11 @@ public final class RunCommand implements Callable<Integer> {
     Runtime.getRuntime().halt(ExitCode.OK.number());
   }
 
-  private RunSettings settings() {
+  private RunSettings settings() throws IOException {
     if (restarts < 0) {
       throw new CommandFailure(ExitCode.USAGE, "--restarts: must not be negative");
     }
+    RunSettings.Replicated replicated = recipe == null ? null : replicated(recipe);
     if (warm ? onActive.isEmpty() || onPassive.isEmpty() : !(onActive + onPassive).isEmpty()) {
       throw new CommandFailure(
           ExitCode.USAGE, "--warm, --on-active and --on-passive must be used together");
@@ -174,14 +186,31 @@ public final class RunCommand implements Callable<Integer> {
         forking,
         containment.level(),
         warm ? new RunSettings.Warm(onActive, onPassive, startTimeout) : null,
+        replicated,
         new RunSettings.Stop(stopSignal(), linger, stopGrace),
         restarts,
         restartWindow,
         epochFile);
   }
 
+  private RunSettings.Replicated replicated(String nameOrPath) throws IOException {
+    if (warm || !(onActive + onPassive).isEmpty()) {
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          "--recipe cannot be used with --warm, --on-active or --on-passive, because the recipe"
+              + " switches the service's role");
+    }
+    if (member.address.isEmpty()) {
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          "--recipe needs --address HOST:PORT, at which the other members reach this service");
+    }
+    return new RunSettings.Replicated(
+        RecipeLocator.locate(nameOrPath), member.address, startTimeout, stopSignal == null);
+  }
+
   private Signal stopSignal() {
-    return Signal.parse(stopSignal)
+    return Signal.parse(stopSignal == null ? "TERM" : stopSignal)
         .orElseThrow(
             () ->
                 new CommandFailure(

@@ -5,6 +5,7 @@ import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Signal;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -181,10 +182,47 @@ public final class GuardClient implements AutoCloseable {
       throw new IOException(
           response instanceof GuardResponse.Failed failed ? failed.message() : "timed out");
     } finally {
-      if (!call.done().isDone()) {
-        var unused = send(guard, new GuardRequest.KillHook(call.id()));
-        call.done().join();
+      killIfRunning(guard, call);
+    }
+  }
+
+  /**
+   * Runs a recipe's action. However this method ends, the action's processes are gone by then.
+   *
+   * @param logPrefix precedes each line of its standard error in the log
+   * @param mutedLines lines of its standard error that are not logged
+   * @param commandExit kills the action when it completes
+   * @throws IOException if it cannot be started, or was killed after the timeout or the command's
+   *     exit
+   */
+  public ActionResult runAction(
+      Program program,
+      String logPrefix,
+      List<String> mutedLines,
+      Duration timeout,
+      CompletableFuture<?> commandExit)
+      throws IOException, InterruptedException {
+    GuardConnection guard = connect();
+    Call call = send(guard, new GuardRequest.RunAction(program, logPrefix, mutedLines));
+    try {
+      Object first = await(CompletableFuture.anyOf(call.done(), commandExit), timeout);
+      if (first instanceof GuardResponse.ActionExited exited) {
+        return exited.result();
+      } else if (first instanceof GuardResponse.Exited guardDied) {
+        return new ActionResult(guardDied.exit(), "", false);
+      } else if (first instanceof GuardResponse.Failed failed) {
+        throw new IOException(failed.message());
       }
+      throw new IOException(commandExit.isDone() ? "the command has exited" : "timed out");
+    } finally {
+      killIfRunning(guard, call);
+    }
+  }
+
+  private static void killIfRunning(GuardConnection guard, Call hook) {
+    if (!hook.done().isDone()) {
+      var unused = send(guard, new GuardRequest.KillHook(hook.id()));
+      hook.done().join();
     }
   }
 
@@ -242,8 +280,8 @@ public final class GuardClient implements AutoCloseable {
   }
 
   /** Waits for the response, and returns null if the timeout expires first. */
-  private static @Nullable GuardResponse await(
-      CompletableFuture<GuardResponse> response, Duration timeout) throws InterruptedException {
+  private static <T> @Nullable T await(CompletableFuture<T> response, Duration timeout)
+      throws InterruptedException {
     try {
       return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {

@@ -134,6 +134,9 @@ final class GuardLoop {
     } else if (request instanceof GuardRequest.RunHook hook) {
       requireUnexpired();
       hooks.start(id, hook.program(), hook.check());
+    } else if (request instanceof GuardRequest.RunAction action) {
+      requireUnexpired();
+      hooks.startAction(id, action);
     } else if (request instanceof GuardRequest.KillCommand) {
       command.kill(id);
     } else if (request instanceof GuardRequest.KillHookJobs kill) {

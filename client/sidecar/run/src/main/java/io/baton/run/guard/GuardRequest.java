@@ -2,6 +2,7 @@ package io.baton.run.guard;
 
 import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Signal;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A message from the supervisor to the guard. Each one gets one final {@link GuardResponse}. */
@@ -39,6 +40,16 @@ sealed interface GuardRequest {
    *     processes are killed when it exits
    */
   record RunHook(Program program, boolean check) implements GuardRequest {}
+
+  /**
+   * Runs a recipe's action as a hook whose background processes are killed when it exits. The
+   * response has its standard output.
+   *
+   * @param logPrefix precedes each line of its standard error in the log
+   * @param mutedLines lines of its standard error that are not logged
+   */
+  record RunAction(Program program, String logPrefix, List<String> mutedLines)
+      implements GuardRequest {}
 
   /** Kills a running hook, which is named by the id of its request. */
   record KillHook(long hookId) implements GuardRequest {}

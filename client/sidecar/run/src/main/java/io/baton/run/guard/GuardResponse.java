@@ -17,6 +17,9 @@ sealed interface GuardResponse {
   /** The command or hook has terminated. */
   record Exited(ProgramExit exit) implements GuardResponse {}
 
+  /** A recipe's action has terminated. */
+  record ActionExited(ActionResult result) implements GuardResponse {}
+
   /** The request could not be carried out. */
   record Failed(String message) implements GuardResponse {}
 

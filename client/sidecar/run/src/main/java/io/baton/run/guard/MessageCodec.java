@@ -49,6 +49,8 @@ final class MessageCodec {
       return fields("start-direct", r.program());
     } else if (request instanceof GuardRequest.RunHook r) {
       return fields("run-hook", r.program(), r.check());
+    } else if (request instanceof GuardRequest.RunAction r) {
+      return fields("run-action", r.program(), r.logPrefix(), r.mutedLines());
     } else if (request instanceof GuardRequest.KillHook r) {
       return fields("kill-hook", r.hookId());
     } else if (request instanceof GuardRequest.KillHookJobs r) {
@@ -72,6 +74,7 @@ final class MessageCodec {
       case "start" -> new GuardRequest.StartCommand(program(in), flag(in));
       case "start-direct" -> new GuardRequest.StartDirect(program(in));
       case "run-hook" -> new GuardRequest.RunHook(program(in), flag(in));
+      case "run-action" -> new GuardRequest.RunAction(program(in), in.next(), list(in));
       case "kill-hook" -> new GuardRequest.KillHook(number(in));
       case "kill-jobs" -> new GuardRequest.KillHookJobs(flag(in));
       case "signal" -> new GuardRequest.SendSignal(new Signal((int) number(in)), flag(in));
@@ -96,8 +99,10 @@ final class MessageCodec {
     if (response instanceof GuardResponse.Done r) {
       return fields("done", r.result());
     } else if (response instanceof GuardResponse.Exited r) {
-      ProgramExit exit = r.exit();
-      return fields("exited", exit.status().waitStatus(), exit.reason(), exit.lastLines());
+      return fields("exited", r.exit());
+    } else if (response instanceof GuardResponse.ActionExited r) {
+      ActionResult result = r.result();
+      return fields("action-exited", result.exit(), result.output(), result.truncated());
     } else if (response instanceof GuardResponse.Failed r) {
       return fields("failed", r.message());
     }
@@ -109,12 +114,9 @@ final class MessageCodec {
     return switch (in.next()) {
       case "done" -> new GuardResponse.Done(flag(in));
       case "started" -> new GuardResponse.Started();
-      case "exited" ->
-          new GuardResponse.Exited(
-              new ProgramExit(
-                  new ExitStatus((int) number(in)),
-                  ProgramExit.Reason.valueOf(in.next()),
-                  list(in)));
+      case "exited" -> new GuardResponse.Exited(exit(in));
+      case "action-exited" ->
+          new GuardResponse.ActionExited(new ActionResult(exit(in), in.next(), flag(in)));
       case "failed" -> new GuardResponse.Failed(in.next());
       default -> throw new IOException("unknown response " + fields.get(0));
     };
@@ -126,6 +128,8 @@ final class MessageCodec {
       if (value instanceof Program program) {
         Map<String, String> variables = program.variables();
         fields.addAll(fields(program.arguments(), variables.keySet(), variables.values()));
+      } else if (value instanceof ProgramExit exit) {
+        fields.addAll(fields(exit.status().waitStatus(), exit.reason(), exit.lastLines()));
       } else if (value instanceof Collection<?> elements) {
         fields.add(Integer.toString(elements.size()));
         fields.addAll(fields(elements.toArray()));
@@ -150,6 +154,11 @@ final class MessageCodec {
       elements.add(in.next());
     }
     return elements;
+  }
+
+  private static ProgramExit exit(Iterator<String> in) {
+    return new ProgramExit(
+        new ExitStatus((int) number(in)), ProgramExit.Reason.valueOf(in.next()), list(in));
   }
 
   private static Program program(Iterator<String> in) {

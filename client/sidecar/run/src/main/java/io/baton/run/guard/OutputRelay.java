@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Copies a program's output to the guard's output, and keeps its last lines for the cluster's
@@ -20,38 +19,38 @@ final class OutputRelay {
   private static final int KEPT_LINES = 5;
   private static final int BUFFER_BYTES = 16_384;
 
+  /** Receives the bytes of a pipe, and finally a count of 0. */
+  interface Sink {
+    void accept(byte[] bytes, int count);
+  }
+
   private final List<Thread> threads = new ArrayList<>();
   private final byte[] tail = new byte[KEPT_BYTES];
   private long totalBytes;
 
-  /**
-   * Starts to read a pipe, and closes the pipe at the end of its input.
-   *
-   * @param target the destination, or null to discard the output
-   */
-  void copy(Descriptor pipe, @Nullable Descriptor target) {
+  /** Starts to read a pipe, and closes the pipe at the end of its input. */
+  void copy(Descriptor pipe, Sink target) {
     Thread thread = new Thread(() -> copyToEnd(pipe, target), "baton-output");
     thread.setDaemon(true);
     thread.start();
     threads.add(thread);
   }
 
-  private void copyToEnd(Descriptor pipe, @Nullable Descriptor target) {
+  private void copyToEnd(Descriptor pipe, Sink target) {
     byte[] buffer = new byte[BUFFER_BYTES];
     try {
       for (int count = pipe.read(buffer); count > 0; count = pipe.read(buffer)) {
         remember(buffer, count);
-        if (target != null) {
-          write(target, buffer, count);
-        }
+        target.accept(buffer, count);
       }
     } catch (IOException e) {
       System.err.println("baton: guard: cannot read the command's output: " + e.getMessage());
     }
+    target.accept(buffer, 0);
     pipe.close();
   }
 
-  private static void write(Descriptor target, byte[] buffer, int count) {
+  static void write(Descriptor target, byte[] buffer, int count) {
     try {
       target.write(buffer, count);
     } catch (IOException logIsClosedOrFull) {

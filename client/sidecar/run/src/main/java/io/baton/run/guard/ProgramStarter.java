@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts programs in the guard, with the process state that they would have inherited without
@@ -80,11 +81,24 @@ final class ProgramStarter {
    * @param quiet whether to keep its output out of the log
    */
   Child start(Program program, boolean quiet) throws IOException {
+    if (quiet) {
+      return start(program, (bytes, count) -> {}, null);
+    }
+    return start(program, sink(Descriptor.STDOUT), mergeOutput ? null : sink(Descriptor.STDERR));
+  }
+
+  /**
+   * Starts a program whose output goes to the sinks.
+   *
+   * @param stderr null to merge standard error into standard output
+   */
+  Child start(Program program, OutputRelay.Sink stdout, OutputRelay.@Nullable Sink stderr)
+      throws IOException {
     List<Descriptor.Pair> pipes = new ArrayList<>();
     int pid;
     try {
       pipes.add(Descriptor.pipe());
-      if (!quiet && !mergeOutput) {
+      if (stderr != null) {
         pipes.add(Descriptor.pipe());
       }
       pid =
@@ -100,13 +114,17 @@ final class ProgramStarter {
       pipes.forEach(pipe -> pipe.far().close());
     }
     OutputRelay output = new OutputRelay();
-    output.copy(pipes.get(0).near(), quiet ? null : Descriptor.STDOUT);
-    if (pipes.size() > 1) {
-      output.copy(pipes.get(1).near(), Descriptor.STDERR);
+    output.copy(pipes.get(0).near(), stdout);
+    if (stderr != null) {
+      output.copy(pipes.get(1).near(), stderr);
     }
     relays.removeIf(relay -> relay.awaitEnd(Duration.ZERO));
     relays.add(output);
     return new Child(pid, output);
+  }
+
+  private static OutputRelay.Sink sink(Descriptor target) {
+    return (bytes, count) -> OutputRelay.write(target, bytes, count);
   }
 
   /** Starts a program that writes to the guard's own output, so its last lines are not kept. */

@@ -11,24 +11,35 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the hooks and health checks that the guard runs. Used by the guard's loop only.
+ * Tracks the hooks, health checks and recipe actions that the guard runs. Used by the guard's loop
+ * only.
  *
  * <p>Each hook leads a session of its own, which identifies its background processes among the
  * guard's children. A process that leaves that session counts as part of the command.
  */
 final class RunningHooks {
-  private record Hook(long id, Child child, boolean check) {}
+  private record Hook(long id, Child child, boolean check, @Nullable ActionOutput actionOutput) {}
 
   /** Sessions that are being killed, and the response that is due once they are empty. */
-  private record Sweep(Set<Integer> sessions, long id, GuardResponse response) {}
+  private record Sweep(Set<Integer> sessions, long id, Supplier<Optional<GuardResponse>> response) {
+    Sweep(Set<Integer> sessions, long id, GuardResponse response) {
+      this(sessions, id, () -> Optional.of(response));
+    }
+  }
 
   private final ProgramStarter starter;
   private final GuardResponse.Sender supervisor;
   private final Map<Integer, Hook> running = new HashMap<>();
-  private final Set<Long> killed = new HashSet<>();
+
+  /** For each hook that is being killed, the sessions that its descendants had at that time. */
+  private final Map<Long, Set<Integer>> killed = new HashMap<>();
+
   private final List<Sweep> sweeps = new ArrayList<>();
 
   /** The sessions of role hooks that have exited, oldest first. */
@@ -41,7 +52,13 @@ final class RunningHooks {
 
   void start(long id, Program program, boolean check) throws IOException {
     Child child = starter.start(program, check);
-    running.put(child.pid(), new Hook(id, child, check));
+    running.put(child.pid(), new Hook(id, child, check, null));
+  }
+
+  void startAction(long id, GuardRequest.RunAction action) throws IOException {
+    ActionOutput output = new ActionOutput(action);
+    Child child = starter.start(action.program(), output::onOutput, output::onError);
+    running.put(child.pid(), new Hook(id, child, false, output));
   }
 
   boolean isEmpty() {
@@ -61,7 +78,7 @@ final class RunningHooks {
   void kill(long id) {
     for (Hook hook : running.values()) {
       if (hook.id() == id) {
-        killed.add(id);
+        killed.put(id, Descendants.sessionsBelow(hook.child().pid()));
         Descendants.killTree(hook.child().pid());
       }
     }
@@ -89,9 +106,19 @@ final class RunningHooks {
     if (hook == null) {
       return;
     }
+    Set<Integer> sessions = new HashSet<>(killed.getOrDefault(hook.id(), Set.of()));
+    sessions.add(pid);
+    boolean wasKilled = killed.remove(hook.id()) != null;
+    ActionOutput output = hook.actionOutput();
+    if (output != null) {
+      ProgramExit exit = new ProgramExit(status, reason, List.of());
+      ExitedAction action = new ExitedAction(exit, hook.child().output(), output);
+      sweeps.add(new Sweep(sessions, hook.id(), action::pollResponse));
+      return;
+    }
     GuardResponse response = new GuardResponse.Exited(hook.child().exit(status, reason));
-    if (killed.remove(hook.id()) || hook.check() || !status.isSuccess()) {
-      sweeps.add(new Sweep(Set.of(pid), hook.id(), response));
+    if (wasKilled || hook.check() || !status.isSuccess()) {
+      sweeps.add(new Sweep(sessions, hook.id(), response));
     } else {
       finishedSessions.add(pid);
       supervisor.send(hook.id(), response);
@@ -113,9 +140,10 @@ final class RunningHooks {
           empty = false;
         }
       }
-      if (empty) {
+      Optional<GuardResponse> response = empty ? sweep.response().get() : Optional.empty();
+      if (response.isPresent()) {
         sweeps.remove(sweep);
-        supervisor.send(sweep.id(), sweep.response());
+        supervisor.send(sweep.id(), response.get());
       }
     }
     return !sweeps.isEmpty();

@@ -2,9 +2,11 @@ package io.baton.run.os;
 
 import com.sun.jna.NativeLong;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +47,15 @@ public final class Descendants {
   /** Sends SIGKILL to everything below a descendant, but not to that process itself. */
   public static void killBelow(int pid) {
     descendantsOf(pid).forEach(Descendants::killIfDescendant);
+  }
+
+  /** Returns the sessions of a process's descendants. */
+  public static Set<Integer> sessionsBelow(int pid) {
+    Set<Integer> sessions = new HashSet<>();
+    for (int descendant : descendantsOf(pid)) {
+      ProcessInfo.of(descendant).ifPresent(process -> sessions.add(process.session()));
+    }
+    return sessions;
   }
 
   private static List<Integer> descendantsOf(int pid) {

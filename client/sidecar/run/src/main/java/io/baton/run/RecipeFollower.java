@@ -1,0 +1,121 @@
+package io.baton.run;
+
+import io.baton.agent.ActiveMember;
+import io.baton.run.recipe.Recipe;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Makes the service a replica of a primary, and stops it for a rewind or a copy if necessary. The
+ * caller must control the command; see {@link CommandKeeper}.
+ */
+final class RecipeFollower {
+  /** How often the command must exit before its data is assumed to need a repair. */
+  private static final int START_ATTEMPTS = 3;
+
+  /** Limits the wait for a starting service, which may need {@code follow} to finish starting. */
+  private static final Duration STARTUP_WAIT = Duration.ofSeconds(2);
+
+  private final Recipe recipe;
+  private final RecipeProcess process;
+  private final SupervisedCommand command;
+  private final MemberStatus status;
+  private final CommandMetrics metrics;
+  private final Duration stopGrace;
+
+  /** The lines of the previous attempt if it failed, which are not logged again. */
+  private Set<String> mutedLines = Set.of();
+
+  private final Set<String> lines = new HashSet<>();
+
+  RecipeFollower(
+      Recipe recipe,
+      RecipeProcess process,
+      SupervisedCommand command,
+      MemberStatus status,
+      CommandMetrics metrics,
+      Duration stopGrace) {
+    this.recipe = recipe;
+    this.process = process;
+    this.command = command;
+    this.status = status;
+    this.metrics = metrics;
+    this.stopGrace = stopGrace;
+  }
+
+  void follow(ActiveMember primary) throws IOException, InterruptedException {
+    lines.clear();
+    try {
+      if (!followWithoutRepair(primary)) {
+        log(
+            "rewinding or copying the data from "
+                + primary.member()
+                + ", with the command stopped");
+        stop();
+        process.repair(primary);
+        process.start();
+        if (!followRunning(primary)) {
+          throw new IOException("the recipe asked to stop the command again right after a repair");
+        }
+      }
+    } catch (IOException e) {
+      log("cannot follow " + primary.member() + ", retrying: " + e.getMessage());
+      mutedLines = Set.copyOf(lines);
+      throw e;
+    }
+    mutedLines = Set.of();
+    log(
+        "following "
+            + primary.member()
+            + " at "
+            + primary.address()
+            + " under epoch "
+            + primary.epoch());
+  }
+
+  /** Returns false if the data is missing, has diverged, or keeps the command from running. */
+  private boolean followWithoutRepair(ActiveMember primary)
+      throws IOException, InterruptedException {
+    for (int attempt = 0; attempt < START_ATTEMPTS && process.ensureStarted(); attempt++) {
+      try {
+        return followRunning(primary);
+      } catch (IOException e) {
+        if (command.isRunning()) {
+          throw e;
+        }
+        metrics.failures.incrementAndGet();
+        log(command.awaitExit().describe("the command"));
+      }
+    }
+    return false;
+  }
+
+  private boolean followRunning(ActiveMember primary) throws IOException, InterruptedException {
+    process.awaitResponding(MonotonicDeadline.after(STARTUP_WAIT));
+    if (!command.isRunning()) {
+      throw new IOException(command.awaitExit().describe("the command"));
+    }
+    return recipe.followRunning(primary, command.latestExit());
+  }
+
+  private void stop() throws InterruptedException {
+    if (command.isRunning()) {
+      command.sendStopSignal();
+      try {
+        if (command.awaitExit(MonotonicDeadline.after(stopGrace)).isEmpty()) {
+          log("killing the command, because it has not stopped within --stop-grace");
+        }
+      } finally {
+        command.kill();
+      }
+    }
+  }
+
+  private void log(String line) {
+    if (lines.add(line) && !mutedLines.contains(line)) {
+      status.log(line);
+    }
+  }
+}

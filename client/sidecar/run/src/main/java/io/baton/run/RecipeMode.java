@@ -1,0 +1,251 @@
+package io.baton.run;
+
+import io.baton.agent.ForcedStopException;
+import io.baton.agent.Lease;
+import io.baton.agent.replication.ReplicaStatus;
+import io.baton.agent.replication.ReplicaStatus.ServiceRole;
+import io.baton.run.guard.Program;
+import io.baton.run.guard.ProgramExit;
+import io.baton.run.os.Signal;
+import io.baton.run.recipe.Recipe;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a replicated service in both roles. The command always starts as a replica. An instance of
+ * it is promoted only if it has the data that the agent last saw.
+ *
+ * <p>The agent calls {@link #probe} and {@link #setStandbys} even while the {@link CommandKeeper}
+ * restarts a primary that has crashed.
+ */
+final class RecipeMode implements CommandMode {
+  private static final Duration EMPTY_RECHECK = Duration.ofSeconds(5);
+
+  /**
+   * After this many consecutive failed probes, a graceful demotion would only delay the failover.
+   */
+  private static final int PROBES_UNTIL_UNRESPONSIVE = 3;
+
+  private final Recipe recipe;
+  private final RecipeProcess process;
+  private final SupervisedCommand command;
+  private final MemberStatus status;
+  private final Duration startTimeout;
+
+  /** Keeps the standbys from changing between their application and the promotion. */
+  private final ReentrantLock promotionLock = new ReentrantLock();
+
+  private final AtomicInteger failedProbes = new AtomicInteger();
+  private volatile boolean leased;
+  private volatile long promotedInstance = SupervisedCommand.NOT_RUNNING;
+
+  /** The latest observation with a position that the agent was given. */
+  private volatile RecipeProcess.@Nullable Observation reported;
+
+  /** The time until which a primary whose process is running may report that it is stopped. */
+  private volatile MonotonicDeadline recoveryDeadline = MonotonicDeadline.NONE;
+
+  /** Delays the restart after a demotion until the agent has read the final offset. */
+  private volatile CountDownLatch finalProbe = new CountDownLatch(0);
+
+  RecipeMode(
+      Recipe recipe,
+      RecipeProcess process,
+      SupervisedCommand command,
+      MemberStatus status,
+      Duration startTimeout) {
+    this.recipe = recipe;
+    this.process = process;
+    this.command = command;
+    this.status = status;
+    this.startTimeout = startTimeout;
+  }
+
+  /** Probes the service for the agent, which must not see a restarting primary as a replica. */
+  ReplicaStatus probe() throws IOException, InterruptedException {
+    ReplicaStatus restarting = ReplicaStatus.unavailable("restarting after a crash");
+    long promoted = promotedInstance;
+    if (leased && !command.isRunning(promoted)) {
+      return restarting;
+    }
+    CountDownLatch awaited = finalProbe;
+    RecipeProcess.Observation observation;
+    try {
+      observation = process.probe();
+      if (leased && observation.instance() != promoted) {
+        return restarting;
+      }
+      limitRecovery(observation.status());
+    } catch (IOException e) {
+      failedProbes.incrementAndGet();
+      throw e;
+    }
+    awaited.countDown();
+    failedProbes.set(0);
+    if (!observation.status().dataId().isEmpty()) {
+      reported = observation;
+    }
+    return observation.status();
+  }
+
+  /** The agent lets a stopped service keep its lease, so the time for that is limited here. */
+  private void limitRecovery(ReplicaStatus current) throws IOException {
+    if (!leased || current.role() != ServiceRole.STOPPED) {
+      recoveryDeadline = MonotonicDeadline.after(startTimeout);
+    } else if (recoveryDeadline.hasPassed()) {
+      throw notReadyInTime(current);
+    }
+  }
+
+  /** Applies the standbys. During a restart, that is left to the promotion that completes it. */
+  void setStandbys(Set<String> standbys, Set<String> synchronous)
+      throws IOException, InterruptedException {
+    promotionLock.lockInterruptibly();
+    try {
+      recipe.rememberStandbys(standbys, synchronous);
+      if (leased ? command.isRunning(promotedInstance) : command.isRunning()) {
+        recipe.applyStandbys(command.latestExit());
+      }
+    } finally {
+      promotionLock.unlock();
+    }
+  }
+
+  @Override
+  public void activate(LeaseEnvironment environment) throws IOException, InterruptedException {
+    leased = true;
+    RecipeProcess.Observation before = reported;
+    if (before == null) {
+      throw new IOException("the service has not reported a position");
+    }
+    boolean restart = !command.isRunning(before.instance());
+    if (restart) {
+      restartWithSameData(before.status());
+    }
+    promotionLock.lockInterruptibly();
+    try {
+      if (restart) {
+        recipe.applyStandbys(command.latestExit());
+      }
+      // The agent enforces the promote deadline, but not for a restart.
+      Duration timeout = restart ? startTimeout : MonotonicDeadline.NONE.remaining();
+      recipe.promote(environment.epoch(), timeout, command.latestExit());
+      recoveryDeadline = MonotonicDeadline.after(startTimeout);
+      failedProbes.set(0);
+      promotedInstance = command.runningInstance();
+    } catch (IOException | InterruptedException e) {
+      // The promotion might still take effect later.
+      command.kill();
+      throw e;
+    } finally {
+      promotionLock.unlock();
+    }
+    status.log("promoted the service to primary");
+  }
+
+  private void restartWithSameData(ReplicaStatus before) throws IOException, InterruptedException {
+    if (!process.ensureStarted()) {
+      throw new IOException("the service has lost its data");
+    }
+    ReplicaStatus after =
+        process.awaitStatus(
+            current -> current.ready() || hasOtherData(before, current),
+            MonotonicDeadline.after(startTimeout));
+    if (!command.isRunning()) {
+      throw new IOException(command.awaitExit().describe("the command"));
+    }
+    if (after.role() == ServiceRole.PRIMARY) {
+      command.kill();
+      throw new IOException("the recipe started the service as a primary instead of a replica");
+    }
+    if (hasOtherData(before, after)) {
+      throw new IOException("the service may have lost writes: its data ID has changed");
+    }
+    if (!after.ready()) {
+      throw notReadyInTime(after);
+    }
+    if (after.offset() < before.offset()) {
+      throw new IOException(
+          "the service has lost writes: its offset went back from "
+              + before.offset()
+              + " to "
+              + after.offset());
+    }
+  }
+
+  private static boolean hasOtherData(ReplicaStatus before, ReplicaStatus after) {
+    return !after.dataId().isEmpty() && !after.dataId().equals(before.dataId());
+  }
+
+  private static IOException notReadyInTime(ReplicaStatus last) {
+    return new IOException(
+        "the service was not ready within --start-timeout"
+            + (last.detail().isEmpty() ? "" : ": " + last.detail()));
+  }
+
+  @Override
+  public String deactivationStep() {
+    return "demoting the service";
+  }
+
+  @Override
+  public void deactivate(Lease lease, LeaseEnvironment environment, MonotonicDeadline deadline) {
+    if (!command.isRunning(promotedInstance)) {
+      // An instance that runs now is a replica, and its offset need not cover every write.
+      throw new ForcedStopException("the service was not running as a primary");
+    }
+    if (failedProbes.get() >= PROBES_UNTIL_UNRESPONSIVE) {
+      command.kill();
+      throw new ForcedStopException("the command was killed because its probes kept failing");
+    }
+    try {
+      process.demote(deadline);
+    } catch (IOException e) {
+      throw new ForcedStopException("the command was killed: " + e.getMessage());
+    } catch (InterruptedException handoverWasForced) {
+      throw new ForcedStopException("the command was killed because it was not demoted in time");
+    }
+    command.requireNotKilled();
+    finalProbe = new CountDownLatch(1);
+  }
+
+  @Override
+  public void onLeaseEnded() {
+    leased = false;
+    promotedInstance = SupervisedCommand.NOT_RUNNING;
+  }
+
+  @Override
+  public Optional<ProgramExit> standBy() throws IOException, InterruptedException {
+    // The agent also derives a readiness from the probes, and reports the worse of the two.
+    status.ready();
+    boolean unused = finalProbe.await(Recipe.PROBE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+    while (!process.ensureStarted()) {
+      // A primary to follow interrupts this. Until then, only an operator can provide data.
+      Thread.sleep(EMPTY_RECHECK.toMillis());
+    }
+    return Optional.of(command.awaitExit());
+  }
+
+  @Override
+  public boolean canFinish() {
+    return false;
+  }
+
+  @Override
+  public boolean switchesRole(Signal signal) {
+    return false;
+  }
+
+  @Override
+  public @Nullable Program cleanup(LeaseEnvironment environment) {
+    return null;
+  }
+}

@@ -1,0 +1,133 @@
+package io.baton.run;
+
+import io.baton.agent.ActiveMember;
+import io.baton.agent.replication.ReplicaStatus;
+import io.baton.agent.replication.ReplicaStatus.ServiceRole;
+import io.baton.agent.replication.ReplicatedService;
+import io.baton.run.recipe.Recipe;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Presents a command and its recipe to the agent as a replicated service. Calls that may stop the
+ * command pause the {@link CommandKeeper}, as role changes do.
+ */
+final class RecipeService implements ReplicatedService {
+  private static final Duration UNEXPECTED_PRIMARY_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration STARTUP_PROBE_INTERVAL = Duration.ofMillis(200);
+
+  /** How long a service that is stopped or starting is probed at the shorter interval. */
+  private static final Duration STARTUP_PERIOD = Duration.ofSeconds(5);
+
+  private final Recipe recipe;
+  private final MemberStatus status;
+  private final RecipeProcess process;
+  private final RecipeMode mode;
+  private final RecipeFollower follower;
+  private final CommandKeeper keeper;
+  private volatile boolean stopped = true;
+  private volatile MonotonicDeadline startupEnd = MonotonicDeadline.after(STARTUP_PERIOD);
+  private volatile String lastCondition = "";
+
+  RecipeService(
+      RunSettings settings,
+      Recipe recipe,
+      SupervisedCommand command,
+      MemberStatus status,
+      CommandMetrics metrics) {
+    this.recipe = recipe;
+    this.status = status;
+    process = new RecipeProcess(recipe, command);
+    Duration startTimeout = Objects.requireNonNull(settings.replicated()).startTimeout();
+    mode = new RecipeMode(recipe, process, command, status, startTimeout);
+    follower =
+        new RecipeFollower(
+            recipe, process, command, status, metrics, settings.stop().graceOrDefault());
+    keeper = new CommandKeeper(settings, mode, command, status, metrics);
+  }
+
+  CommandMode mode() {
+    return mode;
+  }
+
+  CommandKeeper keeper() {
+    return keeper;
+  }
+
+  @Override
+  public ReplicaStatus probe() throws IOException, InterruptedException {
+    keeper.awaitStarted();
+    ReplicaStatus current;
+    try {
+      current = mode.probe();
+    } catch (IOException e) {
+      stopped = false;
+      logIfChanged(String.valueOf(e.getMessage()));
+      throw e;
+    }
+    stopped = current.role() == ServiceRole.STOPPED;
+    if (!stopped) {
+      startupEnd = MonotonicDeadline.after(STARTUP_PERIOD);
+    }
+    if (current.ready()) {
+      logIfChanged("the service is ready");
+    } else if (!current.detail().isEmpty()) {
+      logIfChanged("the service is not ready: " + current.detail());
+    }
+    return current;
+  }
+
+  /** Logs the line unless it differs from the previous one only in numbers, as progress does. */
+  private void logIfChanged(String line) {
+    String condition = line.replaceAll("[0-9]+", "");
+    if (!condition.equals(lastCondition)) {
+      lastCondition = condition;
+      status.log(line);
+    }
+  }
+
+  @Override
+  public void follow(ActiveMember primary) throws IOException, InterruptedException {
+    keeper.awaitStarted();
+    keeper.pause();
+    try {
+      follower.follow(primary);
+      keeper.endBackoff();
+    } finally {
+      keeper.keepPassive();
+    }
+  }
+
+  @Override
+  public void demoteUnexpectedPrimary() throws InterruptedException {
+    status.log("warning: the service is a primary, but this member holds no lease; demoting it");
+    keeper.pause();
+    try {
+      process.demote(MonotonicDeadline.after(UNEXPECTED_PRIMARY_TIMEOUT));
+    } catch (IOException e) {
+      status.log("the command was killed: " + e.getMessage());
+    } finally {
+      keeper.keepPassive();
+    }
+  }
+
+  @Override
+  public void setStandbys(Set<String> standbys, Set<String> synchronous)
+      throws IOException, InterruptedException {
+    mode.setStandbys(standbys, synchronous);
+  }
+
+  @Override
+  public boolean supportsSynchronousReplication() {
+    return recipe.supportsSynchronousReplication();
+  }
+
+  @Override
+  public Duration probeInterval() {
+    return stopped && !startupEnd.hasPassed()
+        ? STARTUP_PROBE_INTERVAL
+        : ReplicatedService.super.probeInterval();
+  }
+}

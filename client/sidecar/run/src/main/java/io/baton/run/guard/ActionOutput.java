@@ -1,0 +1,74 @@
+package io.baton.run.guard;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.baton.run.os.Descriptor;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * Collects the standard output of a recipe's action, and logs its standard error line by line. Each
+ * stream is written by one thread of an {@link OutputRelay}. No lock is held while logging.
+ */
+final class ActionOutput {
+  private static final int MAX_LINE_BYTES = 512;
+  private static final int KEPT_LINES = 16;
+
+  private final GuardRequest.RunAction action;
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream partialLine = new ByteArrayOutputStream();
+  private final Deque<String> lastLines = new ArrayDeque<>();
+  private boolean truncated;
+
+  ActionOutput(GuardRequest.RunAction action) {
+    this.action = action;
+  }
+
+  synchronized void onOutput(byte[] bytes, int count) {
+    int room = ActionResult.MAX_OUTPUT_BYTES - output.size();
+    output.write(bytes, 0, Math.min(count, room));
+    truncated |= count > room;
+  }
+
+  void onError(byte[] bytes, int count) {
+    for (int i = 0; i < count; i++) {
+      if (bytes[i] == '\n' || bytes[i] == '\r') {
+        endLine();
+      } else if (partialLine.size() < MAX_LINE_BYTES) {
+        partialLine.write(bytes[i]);
+      }
+    }
+    if (count == 0) {
+      endLine();
+    }
+  }
+
+  private void endLine() {
+    String line = partialLine.toString(UTF_8).replaceAll("\\p{Cc}", " ").strip();
+    partialLine.reset();
+    if (line.isEmpty()) {
+      return;
+    }
+    remember(line);
+    if (!action.mutedLines().contains(line)) {
+      byte[] bytes = (action.logPrefix() + line + "\n").getBytes(UTF_8);
+      OutputRelay.write(Descriptor.STDERR, bytes, bytes.length);
+    }
+  }
+
+  private synchronized void remember(String line) {
+    if (lastLines.size() == KEPT_LINES) {
+      lastLines.removeFirst();
+    }
+    lastLines.addLast(line);
+  }
+
+  synchronized ActionResult result(ProgramExit exit) {
+    return new ActionResult(
+        new ProgramExit(exit.status(), exit.reason(), List.copyOf(lastLines)),
+        output.toString(UTF_8),
+        truncated);
+  }
+}

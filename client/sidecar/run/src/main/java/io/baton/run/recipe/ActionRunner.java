@@ -1,0 +1,93 @@
+package io.baton.run.recipe;
+
+import io.baton.run.guard.ActionResult;
+import io.baton.run.guard.GuardClient;
+import io.baton.run.guard.Program;
+import io.baton.run.guard.ProgramExit;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** Runs a recipe's executable under the guard, and turns failures into exceptions. Thread-safe. */
+final class ActionRunner {
+  private final GuardClient guard;
+  private final Path executable;
+  private final List<String> command;
+
+  /** By action, the messages of its previous run, if the next run is likely to repeat them. */
+  private final Map<String, List<String>> mutedLines = new ConcurrentHashMap<>();
+
+  ActionRunner(GuardClient guard, Path executable, List<String> command) {
+    this.guard = guard;
+    this.executable = executable;
+    this.command = command;
+  }
+
+  Program program(String action, Map<String, String> variables) {
+    List<String> arguments = new ArrayList<>(List.of(executable.toString(), action));
+    arguments.addAll(command);
+    return new Program(arguments, variables);
+  }
+
+  /** Runs an action; see {@link GuardClient#runAction}. */
+  ActionResult run(
+      String action,
+      Map<String, String> variables,
+      Duration timeout,
+      CompletableFuture<?> commandExit)
+      throws IOException, InterruptedException {
+    ActionResult result;
+    try {
+      result =
+          guard.runAction(
+              program(action, variables),
+              label(action) + ": ",
+              mutedLines.getOrDefault(action, List.of()),
+              timeout,
+              commandExit);
+    } catch (IOException e) {
+      throw new IOException(label(action) + " failed: " + e.getMessage(), e);
+    }
+    boolean repeats = action.equals("probe") || !result.exit().isSuccess();
+    mutedLines.put(action, repeats ? result.exit().lastLines() : List.of());
+    return result;
+  }
+
+  void requireSuccess(String action, ActionResult result) throws IOException {
+    ProgramExit exit = result.exit();
+    if (!exit.isSuccess()) {
+      List<String> lines = exit.lastLines();
+      throw new IOException(
+          lines.isEmpty() || exit.wasKilledByBaton()
+              ? exit.describe(label(action))
+              : label(action) + " failed: " + lines.get(lines.size() - 1));
+    }
+  }
+
+  /** Runs an action that must succeed, and parses its standard output. */
+  <T> T query(
+      String action, Map<String, String> variables, Duration timeout, Function<String, T> parser)
+      throws IOException, InterruptedException {
+    ActionResult result = run(action, variables, timeout, new CompletableFuture<>());
+    requireSuccess(action, result);
+    if (result.truncated()) {
+      throw new IOException(
+          label(action) + " printed more than " + ActionResult.MAX_OUTPUT_BYTES + " bytes");
+    }
+    try {
+      return parser.apply(result.output());
+    } catch (IllegalArgumentException e) {
+      throw new IOException(label(action) + " printed invalid output: " + e.getMessage(), e);
+    }
+  }
+
+  private String label(String action) {
+    return executable.getFileName() + " " + action;
+  }
+}

@@ -1,0 +1,171 @@
+package io.baton.run.recipe;
+
+import io.baton.agent.ActiveMember;
+import io.baton.run.guard.ActionResult;
+import io.baton.run.guard.GuardClient;
+import io.baton.run.guard.Program;
+import io.baton.run.os.Signal;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The actions of a recipe that has passed its {@code check}. An action that fails throws {@link
+ * IOException}. An action that is interrupted or times out is killed before its method returns.
+ * Thread-safe.
+ */
+public final class Recipe {
+  /** The time limit of {@code probe}. */
+  public static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration STANDBYS_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration NO_TIMEOUT = Duration.ofDays(3_650);
+
+  /** The exit code with which {@code follow} asks to be called with the command stopped. */
+  private static final int NEEDS_STOP = 10;
+
+  private final ActionRunner runner;
+  private final Map<String, String> memberVariables;
+  private final CheckResult check;
+  private volatile Map<String, String> standbyVariables = standbyVariables(Set.of(), Set.of());
+
+  private Recipe(ActionRunner runner, Map<String, String> memberVariables, CheckResult check) {
+    this.runner = runner;
+    this.memberVariables = memberVariables;
+    this.check = check;
+  }
+
+  /**
+   * Runs {@code check}, and returns the recipe if that succeeds.
+   *
+   * @param variables the variables that identify the member
+   */
+  public static Recipe check(
+      GuardClient guard,
+      Path executable,
+      List<String> command,
+      String address,
+      Map<String, String> variables)
+      throws IOException, InterruptedException {
+    ActionRunner runner = new ActionRunner(guard, executable, command);
+    Map<String, String> all = new HashMap<>(variables);
+    all.put("BATON_ADDRESS", address);
+    all.put("BATON_SERVICE", "stopped");
+    return new Recipe(runner, all, runner.query("check", all, CHECK_TIMEOUT, CheckResult::parse));
+  }
+
+  /** Returns the signal that stops the command gracefully. */
+  public Signal stopSignal() {
+    return check.stopSignal();
+  }
+
+  /** Returns whether {@code standbys} enforces synchronous standbys. */
+  public boolean supportsSynchronousReplication() {
+    return check.synchronous();
+  }
+
+  /** Returns the {@code start} action, which becomes the supervised process. */
+  public Program startProgram() {
+    return runner.program("start", variables(false));
+  }
+
+  /** Observes the service. */
+  public ProbeResult probe(boolean running) throws IOException, InterruptedException {
+    return runner.query("probe", variables(running), PROBE_TIMEOUT, ProbeResult::parse);
+  }
+
+  /**
+   * Makes the running service follow the primary.
+   *
+   * @return false if the command must be stopped for {@link #followStopped} first
+   */
+  public boolean followRunning(ActiveMember primary, CompletableFuture<?> commandExit)
+      throws IOException, InterruptedException {
+    ActionResult result =
+        runner.run("follow", followVariables(true, primary), NO_TIMEOUT, commandExit);
+    if (result.exit().status().shellCode() == NEEDS_STOP) {
+      return false;
+    }
+    runner.requireSuccess("follow", result);
+    return true;
+  }
+
+  /** Rewinds or copies the data of the stopped service. */
+  public void followStopped(ActiveMember primary) throws IOException, InterruptedException {
+    run("follow", followVariables(false, primary), NO_TIMEOUT, new CompletableFuture<>());
+  }
+
+  /** Sets the standbys that later actions are given. */
+  public void rememberStandbys(Set<String> standbys, Set<String> synchronous) {
+    standbyVariables = standbyVariables(standbys, synchronous);
+  }
+
+  /** Puts the remembered standbys into effect. */
+  public void applyStandbys(CompletableFuture<?> commandExit)
+      throws IOException, InterruptedException {
+    run("standbys", variables(true), STANDBYS_TIMEOUT, commandExit);
+  }
+
+  /** Makes the service a primary. */
+  public void promote(long epoch, Duration timeout, CompletableFuture<?> commandExit)
+      throws IOException, InterruptedException {
+    Map<String, String> variables = variables(true);
+    variables.put("BATON_EPOCH", Long.toString(epoch));
+    run("promote", variables, timeout, commandExit);
+  }
+
+  /** Makes the service stop acknowledging writes, which may stop the command. */
+  public void demote(Duration timeout) throws IOException, InterruptedException {
+    run("demote", variables(true), timeout, new CompletableFuture<>());
+  }
+
+  private void run(
+      String action,
+      Map<String, String> variables,
+      Duration timeout,
+      CompletableFuture<?> commandExit)
+      throws IOException, InterruptedException {
+    runner.requireSuccess(action, runner.run(action, variables, timeout, commandExit));
+  }
+
+  private Map<String, String> variables(boolean running) {
+    Map<String, String> variables = new HashMap<>(check.variables());
+    variables.putAll(memberVariables);
+    variables.putAll(standbyVariables);
+    variables.put("BATON_SERVICE", running ? "running" : "stopped");
+    return variables;
+  }
+
+  private Map<String, String> followVariables(boolean running, ActiveMember primary)
+      throws IOException {
+    InetSocketAddress address =
+        primary
+            .socketAddress()
+            .orElseThrow(
+                () ->
+                    new IOException(
+                        "the primary's address '" + primary.address() + "' is not HOST:PORT"));
+    Map<String, String> variables = variables(running);
+    variables.put("BATON_PRIMARY_MEMBER", primary.member());
+    variables.put("BATON_PRIMARY_ADDRESS", primary.address());
+    variables.put("BATON_PRIMARY_HOST", address.getHostString());
+    variables.put("BATON_PRIMARY_PORT", Integer.toString(address.getPort()));
+    variables.put("BATON_PRIMARY_EPOCH", Long.toString(primary.epoch()));
+    return variables;
+  }
+
+  private static Map<String, String> standbyVariables(
+      Set<String> standbys, Set<String> synchronous) {
+    return Map.of(
+        "BATON_STANDBYS", String.join(" ", new TreeSet<>(standbys)),
+        "BATON_SYNC_STANDBYS", String.join(" ", new TreeSet<>(synchronous)));
+  }
+}
