@@ -62,6 +62,7 @@
                         <include>.ci/run</include>
                         <include>deploy/debian/p*</include>
                         <include>deploy/src/main/dist/bin/baton</include>
+                        <include>deploy/src/main/dist/recipes/*</include>
                         <include>scripts/*</include>
                         <include>scripts/installation.d/boot</include>
                       </includes>
@@ -69,6 +70,7 @@
                         <exclude>**/target/**</exclude>
                         <exclude>**/node_modules/**</exclude>
                         <exclude>.prove/**</exclude>
+                        <exclude>**/*.yaml</exclude>
                         <exclude>scripts/pom.xml</exclude>
                       </excludes>
                     </sourceDir>

@@ -32,7 +32,7 @@ make_deb() {
   mkdir -p "$tree"/{DEBIAN,etc/baton,lib/systemd/system,usr/{bin,lib/baton/packaged,share/doc/baton}}
   for file in "$1"/*; do
     case ${file##*/} in
-      bin | lib) cp -r "$file" "$tree/usr/lib/baton/packaged/" ;;
+      bin | lib | recipes) cp -r "$file" "$tree/usr/lib/baton/packaged/" ;;
       share) cp -r "$file" "$tree/usr/" ;;
       LICENSE) cat "$templates/copyright" >"$tree/usr/share/doc/baton/copyright" ;;
       *) cp -r "$file" "$tree/usr/share/doc/baton/" ;;

@@ -16,7 +16,10 @@ final class RecipeFollower {
   private static final int START_ATTEMPTS = 3;
 
   /** Limits the wait for a starting service, which may need {@code follow} to finish starting. */
-  private static final Duration STARTUP_WAIT = Duration.ofSeconds(2);
+  private static final Duration STARTUP_WAIT = Duration.ofMillis(250);
+
+  /** Limits the wait for a starting service after {@code follow} has failed on it. */
+  private static final Duration SLOW_STARTUP_WAIT = Duration.ofSeconds(10);
 
   private final Recipe recipe;
   private final RecipeProcess process;
@@ -93,7 +96,15 @@ final class RecipeFollower {
   }
 
   private boolean followRunning(ActiveMember primary) throws IOException, InterruptedException {
-    process.awaitResponding(MonotonicDeadline.after(STARTUP_WAIT));
+    if (!process.awaitResponding(STARTUP_WAIT) && command.isRunning()) {
+      try {
+        return recipe.followRunning(primary, command.latestExit());
+      } catch (IOException perhapsTooEarly) {
+        if (!process.awaitResponding(SLOW_STARTUP_WAIT)) {
+          throw perhapsTooEarly;
+        }
+      }
+    }
     if (!command.isRunning()) {
       throw new IOException(command.awaitExit().describe("the command"));
     }

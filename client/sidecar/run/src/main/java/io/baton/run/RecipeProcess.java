@@ -115,11 +115,14 @@ final class RecipeProcess {
     }
   }
 
-  /** Waits until the service has finished starting, the command exits, or the deadline passes. */
-  void awaitResponding(MonotonicDeadline deadline) throws InterruptedException {
-    if (command.runningInstance() != respondingInstance) {
-      var unused = awaitStatus(status -> status.role() != ServiceRole.STOPPED, deadline);
+  /** Waits until the service has finished starting. Returns false if it exits or takes too long. */
+  boolean awaitResponding(Duration timeout) throws InterruptedException {
+    if (!command.isRunning(respondingInstance)) {
+      var unused =
+          awaitStatus(
+              status -> status.role() != ServiceRole.STOPPED, MonotonicDeadline.after(timeout));
     }
+    return command.isRunning(respondingInstance);
   }
 
   /**

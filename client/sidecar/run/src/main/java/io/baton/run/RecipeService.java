@@ -2,13 +2,13 @@ package io.baton.run;
 
 import io.baton.agent.ActiveMember;
 import io.baton.agent.replication.ReplicaStatus;
-import io.baton.agent.replication.ReplicaStatus.ServiceRole;
 import io.baton.agent.replication.ReplicatedService;
 import io.baton.run.recipe.Recipe;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Presents a command and its recipe to the agent as a replicated service. Calls that may stop the
@@ -16,10 +16,6 @@ import java.util.Set;
  */
 final class RecipeService implements ReplicatedService {
   private static final Duration UNEXPECTED_PRIMARY_TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration STARTUP_PROBE_INTERVAL = Duration.ofMillis(200);
-
-  /** How long a service that is stopped or starting is probed at the shorter interval. */
-  private static final Duration STARTUP_PERIOD = Duration.ofSeconds(5);
 
   private final Recipe recipe;
   private final MemberStatus status;
@@ -27,8 +23,7 @@ final class RecipeService implements ReplicatedService {
   private final RecipeMode mode;
   private final RecipeFollower follower;
   private final CommandKeeper keeper;
-  private volatile boolean stopped = true;
-  private volatile MonotonicDeadline startupEnd = MonotonicDeadline.after(STARTUP_PERIOD);
+  private volatile Set<String> lastSynchronous = Set.of();
   private volatile String lastCondition = "";
 
   RecipeService(
@@ -63,13 +58,8 @@ final class RecipeService implements ReplicatedService {
     try {
       current = mode.probe();
     } catch (IOException e) {
-      stopped = false;
       logIfChanged(String.valueOf(e.getMessage()));
       throw e;
-    }
-    stopped = current.role() == ServiceRole.STOPPED;
-    if (!stopped) {
-      startupEnd = MonotonicDeadline.after(STARTUP_PERIOD);
     }
     if (current.ready()) {
       logIfChanged("the service is ready");
@@ -117,17 +107,15 @@ final class RecipeService implements ReplicatedService {
   public void setStandbys(Set<String> standbys, Set<String> synchronous)
       throws IOException, InterruptedException {
     mode.setStandbys(standbys, synchronous);
+    if (!synchronous.equals(lastSynchronous)) {
+      lastSynchronous = Set.copyOf(synchronous);
+      String names = String.join(", ", new TreeSet<>(synchronous));
+      status.log("synchronous standbys: " + (names.isEmpty() ? "none" : names));
+    }
   }
 
   @Override
   public boolean supportsSynchronousReplication() {
     return recipe.supportsSynchronousReplication();
-  }
-
-  @Override
-  public Duration probeInterval() {
-    return stopped && !startupEnd.hasPassed()
-        ? STARTUP_PROBE_INTERVAL
-        : ReplicatedService.super.probeInterval();
   }
 }
