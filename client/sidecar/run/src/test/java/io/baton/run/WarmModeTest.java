@@ -42,7 +42,7 @@ final class WarmModeTest extends RealGuardTest {
     command = new SupervisorFixture(guard, scripts.line(script), warm, Duration.ofMillis(100), 3);
   }
 
-  private void startWithHooks(String onPassive) {
+  private void startWithHooks(String onPassive) throws Exception {
     start(SERVICE, scripts.line(LOG_ACTIVE), scripts.line(onPassive), TIMEOUT);
   }
 
@@ -143,7 +143,7 @@ final class WarmModeTest extends RealGuardTest {
   }
 
   @Test
-  void aSignalThatSwitchesTheRoleIsNotForwarded() {
+  void aSignalThatSwitchesTheRoleIsNotForwarded() throws Exception {
     startWithSignal(SIGNAL_SERVICE, "USR1");
     until(() -> !scripts.lines("pid").isEmpty() && !scripts.lines("roles").isEmpty());
 
