@@ -22,8 +22,10 @@ import java.util.Map;
 public final class TestGroup {
   private static final Duration TTL = Duration.ofMinutes(1);
 
-  /** The number of ON_DEMOTE_DEADLINE_ABORT in the gRPC API, which is the setting's value. */
+  // The value of a setting is the number of its enum constant in the gRPC API.
   private static final long ABORT = 2;
+  private static final long ASYNCHRONOUS = 2;
+  private static final long SYNCHRONOUS = 3;
 
   private final GroupSpec spec;
 
@@ -92,8 +94,34 @@ public final class TestGroup {
    * deadline is aborted instead of forced.
    */
   public TestGroup abortAtDemoteDeadline() {
+    return with(GroupSetting.ON_DEMOTE_DEADLINE, ABORT);
+  }
+
+  /**
+   * Returns a copy with {@code replication: asynchronous}. Its waits for positions last a minute,
+   * so use {@link TestCluster#advanceTime} to end them.
+   */
+  public TestGroup asynchronousReplication() {
+    return replication(ASYNCHRONOUS);
+  }
+
+  /**
+   * Returns a copy with {@code replication: synchronous}, and the waits of {@link
+   * #asynchronousReplication}.
+   */
+  public TestGroup synchronousReplication() {
+    return replication(SYNCHRONOUS);
+  }
+
+  private TestGroup replication(long mode) {
+    return with(GroupSetting.REPLICATION, mode)
+        .with(GroupSetting.POSITION_WAIT, TTL.toMillis())
+        .with(GroupSetting.CATCH_UP_DEADLINE, TTL.toMillis());
+  }
+
+  private TestGroup with(GroupSetting setting, long value) {
     Map<GroupSetting, Long> settings = new HashMap<>(spec.settings());
-    settings.put(GroupSetting.ON_DEMOTE_DEADLINE, ABORT);
+    settings.put(setting, value);
     return new TestGroup(spec.withSettings(settings));
   }
 

@@ -1,0 +1,156 @@
+package io.baton.agent.internal.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.agent.internal.protocol.InSyncSet;
+import io.baton.agent.internal.protocol.ReplicationView;
+import io.baton.agent.replication.ReplicaStatus;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests the primary "a" at epoch 7, which has inherited the in-sync set {a, b}. */
+final class InSyncPlannerTest {
+  private static final long SECOND = 1_000_000_000;
+  private static final InSyncSet INHERITED = new InSyncSet(3, 2, Map.of("a", "A", "b", "B"), 0);
+
+  private final Map<String, String> dataIds = new HashMap<>(INHERITED.members());
+  private Set<String> followers = Set.of("b");
+  private InSyncSet committed = INHERITED;
+  private final InSyncPlanner planner = new InSyncPlanner("a", "A", 7, view());
+  private Set<String> awaited = Set.of();
+  private long now;
+
+  private ReplicationView view() {
+    return new ReplicationView(true, 0, committed, dataIds, followers, 2_000, null);
+  }
+
+  private void probe(long offset, Map<String, Long> standbys) {
+    planner.onProbe(ReplicaStatus.primary("A", offset, standbys), now);
+  }
+
+  private void commit() {
+    committed = planner.proposal();
+    planner.onView(view());
+  }
+
+  /** Applies the pending change, and returns the standbys that the service then waits for. */
+  private Set<String> applyStandbys() {
+    ReplicaStep.SetStandbys change = planner.pendingChange();
+    if (change != null) {
+      planner.onStandbysSet(change);
+      awaited = change.synchronous();
+    }
+    return awaited;
+  }
+
+  private void takeOver() {
+    probe(10, Map.of());
+    commit();
+    applyStandbys();
+  }
+
+  private void admitStandby() {
+    takeOver();
+    probe(10, Map.of("b", 10L));
+    applyStandbys();
+    probe(10, Map.of("b", 10L));
+    commit();
+  }
+
+  @Test
+  void aNewPrimaryWaitsForTheInheritedSetUntilItsOwnIsCommitted() {
+    probe(10, Map.of());
+    assertThat(planner.proposal().members()).containsOnlyKeys("a");
+    assertThat(applyStandbys()).containsExactly("b");
+    assertThat(planner.hasTakenOver()).isFalse();
+
+    commit();
+    assertThat(applyStandbys()).isEmpty();
+    assertThat(planner.hasTakenOver()).isTrue();
+  }
+
+  @Test
+  void aStandbyIsProposedOnlyOnceItIsAwaitedAndHasEveryEarlierWrite() {
+    takeOver();
+    probe(10, Map.of("b", 10L));
+    probe(10, Map.of("b", 10L));
+    assertThat(planner.proposal()).isNull();
+
+    assertThat(applyStandbys()).containsExactly("b");
+    probe(20, Map.of("b", 19L));
+    assertThat(planner.proposal()).isNull();
+
+    probe(30, Map.of("b", 20L));
+    assertThat(planner.proposal()).isEqualTo(new InSyncSet(7, 2, INHERITED.members(), 20));
+  }
+
+  @Test
+  void aProposedStandbyIsAwaitedWhileTheOutcomeIsUnknown() {
+    takeOver();
+    probe(10, Map.of("b", 10L));
+    applyStandbys();
+    probe(10, Map.of("b", 10L));
+
+    probe(20, Map.of());
+    assertThat(applyStandbys()).containsExactly("b");
+  }
+
+  @Test
+  void aStalledStandbyIsAwaitedUntilItsRemovalIsCommitted() {
+    admitStandby();
+    probe(20, Map.of("b", 10L));
+    now += SECOND;
+    probe(20, Map.of("b", 10L));
+    assertThat(planner.proposal()).isNull();
+
+    now += SECOND;
+    probe(20, Map.of("b", 10L));
+    assertThat(planner.proposal().members()).containsOnlyKeys("a");
+    assertThat(applyStandbys()).containsExactly("b");
+
+    commit();
+    assertThat(applyStandbys()).isEmpty();
+  }
+
+  @Test
+  void aStandbyThatIsAlwaysSlightlyBehindStaysInTheSet() {
+    admitStandby();
+    for (long offset = 20; offset < 100; offset += 10) {
+      now += SECOND;
+      probe(offset, Map.of("b", offset - 1));
+    }
+    assertThat(planner.proposal()).isNull();
+  }
+
+  @Test
+  void anAdmissionStartsOverIfTheStandbysDataIsReplaced() {
+    takeOver();
+    probe(10, Map.of("b", 10L));
+    applyStandbys();
+    dataIds.put("b", "B2");
+    planner.onView(view());
+
+    probe(10, Map.of("b", 10L));
+    assertThat(planner.proposal()).isNull();
+    probe(10, Map.of("b", 10L));
+    assertThat(planner.proposal().members()).containsEntry("b", "B2");
+  }
+
+  @Test
+  void aStandbyWithAnotherLineageIsNotAdmitted() {
+    followers = Set.of();
+    takeOver();
+    probe(10, Map.of("b", 99L));
+    assertThat(applyStandbys()).isEmpty();
+  }
+
+  @Test
+  void aSuccessorsSetDoesNotReleaseTheFormerPrimary() {
+    admitStandby();
+    committed = new InSyncSet(9, 1, Map.of(), 0);
+    planner.onView(view());
+    assertThat(applyStandbys()).containsExactly("b");
+  }
+}
