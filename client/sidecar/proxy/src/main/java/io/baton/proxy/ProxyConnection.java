@@ -12,13 +12,15 @@ import io.grpc.netty.shaded.io.netty.channel.group.ChannelGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client connection together with its connection to the active member. Nothing is read from the
- * client until the member is connected. Owned by the client channel's event loop.
+ * A client connection together with its connection to a member. Nothing is read from the client
+ * until the member is connected. Owned by the client channel's event loop.
  */
 final class ProxyConnection extends ChannelInboundHandlerAdapter
     implements ConnectionRouter.Connection {
@@ -29,13 +31,14 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   private final ConnectionRouter router;
   private final ChannelGroup openChannels;
   private final long holdDeadlineNanos;
+  private final Set<Backend> tried = new HashSet<>();
   private @Nullable Channel server;
   private int attempt;
 
   /**
    * Creates the handler for a newly accepted connection.
    *
-   * @param holdTimeoutNanos how long the client may wait for a connection to an active member
+   * @param holdTimeoutNanos how long the client may wait for a connection to a member
    * @param openChannels the group that tracks all open channels
    */
   ProxyConnection(
@@ -71,7 +74,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   }
 
   @Override
-  public void routeTo(ActiveBackend target) {
+  public void routeTo(Backend target) {
     client.eventLoop().execute(() -> connect(target));
   }
 
@@ -82,7 +85,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
 
   /**
    * Handles the loss of the backend. If the connection to it was not established yet, no data has
-   * been forwarded, so the client can be routed to the next active member.
+   * been forwarded, so the client can be routed to another member.
    */
   private void onBackendInactive() {
     if (server == null) {
@@ -92,7 +95,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     }
   }
 
-  private void connect(ActiveBackend target) {
+  private void connect(Backend target) {
     if (!client.isActive()) {
       return;
     }
@@ -115,12 +118,14 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
    * Handles the result of a connection attempt. No data is forwarded to a member that was requested
    * to stop during the attempt.
    */
-  private void onConnectResult(ChannelFuture outcome, ActiveBackend target, int attemptNumber) {
+  private void onConnectResult(ChannelFuture outcome, Backend target, int attemptNumber) {
     if (attemptNumber != attempt) {
       drop(outcome.channel());
     } else if (!outcome.isSuccess()) {
+      tried.add(target);
+      router.onConnectFailed(target);
       scheduleRetry();
-    } else if (router.routesTo(target)) {
+    } else if (router.onConnected(target)) {
       startRelaying(outcome.channel());
     } else {
       drop(outcome.channel());
@@ -146,8 +151,8 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * Schedules another attempt unless the hold timeout has passed. The active member may not be
-   * listening yet, or may have stopped listening.
+   * Schedules another attempt unless the hold timeout has passed. The member may not be listening
+   * yet, or may have stopped listening.
    */
   private void scheduleRetry() {
     router.unregister(this);
@@ -172,7 +177,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   private void registerAgain() {
     attempt++;
     if (client.isActive()) {
-      router.register(this);
+      router.register(this, tried);
     }
   }
 

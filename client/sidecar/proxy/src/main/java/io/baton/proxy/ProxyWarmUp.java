@@ -60,7 +60,7 @@ final class ProxyWarmUp {
       for (int i = 0; i < CLIENTS; i++) {
         sendRequest(port);
       }
-      router.setActive(Optional.of(new ActiveBackend(advertised, 2 * number)));
+      router.setActive(Optional.of(new Backend(advertised, 2 * number)));
       for (int i = 0; i < CLIENTS; i++) {
         echoRequest(member);
       }
@@ -69,7 +69,7 @@ final class ProxyWarmUp {
         responses += client.getInputStream().readAllBytes().length;
       }
       // The clients are still connected, so the next epoch makes the proxy close their connections.
-      router.setActive(Optional.of(new ActiveBackend(advertised, 2 * number + 1)));
+      router.setActive(Optional.of(new Backend(advertised, 2 * number + 1)));
     } finally {
       for (Socket client : clients) {
         client.close();

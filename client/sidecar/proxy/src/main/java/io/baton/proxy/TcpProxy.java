@@ -1,8 +1,6 @@
 package io.baton.proxy;
 
-import io.baton.agent.ActiveMember;
 import io.baton.agent.watch.GroupListener;
-import io.baton.agent.watch.GroupSnapshot;
 import io.baton.agent.watch.GroupWatch;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
@@ -12,13 +10,16 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * A TCP proxy that routes connections to the active member of a slot, at the address that the
- * member's agent advertises. Connections that arrive during a handover are held until it completes.
+ * A TCP proxy that routes connections to the members of a group, at the addresses that their agents
+ * advertise. Connections that arrive during a handover are held until it completes.
  */
 public final class TcpProxy implements AutoCloseable {
   /**
@@ -27,9 +28,13 @@ public final class TcpProxy implements AutoCloseable {
    */
   private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(5);
 
+  private static final long POLL_MILLIS = 500;
+  private static final long REFRESH_MILLIS = 100;
+
   private final MultiThreadIoEventLoopGroup threads;
-  private final ConnectionRouter router = new ConnectionRouter();
-  private final int slot;
+  private final ScheduledExecutorService poller =
+      Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("baton-proxy-lag", true));
+  private final RouteUpdater updater;
   private final ProxyListener port;
   private final GroupWatch watch;
 
@@ -40,17 +45,24 @@ public final class TcpProxy implements AutoCloseable {
    */
   TcpProxy(
       Function<GroupListener, GroupWatch> watchFactory,
-      int slot,
+      ProxyTarget target,
       InetSocketAddress bind,
       Duration holdTimeout)
       throws IOException {
-    this.slot = slot;
-    watch = watchFactory.apply(this::onGroupChanged);
+    ConnectionRouter router =
+        target instanceof ProxyTarget.Passives passives
+            ? new ConnectionRouter(passives.drainTimeout(), System::nanoTime)
+            : new ConnectionRouter();
+    updater = new RouteUpdater(target, router, System::nanoTime);
+    watch = watchFactory.apply(updater::onGroupChanged);
     threads =
         new MultiThreadIoEventLoopGroup(
             0, new DefaultThreadFactory("baton-proxy", true), NioIoHandler.newFactory());
     try {
-      prepare();
+      prepare(
+          target instanceof ProxyTarget.Passives passives
+              ? startPolling(passives.lags())
+              : new CountDownLatch(0));
       port = new ProxyListener(threads, bind, router, holdTimeout);
     } catch (IOException | RuntimeException e) {
       stop();
@@ -58,15 +70,32 @@ public final class TcpProxy implements AutoCloseable {
     }
   }
 
+  /** Starts to poll the lag, and returns a latch that opens after the first attempt. */
+  private CountDownLatch startPolling(ProxyTarget.LagSource source) {
+    CountDownLatch firstPoll = new CountDownLatch(1);
+    Runnable poll =
+        () -> {
+          updater.poll(source);
+          firstPoll.countDown();
+        };
+    var unusedPolls = poller.scheduleWithFixedDelay(poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    // Timeouts must also take effect while a poll is blocked.
+    var unusedRefreshes =
+        threads.scheduleWithFixedDelay(updater::refresh, 0, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
+    return firstPoll;
+  }
+
   /**
    * Warms up and waits for the first view of the group. This happens before the port opens, because
    * probes take an open port as ready and early clients would pile up.
    */
-  private void prepare() {
+  private void prepare(CountDownLatch firstPoll) {
     long startNanos = System.nanoTime();
     int unusedResponses = ProxyWarmUp.run(threads, STARTUP_TIMEOUT);
     try {
       var unusedView = watch.await(STARTUP_TIMEOUT.minusNanos(System.nanoTime() - startNanos));
+      long leftNanos = STARTUP_TIMEOUT.toNanos() - (System.nanoTime() - startNanos);
+      boolean unusedPolled = firstPoll.await(leftNanos, TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -76,26 +105,22 @@ public final class TcpProxy implements AutoCloseable {
    * Opens a proxy. Blocks until the state of the group is known and the warm-up has finished, but
    * for at most 5 seconds, and then opens the port.
    *
-   * @param slot the slot to route to; 0 in an active-passive group
-   * @param holdTimeout how long a connection waits for a member to become active
+   * @param target the members to route to
+   * @param holdTimeout how long a connection waits for a member to qualify
    * @throws IOException if the port cannot be opened
    */
   public static TcpProxy open(
-      List<String> endpoints, String group, int slot, InetSocketAddress bind, Duration holdTimeout)
+      List<String> endpoints,
+      String group,
+      ProxyTarget target,
+      InetSocketAddress bind,
+      Duration holdTimeout)
       throws IOException {
     return new TcpProxy(
         listener -> MultiCoordinatorWatch.open(endpoints, group, listener),
-        slot,
+        target,
         bind,
         holdTimeout);
-  }
-
-  private void onGroupChanged(GroupSnapshot snapshot) {
-    router.setActive(snapshot.ownerOf(slot).flatMap(TcpProxy::target));
-  }
-
-  private static Optional<ActiveBackend> target(ActiveMember active) {
-    return active.socketAddress().map(address -> new ActiveBackend(address, active.epoch()));
   }
 
   /** Returns the number of open connections, to clients and to members. */
@@ -109,25 +134,10 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   /**
-   * Returns the reason why the proxy cannot find the active member, or empty if no problem is
-   * known.
+   * Returns the reason why the proxy cannot find or use a member, or empty if no problem is known.
    */
   public Optional<String> problem() {
-    GroupSnapshot latest = watch.latest();
-    return watch
-        .problem()
-        .or(
-            () ->
-                latest
-                    .ownerOf(slot)
-                    .filter(active -> target(active).isEmpty())
-                    .map(
-                        active ->
-                            "active member "
-                                + active.member()
-                                + " does not advertise an address with a port: '"
-                                + active.address()
-                                + "'"));
+    return watch.problem().or(updater::problem);
   }
 
   /** Closes the port and all connections. */
@@ -138,6 +148,7 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   private void stop() {
+    poller.shutdownNow();
     watch.close();
     Future<?> unused = threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }

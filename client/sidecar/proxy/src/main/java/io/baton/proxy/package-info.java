@@ -1,4 +1,4 @@
-/** A TCP proxy that routes connections to a group's active member. */
+/** A TCP proxy that routes connections to a group's active or passive members. */
 @NullMarked
 package io.baton.proxy;
 

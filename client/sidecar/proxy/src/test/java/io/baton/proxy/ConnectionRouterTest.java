@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ConnectionRouterTest {
-  private static final ActiveBackend FIRST = target("a", 17);
-  private static final ActiveBackend SECOND = target("b", 23);
+  private static final Backend FIRST = target("a", 17);
+  private static final Backend SECOND = target("b", 23);
 
   private final ConnectionRouter router = new ConnectionRouter();
   private final List<String> events = new ArrayList<>();
@@ -74,7 +74,7 @@ final class ConnectionRouterTest {
   private ConnectionRouter.Connection connection(String name) {
     return new ConnectionRouter.Connection() {
       @Override
-      public void routeTo(ActiveBackend target) {
+      public void routeTo(Backend target) {
         events.add(name + " to " + target.address().getHostString());
       }
 
@@ -85,7 +85,7 @@ final class ConnectionRouterTest {
     };
   }
 
-  private static ActiveBackend target(String host, long epoch) {
-    return new ActiveBackend(InetSocketAddress.createUnresolved(host, 80), epoch);
+  private static Backend target(String host, long epoch) {
+    return new Backend(InetSocketAddress.createUnresolved(host, 80), epoch);
   }
 }

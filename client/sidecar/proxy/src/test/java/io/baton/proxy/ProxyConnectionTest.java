@@ -61,8 +61,7 @@ final class ProxyConnectionTest {
 
   private void setActive(ServerSocket member, long epoch) {
     router.setActive(
-        Optional.of(
-            new ActiveBackend(new InetSocketAddress(LOOPBACK, member.getLocalPort()), epoch)));
+        Optional.of(new Backend(new InetSocketAddress(LOOPBACK, member.getLocalPort()), epoch)));
   }
 
   @Test

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class TcpProxyTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final ProxyTarget ACTIVE = new ProxyTarget.Active(0);
 
   private final AtomicReference<@Nullable GroupListener> group = new AtomicReference<>();
   private final StubGroupWatch watch = new StubGroupWatch();
@@ -44,7 +45,7 @@ final class TcpProxyTest {
               group.set(listener);
               return watch;
             },
-            0,
+            ACTIVE,
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             TIMEOUT);
   }
@@ -189,7 +190,7 @@ final class TcpProxyTest {
             }
           };
       InetSocketAddress address = (InetSocketAddress) taken.getLocalSocketAddress();
-      try (TcpProxy late = new TcpProxy(listener -> freesThePort, 0, address, TIMEOUT)) {
+      try (TcpProxy late = new TcpProxy(listener -> freesThePort, ACTIVE, address, TIMEOUT)) {
         assertThat(late.port()).isEqualTo(address.getPort());
       }
     }
@@ -200,7 +201,7 @@ final class TcpProxyTest {
     StubGroupWatch newWatch = new StubGroupWatch();
     InetSocketAddress taken = new InetSocketAddress(InetAddress.getLoopbackAddress(), proxy.port());
 
-    assertThatThrownBy(() -> new TcpProxy(listener -> newWatch, 0, taken, TIMEOUT).close())
+    assertThatThrownBy(() -> new TcpProxy(listener -> newWatch, ACTIVE, taken, TIMEOUT).close())
         .isInstanceOf(IOException.class)
         .hasMessageContaining(":" + proxy.port());
     assertThat(newWatch.closed).isTrue();

@@ -3,33 +3,40 @@ package io.baton.cli.command.sidecar;
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.LongRunningCommand;
 import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Endpoint;
+import io.baton.proxy.ProxyTarget;
 import io.baton.proxy.TcpProxy;
 import io.baton.tls.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Implements {@code baton proxy}, a TCP proxy in this process that gives the active member a stable
+ * Implements {@code baton proxy}, a TCP proxy in this process that gives a group's members a stable
  * endpoint.
  */
 @Command(
     name = "proxy",
     description = {
-      "Proxy TCP connections to a group's active member.",
-      "Connections go to the address that the active member advertises (baton run --address). New"
-          + " connections wait during a handover."
+      "Proxy TCP connections to a group's active or passive members.",
+      "Connections go to the address that a member advertises (baton run --address). New"
+          + " connections wait during a handover. If several members qualify, the one with the"
+          + " fewest connections is chosen."
     })
 public final class ProxyCommand implements Callable<Integer> {
   /** The bind address if {@code --listen} has no host, as in other tools. */
   private static final String ALL_INTERFACES = "0.0.0.0";
+
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
 
   private final CliContext context;
 
@@ -53,9 +60,38 @@ public final class ProxyCommand implements Callable<Integer> {
       names = {"--hold-timeout", "--patience"},
       paramLabel = "DURATION",
       description =
-          "How long to hold a new connection while no member is active. Default: 30s. The name"
+          "How long to hold a new connection while no member qualifies. Default: 30s. The name"
               + " --patience is deprecated.")
   Duration holdTimeout = Duration.ofSeconds(30);
+
+  @Option(
+      names = "--to",
+      paramLabel = "MEMBERS",
+      description =
+          "Members to route to: active (that of one slot), actives (all of them), or passives"
+              + " (the ready ones; requires the role viewer). Default: active.")
+  String to = "active";
+
+  @Option(
+      names = "--max-lag",
+      paramLabel = "N",
+      description =
+          "With --to passives, skip members whose lag is unknown or above N, in the unit of the"
+              + " service's positions. Default: no limit.")
+  @Nullable Long maxLag;
+
+  @Option(
+      names = "--fallback-to-active",
+      description = "With --to passives, use the active member while no passive one is available.")
+  boolean fallbackToActive;
+
+  @Option(
+      names = "--drain-timeout",
+      paramLabel = "DURATION",
+      description =
+          "With --to passives, how long connections stay open after their member has stopped"
+              + " qualifying. Default: 10s.")
+  @Nullable Duration drainTimeout;
 
   public ProxyCommand(CliContext context) {
     this.context = context;
@@ -64,14 +100,53 @@ public final class ProxyCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     HostPort bind = Endpoint.parse(listen.startsWith(":") ? ALL_INTERFACES + listen : listen);
+    validateOptions();
+    return switch (to) {
+      case "active" -> serve(bind, new ProxyTarget.Active(slot), "active member");
+      case "actives" -> serve(bind, new ProxyTarget.Actives(), "active members");
+      default -> servePassives(bind);
+    };
+  }
+
+  private void validateOptions() {
+    require(
+        List.of("active", "actives", "passives").contains(to),
+        "--to: '" + to + "' is not valid; use active, actives or passives");
+    require(slot >= 0, "--slot: " + slot + " must not be negative");
+    require(slot == 0 || to.equals("active"), "--slot cannot be combined with --to " + to);
+    require(maxLag == null || maxLag >= 0, "--max-lag: " + maxLag + " must not be negative");
+    require(
+        to.equals("passives") || (maxLag == null && !fallbackToActive && drainTimeout == null),
+        "--max-lag, --fallback-to-active and --drain-timeout require --to passives");
+  }
+
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new CommandFailure(ExitCode.USAGE, message);
+    }
+  }
+
+  private int servePassives(HostPort bind) throws InterruptedException {
+    try (ClusterClient cluster = context.connect()) {
+      ProxyTarget target =
+          new ProxyTarget.Passives(
+              new PassiveLags(cluster, group),
+              maxLag == null ? OptionalLong.empty() : OptionalLong.of(maxLag),
+              fallbackToActive,
+              drainTimeout == null ? DRAIN_TIMEOUT : drainTimeout);
+      return serve(bind, target, "passive members");
+    }
+  }
+
+  private int serve(HostPort bind, ProxyTarget target, String members) throws InterruptedException {
     try (TcpProxy proxy =
         TcpProxy.open(
             List.of(context.endpoints()),
             group,
-            slot,
+            target,
             new InetSocketAddress(bind.host(), bind.port()),
             holdTimeout)) {
-      context.notice("proxying " + listen + " to the active member of " + group);
+      context.notice("proxying " + listen + " to the " + members + " of " + group);
       LongRunningCommand.run(context, proxy::problem);
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.FAILED, "--listen: " + e.getMessage());
