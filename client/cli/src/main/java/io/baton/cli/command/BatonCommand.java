@@ -24,6 +24,7 @@ import io.baton.cli.command.failover.AckCommand;
 import io.baton.cli.command.failover.DrainCommand;
 import io.baton.cli.command.failover.FailoverCommand;
 import io.baton.cli.command.failover.PauseCommand;
+import io.baton.cli.command.failover.RebalanceCommand;
 import io.baton.cli.command.failover.ResumeCommand;
 import io.baton.cli.command.failover.RevokeCommand;
 import io.baton.cli.command.failover.SwitchoverCommand;
@@ -111,6 +112,7 @@ public final class BatonCommand implements Runnable {
           "revoke",
           "drain",
           "undrain",
+          "rebalance",
           "pause",
           "resume",
           "ack",
@@ -228,6 +230,7 @@ public final class BatonCommand implements Runnable {
       case "failover" -> new FailoverCommand(context);
       case "revoke" -> new RevokeCommand(context);
       case "drain" -> new DrainCommand(context);
+      case "rebalance" -> new RebalanceCommand(context);
       case "undrain" -> new UndrainCommand(context);
       case "pause" -> new PauseCommand(context);
       case "resume" -> new ResumeCommand(context);

@@ -20,8 +20,8 @@ class BatonCommandTest {
 
   @Test
   void loadsAllSubcommandsForHelpOrAnUnknownName() {
-    assertThat(subcommands("stauts")).contains("status", "members", "group", "server").hasSize(36);
-    assertThat(subcommands("--help", "status")).hasSize(36);
+    assertThat(subcommands("stauts")).contains("status", "members", "group", "server").hasSize(37);
+    assertThat(subcommands("--help", "status")).hasSize(37);
   }
 
   @Test

@@ -1,0 +1,90 @@
+package io.baton.cli.rebalance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.proto.v1.Failback;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.Mode;
+import io.baton.proto.v1.Presence;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class RebalancePlanTest {
+  private static final Move FIRST = new Move("g0", 0, "a", "b");
+
+  @Test
+  void passesLoadAlongMembersThatShareOnlySomeGroups() {
+    assertThat(RebalancePlan.of(Clusters.of("ab", "a", "bc").build(), Set.of()).moves())
+        .containsExactly(FIRST, new Move("g2", 0, "b", "c"));
+  }
+
+  @Test
+  void movesOnlyTheNamedGroupsButCountsAll() {
+    assertThat(RebalancePlan.of(Clusters.of("ab", "ab", "ab", "ab").build(), Set.of("g0")).moves())
+        .containsExactly(FIRST);
+  }
+
+  @Test
+  void movesTheSlotsOfNActiveGroups() {
+    GetStatusResponse.Builder status = Clusters.of();
+    IntStream.range(0, 3).forEach(i -> Clusters.addGroup(status, 2, "abc"));
+
+    RebalancePlan plan = RebalancePlan.of(status.build(), Set.of());
+
+    assertThat(plan.moves()).hasSize(2);
+    assertThat(plan.loadsAfter(2).values()).containsOnly(2);
+  }
+
+  @Test
+  void leavesAGroupAloneUnlessItIsStableAndAutomatic() {
+    assertBlocked("cluster is paused", status -> status.getPausedBuilder());
+    assertBlocked("being deleted", status -> status.getGroupsBuilder(0).setDeleting(true));
+    assertBlocked("was deleted", status -> status.removeGroups(0));
+    assertBlocked("flapping", status -> status.getGroupsBuilder(0).setFlappingSinceRevision(1));
+    assertBlocked(
+        "its mode",
+        status -> status.getGroupsBuilder(0).getSpecBuilder().setMode(Mode.MODE_SHARDED));
+    assertBlocked("no active member", status -> status.getGroupsBuilder(0).clearLeases());
+    assertBlocked("in progress", status -> lease(status).getReleaseBuilder());
+    assertBlocked("in progress", status -> lease(status).setStarted(false));
+    assertBlocked("aborted", status -> lease(status).setHandoverAbortedAtRevision(1));
+    assertBlocked("no longer holds", status -> lease(status).setMember("b"));
+    assertBlocked("a is drained", status -> status.getMembersBuilder(0).setDrained(true));
+  }
+
+  @Test
+  void avoidsCandidatesThatAreDoubtfulOrLessPreferred() {
+    String reason = "b no longer qualifies";
+    assertBlocked(reason, status -> status.getMembersBuilder(1).setStartFailed(true));
+    assertBlocked(reason, status -> status.getMembersBuilder(1).setRenewedMillisAgo(4_000));
+    assertBlocked(
+        reason, status -> status.getMembersBuilder(1).setPresence(Presence.PRESENCE_GONE));
+    assertBlocked(reason, status -> status.getMembersBuilder(0).getSiteBuilder().setWeight(2));
+    assertBlocked(reason, status -> status.getGroupsBuilder(0).getReplicationBuilder());
+    assertBlocked(
+        reason,
+        status -> {
+          Clusters.setPriority(status.getGroupsBuilder(0), "absent", 1);
+          status
+              .getGroupsBuilder(0)
+              .getSpecBuilder()
+              .getFailoverBuilder()
+              .setFailback(Failback.FAILBACK_PREFERRED);
+        });
+  }
+
+  private static Lease.Builder lease(GetStatusResponse.Builder status) {
+    return status.getGroupsBuilder(0).getLeasesBuilder(0);
+  }
+
+  private static void assertBlocked(String reason, Consumer<GetStatusResponse.Builder> change) {
+    GetStatusResponse.Builder status = Clusters.of("ab", "a");
+    assertThat(RebalancePlan.of(status.build(), Set.of()).moves()).containsExactly(FIRST);
+    change.accept(status);
+    assertThat(RebalancePlan.of(status.build(), Set.of()).moves()).as(reason).isEmpty();
+    assertThat(RebalancePlan.obstacle(status.build(), FIRST).orElse("")).contains(reason);
+  }
+}
