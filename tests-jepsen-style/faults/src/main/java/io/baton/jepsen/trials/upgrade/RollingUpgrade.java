@@ -112,13 +112,18 @@ final class RollingUpgrade {
     String downgraded = trialCluster.standbys().get(0).id();
     report.printDetail(downgraded + " is downgraded to the agent of " + old.name());
     replaceMember(downgraded, old);
+    ReplicationUpgradeSteps replication = new ReplicationUpgradeSteps(trialCluster, report);
     try (JobUpgradeSteps job = new JobUpgradeSteps(trialCluster, report)) {
       job.checkRefused();
+      replication.checkRefused();
       LevelRaiseStep.run(trialCluster, old, current, report);
       job.checkRuns();
       MixedHandovers.run(trialCluster, downgraded, old, current, report);
       job.checkRecordSurvivesRestart();
     }
+    // This comes last, because it leaves a group without an active member.
+    replication.checkAccepted();
+    replication.checkOldAgentIsNotPromoted(old, current);
   }
 
   // ------------------------------------------------------------------ coordinators
