@@ -2,6 +2,7 @@ package io.baton.simulation;
 
 import io.baton.simulation.invariant.AbortRestoresTheHolder;
 import io.baton.simulation.invariant.AcknowledgedIsInHistory;
+import io.baton.simulation.invariant.BestCopyIsPromoted;
 import io.baton.simulation.invariant.CallbacksArePaired;
 import io.baton.simulation.invariant.CloseReportsNoFalseStop;
 import io.baton.simulation.invariant.CommandsTakeEffectOnce;
@@ -13,11 +14,14 @@ import io.baton.simulation.invariant.EnoughStayActive;
 import io.baton.simulation.invariant.EpochNeverDecreases;
 import io.baton.simulation.invariant.FenceHolds;
 import io.baton.simulation.invariant.ForcedStopIsNeverClean;
+import io.baton.simulation.invariant.HandoversLoseNoWrites;
 import io.baton.simulation.invariant.HandoversWaitForTheHolder;
 import io.baton.simulation.invariant.HealthyMembersKeepLeases;
 import io.baton.simulation.invariant.HostsDrainSequentially;
+import io.baton.simulation.invariant.InSyncMembersHaveEveryWrite;
 import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.invariant.IsolatedLeaderStepsDown;
+import io.baton.simulation.invariant.LineagesAreComplete;
 import io.baton.simulation.invariant.LockHoldersFitPermits;
 import io.baton.simulation.invariant.LockWaitsForRemainingTime;
 import io.baton.simulation.invariant.NeverActiveTwiceUnderOneEpoch;
@@ -28,18 +32,24 @@ import io.baton.simulation.invariant.NothingAcknowledgedIsLost;
 import io.baton.simulation.invariant.OldAgentsAreRevoked;
 import io.baton.simulation.invariant.OldCoordinatorsStayCompatible;
 import io.baton.simulation.invariant.OneHolderPerSlot;
+import io.baton.simulation.invariant.OnePrimaryAcknowledges;
 import io.baton.simulation.invariant.OnlyLaterKeepalivesConfirm;
+import io.baton.simulation.invariant.OnlyTheHolderLeads;
 import io.baton.simulation.invariant.PeersKeepPromises;
 import io.baton.simulation.invariant.PolicyIsRespected;
+import io.baton.simulation.invariant.PositionsAreFresh;
 import io.baton.simulation.invariant.ReleasesEndInTime;
 import io.baton.simulation.invariant.ReplicasAgree;
 import io.baton.simulation.invariant.RevisionHasNoGaps;
 import io.baton.simulation.invariant.SlotIsFilledInTime;
+import io.baton.simulation.invariant.StandbysDoNotBlockWrites;
 import io.baton.simulation.invariant.StoppedEpochIsNeverRevived;
 import io.baton.simulation.invariant.StoppingWorkIsCovered;
 import io.baton.simulation.invariant.StoppingWorkIsNotInterrupted;
+import io.baton.simulation.invariant.SynchronousWritesSurvive;
 import io.baton.simulation.invariant.ValidLeaseIsCovered;
 import io.baton.simulation.invariant.WatchesMatchHistory;
+import io.baton.simulation.invariant.WipedDataIsNotPromoted;
 
 /**
  * The situations that exercise each invariant. A run in which none of an invariant's cases occurs
@@ -225,6 +235,29 @@ public enum CoverageCase {
   JOB_INTERRUPTED(DueTimesAreAccountedFor.class, "run reported as interrupted"),
   JOB_MISSED(DueTimesAreAccountedFor.class, "due time reported as missed"),
   JOB_FAR_AHEAD(DueTimesAreNotFarAhead.class, "request for a due time far ahead of the leader"),
+
+  STANDBY_ADDED(InSyncMembersHaveEveryWrite.class, "standby added to the in-sync set"),
+  IN_SYNC_WIPED(InSyncMembersHaveEveryWrite.class, "data of an in-sync member wiped"),
+  STANDBY_REMOVED(StandbysDoNotBlockWrites.class, "member removed from the in-sync set"),
+  FAILOVER_OF_TWO(SynchronousWritesSurvive.class, "synchronous failover with two members"),
+  FAILOVER_OF_THREE(SynchronousWritesSurvive.class, "synchronous failover with three members"),
+  LOSS_ACCEPTED(SynchronousWritesSurvive.class, "writes lost with an operator's consent"),
+  TWO_PRIMARIES(
+      OnePrimaryAcknowledges.class, "promotion while an old primary still accepted writes"),
+  UNEXPECTED_PRIMARY(OnePrimaryAcknowledges.class, "primary without a lease demoted"),
+  DATA_HANDED_OVER(HandoversLoseNoWrites.class, "planned handover to another copy"),
+  RETURNED_TO_PRIMARY(HandoversLoseNoWrites.class, "lease returned to the former primary"),
+  CATCH_UP_TIMED_OUT(HandoversLoseNoWrites.class, "successor missed catch-up-deadline"),
+  NO_FINAL_OFFSET(HandoversLoseNoWrites.class, "planned move ended without a final offset"),
+  REPLICA_REWOUND(LineagesAreComplete.class, "diverged copy rewound"),
+  REPLICA_CLONED(LineagesAreComplete.class, "copy replaced by a clone"),
+  FOLLOW_INTERRUPTED(OnlyTheHolderLeads.class, "follow call interrupted"),
+  CHOSEN_EARLY(PositionsAreFresh.class, "member chosen before the end of position-wait"),
+  LINEAGE_DECIDED(BestCopyIsPromoted.class, "later lineage outranked a higher offset"),
+  ASYNCHRONOUS_LOSS(BestCopyIsPromoted.class, "writes lost in an asynchronous failover"),
+  WIPED_PASSED_OVER(WipedDataIsNotPromoted.class, "wiped copy passed over"),
+  GRANT_CROSSED_WIPE(
+      WipedDataIsNotPromoted.class, "lease granted for data that had just been replaced"),
 
   TAKEN_FROM_FEW(EnoughStayActive.class, "lease moved while the group was at or below min_active");
 

@@ -14,7 +14,9 @@ public enum GroupShapes {
   /** Each group has one active member and the default policy. */
   PLAIN,
   /** Each group has a random mode and a random policy, which can change during the run. */
-  ANY;
+  ANY,
+  /** Each group has one active member, replication, and a random policy that can change. */
+  REPLICATED;
 
   private static final int MAX_SLOTS = 9;
   private static final long SHORT_KEEPALIVE_MILLIS = 200;
@@ -25,7 +27,8 @@ public enum GroupShapes {
       return GroupSpec.DEFAULT;
     }
     List<GroupMode> modes = List.of(GroupMode.values());
-    GroupMode mode = modes.get(random.nextInt(modes.size()));
+    GroupMode mode =
+        this == REPLICATED ? GroupMode.ACTIVE_PASSIVE : modes.get(random.nextInt(modes.size()));
     int slots =
         switch (mode) {
           case ACTIVE_PASSIVE -> 1;
@@ -59,9 +62,9 @@ public enum GroupShapes {
         "");
   }
 
-  private static FailoverPolicy failover(GroupMode mode, RandomGenerator random) {
+  private FailoverPolicy failover(GroupMode mode, RandomGenerator random) {
     FailoverPolicy.Kind kind =
-        switch (random.nextInt(6)) {
+        switch (random.nextInt(this == REPLICATED ? 16 : 6)) {
           case 0 -> FailoverPolicy.Kind.MANUAL;
           case 1 -> FailoverPolicy.Kind.OBSERVE;
           default -> FailoverPolicy.Kind.AUTOMATIC;
@@ -87,11 +90,12 @@ public enum GroupShapes {
         : FailoverPolicy.CoordinatorLoss.STOP;
   }
 
-  private static Preference preference(RandomGenerator random, List<String> members) {
+  private Preference preference(RandomGenerator random, List<String> members) {
     Map<String, Preference.MemberPreference> byMember = new TreeMap<>();
     for (String member : members) {
       if (random.nextInt(3) == 0) {
-        int priority = random.nextInt(6) - 1;
+        // A member that must never be active could have the only complete copy of the data.
+        int priority = random.nextInt(6) - (this == REPLICATED ? 0 : 1);
         byMember.put(member, new Preference.MemberPreference(priority, random.nextInt(4)));
       }
     }

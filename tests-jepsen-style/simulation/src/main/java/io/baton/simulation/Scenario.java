@@ -198,6 +198,22 @@ public record Scenario(
           0,
           FeatureLevel.LATEST);
 
+  /** A group of three and a group of two members, each with a replicated model database. */
+  public static final Scenario REPLICATION =
+      new Scenario(
+          "--replication",
+          3,
+          5,
+          2,
+          3_000,
+          DRIFT_BOUND_PERMILLE,
+          3_000,
+          false,
+          FaultMix.REPLICATION,
+          GroupShapes.REPLICATED,
+          0,
+          FeatureLevel.LATEST);
+
   /** Returns the scenario that a command-line option selects. */
   static Scenario of(String option) {
     for (Scenario each :
@@ -209,7 +225,8 @@ public record Scenario(
             EVERY_MODE,
             LOCKS,
             HANDOVERS,
-            JOBS)) {
+            JOBS,
+            REPLICATION)) {
       if (each.option.equals(option)) {
         return each;
       }
@@ -228,7 +245,7 @@ public record Scenario(
   /** Returns a copy that excludes releases newer than the given feature level. */
   Scenario withLevel(int maxLevel) {
     int minLevel =
-        isHandoverScenario() || usesJobs()
+        isHandoverScenario() || usesJobs() || usesReplication()
             ? FeatureLevel.THIRD
             : usesLocks() ? FeatureLevel.SECOND : FeatureLevel.FIRST;
     if (maxLevel < minLevel || maxLevel > FeatureLevel.LATEST) {
@@ -284,6 +301,10 @@ public record Scenario(
 
   public boolean usesJobs() {
     return option.equals(JOBS.option);
+  }
+
+  public boolean usesReplication() {
+    return shapes == GroupShapes.REPLICATED;
   }
 
   public boolean isHandoverScenario() {

@@ -35,6 +35,7 @@ import io.baton.simulation.platform.SimLinks;
 import io.baton.simulation.platform.SimNetwork;
 import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.platform.WallClocks;
+import io.baton.simulation.replication.ReplicationWorkload;
 import io.baton.simulation.tracking.ExpectedGrants;
 import io.baton.simulation.tracking.ReleaseTracker;
 import java.util.ArrayList;
@@ -84,6 +85,7 @@ public final class SimulatedCluster {
   private final RollingUpgrades upgrades;
   private final WallClocks wallClocks;
   private final JobWorkload jobs;
+  private final ReplicationWorkload replication;
   private long historySeen;
   private boolean settling;
 
@@ -97,6 +99,7 @@ public final class SimulatedCluster {
     this.links = new SimLinks(scheduler, random, nodes, scenario.hasAgentFaults());
     this.wallClocks = new WallClocks(scheduler, nodes);
     this.jobs = new JobWorkload(this, scenario.usesJobs());
+    this.replication = new ReplicationWorkload(this, scenario.usesReplication());
     this.network = new SimNetwork(this);
     this.raft = new SimRaft(this);
     this.faults = new FaultInjector(this, scenario.hasAgentFaults());
@@ -116,6 +119,7 @@ public final class SimulatedCluster {
     invariants.addAll(
         List.of(upgrades.invariant(), replicas, newestStream, revisions, watches, locks));
     invariants.addAll(jobs.invariants());
+    invariants.addAll(replication.tracker().invariants());
     this.historySeen = history.newest();
   }
 
@@ -176,6 +180,10 @@ public final class SimulatedCluster {
       administrator.begin();
       new SimPositions(this).begin();
     }
+    if (scenario.usesReplication()) {
+      administrator.begin();
+      replication.begin();
+    }
     agents.stream().filter(a -> !isTwin(a)).forEach(SimAgent::start);
     faults.scheduleAll(schedule);
     upgrades.begin();
@@ -187,11 +195,13 @@ public final class SimulatedCluster {
     jobs.runWithoutFaults();
     long end = scheduler.now();
     scheduler.runUntil(end + SETTLE_NANOS - CATCH_UP_NANOS);
+    replication.onSettled();
     long finalRevision = history.newest();
     scheduler.runUntil(end + SETTLE_NANOS);
     jobs.tracker().checkAtEnd();
     operator.checkAtEnd(finalRevision);
     coordinators.forEach(each -> replicas.checkAtEnd(each, finalRevision));
+    replication.checkAtEnd();
     checkInvariants();
     checkSettled();
   }
@@ -206,6 +216,10 @@ public final class SimulatedCluster {
 
   public JobWorkload jobs() {
     return jobs;
+  }
+
+  public ReplicationWorkload replication() {
+    return replication;
   }
 
   public InFlightLimit rounds() {
@@ -393,8 +407,10 @@ public final class SimulatedCluster {
       HistoryEvent event = history.event(++historySeen);
       observer.onEvent(Objects.requireNonNull(event), coordinator);
       jobs.tracker().onEvent(event);
+      replication.tracker().onEvent(event, coordinator.state());
     }
     if (first) {
+      replication.tracker().onStateChanged(coordinator.state());
       faults.onEntryApplied();
     }
   }

@@ -133,6 +133,7 @@ public final class SimulationObserver {
   void checkPeriodically() {
     health.update();
     releases.checkPeriodically(health);
+    cluster.replication().tracker().checkPeriodically(health);
     cluster.coordinators().forEach(each -> isolatedLeader.check(each, cluster));
     cluster.groups().forEach(each -> filled.check(each, health, cluster));
   }

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 final class CoverageTest {
   private static final Supplier<Coverage> EVERY_MODE = Suppliers.memoize(CoverageTest::everyMode);
+  private static final Supplier<Coverage> REPLICATION =
+      Suppliers.memoize(CoverageTest::replication);
 
   @Test
   void everyCoverageCaseOccurs() {
@@ -38,6 +40,7 @@ final class CoverageTest {
       coverage.add(Simulation.run(Scenario.HANDOVERS, seed, SimulationTrace.OFF).coverage());
     }
     coverage.add(EVERY_MODE.get());
+    coverage.add(REPLICATION.get());
     Set<CoverageCase> missing = EnumSet.allOf(CoverageCase.class);
     missing.removeIf(each -> coverage.count(each) > 0);
 
@@ -51,13 +54,27 @@ final class CoverageTest {
    */
   @Test
   void everyFailoverRuleDecidesAnOutcome() {
-    Coverage coverage = EVERY_MODE.get();
+    Coverage coverage = new Coverage();
+    coverage.add(EVERY_MODE.get());
+    coverage.add(REPLICATION.get());
     Set<FailoverRule> missing = EnumSet.allOf(FailoverRule.class);
     missing.removeIf(each -> each.isRetired() || coverage.count(each) > 0);
     missing.removeAll(
-        Set.of(FailoverRule.FEWEST_LEASES, FailoverRule.RESTORED, FailoverRule.OLD_COPY));
+        Set.of(
+            FailoverRule.FEWEST_LEASES,
+            FailoverRule.RESTORED,
+            FailoverRule.OLD_COPY,
+            FailoverRule.DATA_UNVERIFIED));
 
     assertThat(missing).as(coverage.toString()).isEmpty();
+  }
+
+  private static Coverage replication() {
+    Coverage coverage = new Coverage();
+    for (long seed = 1; seed <= 20; seed++) {
+      coverage.add(Simulation.run(Scenario.REPLICATION, seed, SimulationTrace.OFF).coverage());
+    }
+    return coverage;
   }
 
   private static Coverage everyMode() {

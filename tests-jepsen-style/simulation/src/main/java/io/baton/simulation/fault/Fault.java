@@ -100,7 +100,17 @@ public record Fault(Kind kind, String target, long amount) {
     /** An operator starts a switchover that does not wait for the holder. */
     FORCE_SWITCHOVER(TargetType.NONE, Unit.NONE, 0),
     /** The service reports that it has failed. */
-    FAIL(TargetType.AGENT, Unit.NONE, 0);
+    FAIL(TargetType.AGENT, Unit.NONE, 0),
+    /** Makes a replica stop receiving the log, although it stays connected. */
+    STALL_REPLICA(TargetType.AGENT, Unit.MILLIS, 6),
+    /** Cuts a member off from the other members, but not from the coordinators. */
+    ISOLATE(TargetType.AGENT, Unit.MILLIS, 6),
+    /** Crashes a member's database, but not its agent. */
+    CRASH_DATABASE(TargetType.AGENT, Unit.MILLIS, 2),
+    /** Crashes a member's database, and deletes its data or replaces it with an old backup. */
+    WIPE(TargetType.AGENT, Unit.MILLIS, 1),
+    /** Switches a group between asynchronous and synchronous replication. */
+    REPLICATION_MODE(TargetType.NONE, Unit.NONE, 0);
 
     private final TargetType targetType;
     private final Unit unit;

@@ -7,6 +7,7 @@ import io.baton.simulation.node.SimAgent;
 import io.baton.simulation.node.SimCoordinator;
 import io.baton.simulation.platform.SimMachine;
 import io.baton.simulation.platform.SimScheduler;
+import io.baton.simulation.replication.SimDatabase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -110,6 +111,11 @@ public final class FaultInjector {
       case ABORT -> cluster.administrator().handovers().intervene(false);
       case FORCE_SWITCHOVER -> cluster.administrator().switchover(true);
       case FAIL -> agent(fault.target()).fail();
+      case STALL_REPLICA -> database(fault).stall(nanos);
+      case ISOLATE -> cut(agent(fault.target()).id() + "-agents", nanos);
+      case CRASH_DATABASE -> database(fault).crash(nanos, random.nextBoolean());
+      case WIPE -> database(fault).wipe(nanos);
+      case REPLICATION_MODE -> cluster.operator().switchReplicationMode();
     }
   }
 
@@ -279,6 +285,10 @@ public final class FaultInjector {
       return agent(name);
     }
     return coordinator(name);
+  }
+
+  private SimDatabase database(Fault fault) {
+    return cluster.replication().database(agent(fault.target()).member());
   }
 
   private static boolean isAgent(String name) {

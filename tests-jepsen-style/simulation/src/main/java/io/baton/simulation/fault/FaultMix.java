@@ -56,6 +56,20 @@ public record FaultMix(List<Kind> kinds) {
   public static final FaultMix HANDOVERS =
       of(OPERATED.kinds, PLANNED, PLANNED, PLANNED, PLANNED, List.of(Kind.FAIL, Kind.FAIL));
 
+  /**
+   * Faults of processes, links and databases, and planned handovers. There are no twins and no
+   * re-created groups, because a database belongs to one agent and one group.
+   */
+  public static final FaultMix REPLICATION =
+      of(
+          ALL.kinds.stream().filter(kind -> kind != Kind.TWIN && kind != Kind.RECREATE).toList(),
+          PLANNED,
+          List.of(Kind.SWITCHOVER, Kind.SWITCHOVER, Kind.FAILOVER, Kind.REVOKE, Kind.POLICY),
+          List.of(Kind.FAIL, Kind.UNFIT, Kind.HOLD_STILL, Kind.REPLICATION_MODE),
+          List.of(Kind.STALL_REPLICA, Kind.STALL_REPLICA, Kind.STALL_REPLICA, Kind.STALL_REPLICA),
+          List.of(Kind.ISOLATE, Kind.ISOLATE, Kind.CRASH_DATABASE, Kind.CRASH_DATABASE),
+          List.of(Kind.WIPE, Kind.WIPE));
+
   /** Returns whether the mix includes faults that target agents. */
   public boolean hasAgentFaults() {
     return kinds.stream().anyMatch(kind -> kind.targetType() == Fault.TargetType.AGENT);

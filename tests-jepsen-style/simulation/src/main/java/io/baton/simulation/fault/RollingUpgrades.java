@@ -26,6 +26,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
@@ -44,6 +45,14 @@ public final class RollingUpgrades {
 
   public static final long LONGEST_DEMOTE_MILLIS = 25_000;
   private static final long[] DEMOTE_MILLIS = {3_000, 12_000, LONGEST_DEMOTE_MILLIS};
+
+  /** The settings that only the replication workload chooses. */
+  private static final Set<GroupSetting> REPLICATION_SETTINGS =
+      Set.of(
+          GroupSetting.REPLICATION,
+          GroupSetting.POSITION_WAIT,
+          GroupSetting.CATCH_UP_DEADLINE,
+          GroupSetting.SYNC_TIMEOUT);
 
   /** The initial feature level of the cluster, and whether it changes. */
   private enum UpgradePlan {
@@ -79,14 +88,17 @@ public final class RollingUpgrades {
   public RollingUpgrades(SimulatedCluster cluster, Scenario scenario, long seed) {
     this.cluster = cluster;
     this.random = new SplittableRandom(seed ^ 0x5deece66dL);
-    this.oldest = scenario.usesLocks() ? FeatureLevel.SECOND : FeatureLevel.FIRST;
+    this.oldest =
+        scenario.usesReplication()
+            ? FeatureLevel.THIRD
+            : scenario.usesLocks() ? FeatureLevel.SECOND : FeatureLevel.FIRST;
     this.newest = scenario.level();
     this.plan = choosePlan(scenario);
     this.bootstrapLevel =
         switch (plan) {
           case OLD -> FeatureLevel.FIRST;
           case NEW ->
-              scenario.isHandoverScenario() || scenario.usesJobs()
+              scenario.isHandoverScenario() || scenario.usesJobs() || scenario.usesReplication()
                   ? newest
                   : randomLevel(newest, FeatureLevel.SECOND);
           case UPGRADED ->
@@ -102,6 +114,7 @@ public final class RollingUpgrades {
     if (newest == FeatureLevel.FIRST) {
       return UpgradePlan.OLD;
     } else if (scenario.usesLocks()
+        || scenario.usesReplication()
         || (scenario.isHandoverScenario() && candidate == UpgradePlan.OLD)) {
       return UpgradePlan.NEW;
     } else if (scenario.shapes() == GroupShapes.ANY) {
@@ -187,6 +200,7 @@ public final class RollingUpgrades {
     for (GroupSetting setting : GroupSetting.values()) {
       boolean allowed = setting != GroupSetting.ON_DEMOTE_DEADLINE || level >= FeatureLevel.THIRD;
       if (allowed
+          && !REPLICATION_SETTINGS.contains(setting)
           && setting.appliesTo(spec.mode())
           && (setting == GroupSetting.SPREAD || random.nextBoolean())) {
         chosen.put(setting, randomValue(setting));

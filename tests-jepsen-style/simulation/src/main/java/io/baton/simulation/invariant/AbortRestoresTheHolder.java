@@ -53,7 +53,11 @@ public final class AbortRestoresTheHolder extends Invariant {
       case LEASE_RELEASE_REQUESTED -> onReleaseRequested(event, slot);
       case LEASE_ENDED -> {
         boolean stopped = lease != null && lease.aborted && event.cause() == ChangeCause.STOPPED;
-        awaitingRegrant = stopped && !ineligible.contains(member) ? lease : null;
+        // With replication, the lease returns later, once the holder has reported its position.
+        awaitingRegrant =
+            stopped && !cluster.replication().isEnabled() && !ineligible.contains(member)
+                ? lease
+                : null;
       }
       default -> {}
     }

@@ -3,6 +3,7 @@ package io.baton.simulation.node;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.health.ReadinessEvaluator;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.protocol.CallbackType;
@@ -18,6 +19,8 @@ import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.PeerMember;
 import io.baton.agent.internal.protocol.PromiseRequest;
 import io.baton.agent.internal.protocol.PromiseResponse;
+import io.baton.agent.internal.protocol.ReplicaUpdate;
+import io.baton.agent.internal.protocol.ReplicationView;
 import io.baton.agent.internal.protocol.ReportedLocation;
 import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.coordinator.state.spec.FeatureLevel;
@@ -30,6 +33,7 @@ import io.baton.simulation.platform.SimMachine;
 import io.baton.simulation.platform.SimNetwork;
 import io.baton.simulation.platform.SimProcess;
 import io.baton.simulation.platform.SimScheduler;
+import io.baton.simulation.replication.SimReplicaDriver;
 import io.baton.simulation.tracking.ConfirmationTracker;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +74,7 @@ public final class SimAgent implements SimMachine {
   private SimWork work;
   private SimCallbacks callbacks;
   private ConfirmationTracker confirmations = new ConfirmationTracker();
+  private @Nullable SimReplicaDriver replica;
   private long closeTimeout;
   private long closingSince = Long.MAX_VALUE;
   private boolean restartsWhenClosed;
@@ -204,6 +209,10 @@ public final class SimAgent implements SimMachine {
   }
 
   public void start() {
+    if (cluster.replication().isEnabled()) {
+      replica = new SimReplicaDriver(cluster, this, clock);
+      callbacks.surroundWith(replica.callbackSteps());
+    }
     runStep(process, () -> core.start(currentInstant()));
     if (cluster.wantsLocks()) {
       locks.keepClaiming();
@@ -323,6 +332,11 @@ public final class SimAgent implements SimMachine {
 
   // ------------------------------------------------------------------ inputs
 
+  /** Runs an action that may call the core in the current process. */
+  public void runStep(Runnable action) {
+    runStep(process, action);
+  }
+
   private void runStep(SimProcess owner, Runnable action) {
     owner.run(
         () -> {
@@ -437,6 +451,10 @@ public final class SimAgent implements SimMachine {
 
   /** Reports whether the service is ready to take a lease. */
   public void report(Readiness readiness) {
+    if (replica != null) {
+      replica.setServiceReadiness(readiness);
+      return;
+    }
     runStep(
         process, () -> core.setReadiness(currentInstant(), setup.group, readiness, "simulated"));
   }
@@ -444,6 +462,14 @@ public final class SimAgent implements SimMachine {
   /** Reports the service's replication progress. */
   void report(MemberProgress progress) {
     runStep(process, () -> core.setProgress(currentInstant(), setup.group, progress));
+  }
+
+  /** Reports the state of the service's replicated data. */
+  public void report(ReplicaUpdate update, ReadinessEvaluator.Result result) {
+    runStep(
+        () ->
+            core.setReplica(
+                currentInstant(), setup.group, update, result.readiness(), result.detail()));
   }
 
   void claim(LockClaim.Terms terms, Runnable onChange, Consumer<LockClaim> onClaimed) {
@@ -552,6 +578,13 @@ public final class SimAgent implements SimMachine {
       service.clear();
       cluster.network().agentDied(this);
       deadIncarnations.add(incarnation);
+      closeReplica();
+    }
+  }
+
+  private void closeReplica() {
+    if (replica != null) {
+      replica.close();
     }
   }
 
@@ -723,6 +756,13 @@ public final class SimAgent implements SimMachine {
     }
 
     @Override
+    public void replicationAssigned(String group, @Nullable ReplicationView view) {
+      if (replica != null) {
+        replica.onView(view);
+      }
+    }
+
+    @Override
     public void viewChanged(String viewedGroup, int slots, List<ActiveMember> active) {}
 
     @Override
@@ -743,6 +783,7 @@ public final class SimAgent implements SimMachine {
     @Override
     public void closed() {
       closed = true;
+      closeReplica();
       if (restartsWhenClosed) {
         scheduler.after(SimScheduler.SECOND, () -> owner.run(SimAgent.this::restart));
       }

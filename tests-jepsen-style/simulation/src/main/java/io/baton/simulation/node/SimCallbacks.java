@@ -20,6 +20,8 @@ final class SimCallbacks {
   private final Listener listener;
   private @Nullable RunningCall running;
   private @Nullable Runnable afterTasks;
+  private CallbackSteps steps = CallbackSteps.NONE;
+  private boolean serviceReturned;
   private long calls;
 
   private record RunningCall(List<LeaseLifecycle> lifecycles, CallbackType type, long number) {}
@@ -46,12 +48,30 @@ final class SimCallbacks {
     this.listener = listener;
   }
 
+  void surroundWith(CallbackSteps runtimeSteps) {
+    steps = runtimeSteps;
+  }
+
   void begin(List<LeaseLifecycle> lifecycles, CallbackType type) {
     RunningCall call = new RunningCall(List.copyOf(lifecycles), type, ++calls);
     running = call;
-    boolean starts = type == CallbackType.ON_ACTIVE;
+    serviceReturned = false;
+    steps.before(
+        lifecycles.get(0),
+        type,
+        error -> {
+          if (error == null) {
+            callService(call);
+          } else {
+            end(call, error);
+          }
+        });
+  }
+
+  private void callService(RunningCall call) {
+    boolean starts = call.type == CallbackType.ON_ACTIVE;
     boolean fails = starts && cluster.faults().shouldFailCallback();
-    long nanos = starts ? cluster.faults().callbackNanos() : work.beginStop(lifecycles);
+    long nanos = starts ? cluster.faults().callbackNanos() : work.beginStop(call.lifecycles);
     cluster.scheduler().after(nanos, () -> end(call, fails ? "simulated" : null));
   }
 
@@ -66,6 +86,7 @@ final class SimCallbacks {
       call.lifecycles.forEach(work::interrupted);
     }
     call.lifecycles.forEach(work::interruptTask);
+    steps.interrupt();
     if (cluster.random().nextInt(5) != 0) {
       cluster.scheduler().after(SimScheduler.MILLI, () -> end(call, "interrupted"));
     }
@@ -89,28 +110,33 @@ final class SimCallbacks {
   private void end(RunningCall call, @Nullable String error) {
     process.accept(
         () -> {
-          if (!call.equals(running)) {
+          if (!call.equals(running) || serviceReturned) {
             return;
           }
-          if (call.type == CallbackType.ON_ACTIVE) {
-            running = null;
-            listener.returned(call.lifecycles.get(0), call.type, error);
-          } else if (call.lifecycles.stream().anyMatch(work::hasTask)) {
+          boolean stops = call.type == CallbackType.ON_PASSIVE;
+          if (stops && call.lifecycles.stream().anyMatch(work::hasTask)) {
             afterTasks = () -> end(call, error);
-          } else {
-            running = null;
-            finishStop(call.lifecycles, error);
+            return;
           }
+          serviceReturned = true;
+          boolean forced = stops && error == null && work.stopsByForce();
+          steps.after(
+              call.lifecycles.get(0),
+              call.type,
+              error == null && !forced,
+              stepError -> finish(call, error != null ? error : stepError, forced));
         });
   }
 
-  private void finishStop(List<LeaseLifecycle> lifecycles, @Nullable String error) {
-    boolean forced = error == null && work.stopsByForce();
-    work.endStop(lifecycles, error == null && !forced);
+  private void finish(RunningCall call, @Nullable String error, boolean forced) {
+    running = null;
+    if (call.type == CallbackType.ON_PASSIVE) {
+      work.endStop(call.lifecycles, error == null && !forced);
+    }
     if (forced) {
-      listener.stoppedByForce(lifecycles.get(0));
+      listener.stoppedByForce(call.lifecycles.get(0));
     } else {
-      listener.returned(lifecycles.get(0), CallbackType.ON_PASSIVE, error);
+      listener.returned(call.lifecycles.get(0), call.type, error);
     }
   }
 }

@@ -126,8 +126,8 @@ public final class SimOperator {
       groupsWithDisconnectGrace.add(group);
     }
     return cluster
-        .upgrades()
-        .withRandomSettings(spec)
+        .replication()
+        .withSettings(group, cluster.upgrades().withRandomSettings(spec))
         .withTimes(ttlMillis, 5_000, cluster.upgrades().demoteMillis());
   }
 
@@ -147,7 +147,7 @@ public final class SimOperator {
   }
 
   public void switchover() {
-    if (shapes == GroupShapes.ANY) {
+    if (shapes != GroupShapes.PLAIN) {
       cluster.administrator().switchover(false);
     } else {
       sendWithRetries(new OperatorCommand.Switchover(randomGroup(), 0, "", "", 0));
@@ -162,6 +162,12 @@ public final class SimOperator {
   public void changePolicy() {
     String group = randomGroup();
     specs.put(group, shapes.withRandomPolicy(spec(group), random, members(group)));
+    update(group);
+  }
+
+  public void switchReplicationMode() {
+    String group = randomGroup();
+    cluster.replication().switchMode(group);
     update(group);
   }
 

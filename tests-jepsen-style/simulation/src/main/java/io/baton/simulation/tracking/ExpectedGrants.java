@@ -2,15 +2,19 @@ package io.baton.simulation.tracking;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.model.FinalPosition;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.ReplicaRecord;
+import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.Preference;
+import io.baton.coordinator.state.spec.ReplicationMode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +52,8 @@ public final class ExpectedGrants {
                     w.group().equals(info.name())
                         && (w.kind() == PendingDelay.Kind.GATHER
                             || w.kind() == PendingDelay.Kind.RETURN
+                            || w.kind() == PendingDelay.Kind.POSITIONS
+                            || w.kind() == PendingDelay.Kind.CATCH_UP
                             || (w.kind() == PendingDelay.Kind.LOCK_DELAY
                                 && w.number() == slot.index())));
     return waits
@@ -73,6 +79,23 @@ public final class ExpectedGrants {
                     p.member().equals(member.id()) && p.incarnation().equals(member.incarnation()));
   }
 
+  private static boolean hasPromotableData(Group group, Member member) {
+    ReplicatedData data = group.replication();
+    if (data == null) {
+      return true;
+    }
+    ReplicaRecord record = data.replica(member.id());
+    FinalPosition last = data.succession().finalPosition();
+    return record.reportOf(member).hasData()
+        && record.lastReport().positionRequest() >= data.succession().positionRequest()
+        && record.lineage() != 0
+        && (ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS
+            ? data.inSync().contains(member.id())
+            : last == null
+                || group.member(last.lease().member()) == null
+                || last.lease().member().equals(member.id()));
+  }
+
   private static boolean isCandidate(ClusterState state, Group group, Member member) {
     Preference preference = group.info().spec().preference();
     boolean holds =
@@ -83,6 +106,7 @@ public final class ExpectedGrants {
         && !state.hostDrains().containsKey(member.site().host())
         && preference.priority(member) >= 0
         && preference.maxLag() == Preference.ANY_LAG
+        && hasPromotableData(group, member)
         && isInPeerList(state.agreement(group.info().name()), group, member)
         && (group.info().spec().mode() == GroupMode.SHARDED || !holds);
   }

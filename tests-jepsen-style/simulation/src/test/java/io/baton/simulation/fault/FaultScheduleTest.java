@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.simulation.Scenario;
 import io.baton.simulation.Simulation;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -140,8 +141,14 @@ final class FaultScheduleTest {
     kinds.addAll(
         Set.of(Fault.Kind.FORCE, Fault.Kind.ABORT, Fault.Kind.FORCE_SWITCHOVER, Fault.Kind.FAIL));
 
-    assertThat(kinds).containsExactlyInAnyOrder(Fault.Kind.values());
     assertThat(Set.copyOf(Scenario.HANDOVERS.mix().kinds())).isEqualTo(kinds);
     assertThat(Scenario.HANDOVERS.shapes()).isEqualTo(Scenario.EVERY_MODE.shapes());
+
+    // These kinds need a database.
+    Set<Fault.Kind> dataKinds =
+        EnumSet.range(Fault.Kind.STALL_REPLICA, Fault.Kind.REPLICATION_MODE);
+    assertThat(Scenario.REPLICATION.mix().kinds()).containsAll(dataKinds);
+    kinds.addAll(dataKinds);
+    assertThat(kinds).containsExactlyInAnyOrder(Fault.Kind.values());
   }
 }

@@ -140,7 +140,8 @@ final class WireRoundTripTest {
             false,
             List.of(),
             List.of(),
-            List.of()),
+            List.of(),
+            null),
         new FromAgent.Report(
             "g",
             1,
@@ -201,7 +202,8 @@ final class WireRoundTripTest {
                 new InboundMessage.AssignedLease(10, 11, io.baton.agent.Cause.REVOKED)),
             io.baton.agent.Cause.SUPERSEDED,
             List.of(),
-            false));
+            false,
+            null));
   }
 
   @ParameterizedTest

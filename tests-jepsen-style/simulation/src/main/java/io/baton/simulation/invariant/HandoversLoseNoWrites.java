@@ -1,0 +1,107 @@
+package io.baton.simulation.invariant;
+
+import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.ReplicaRecord;
+import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.simulation.CoverageCase;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.replication.DataGrant;
+import io.baton.simulation.replication.DataLedger;
+import io.baton.simulation.replication.SimDatabase;
+import io.baton.simulation.replication.WriteLog;
+import io.baton.simulation.tracking.LeaseMoveClassifier;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Checks that the successor in a planned move has every write that the former holder acknowledged,
+ * for as long as that member and its data are present. If the holder resigned or is gone, but has
+ * reported its final offset, this applies until {@code catch-up-deadline}.
+ */
+public final class HandoversLoseNoWrites extends Invariant {
+  /** A lease that ended on purpose, and whose successor has not started. */
+  private record Stop(long epoch, SimDatabase holder, boolean planned, boolean hasFinalOffset) {}
+
+  private final Map<Long, ChangeCause> leavingCauses = new HashMap<>();
+  private final Map<String, Stop> stops = new HashMap<>();
+  private final Set<String> present = new HashSet<>();
+
+  /** Records an event, given the records after its round. */
+  public void onEvent(HistoryEvent event, ReplicatedData records, SimulatedCluster cluster) {
+    switch (event.type()) {
+      case MEMBER_JOINED -> present.add(event.member());
+      case MEMBER_GONE -> present.remove(event.member());
+      case LEASE_RELEASE_REQUESTED, LEASE_REVOKED ->
+          leavingCauses.put(event.epoch(), Objects.requireNonNull(event.cause()));
+      case LEASE_RELEASE_ABORTED -> leavingCauses.put(event.epoch(), ChangeCause.HANDOVER_ABORTED);
+      case LEASE_ENDED -> onEnded(event, records, cluster);
+      case LEASE_STARTED, DATA_LOSS_ACCEPTED -> stops.remove(event.group());
+      default -> {}
+    }
+  }
+
+  private void onEnded(HistoryEvent event, ReplicatedData records, SimulatedCluster cluster) {
+    ChangeCause cause = leavingCauses.remove(event.epoch());
+    boolean stopped = event.cause() == ChangeCause.STOPPED;
+    boolean planned =
+        LeaseMoveClassifier.isPlanned(cause) || (cause == ChangeCause.HANDOVER_ABORTED && stopped);
+    ReplicaRecord record = records.replica(event.member());
+    boolean hasFinalOffset =
+        stopped
+            && record.lineage() == event.epoch()
+            && record.lastReport().finalEpoch() == event.epoch();
+    Stop stop =
+        new Stop(
+            event.epoch(), cluster.replication().database(event.member()), planned, hasFinalOffset);
+    if (planned) {
+      cluster.recordCase(CoverageCase.NO_FINAL_OFFSET, !hasFinalOffset);
+      stops.put(event.group(), stop);
+    } else if (hasFinalOffset && (cause == ChangeCause.RESIGNED || cause == ChangeCause.LEFT)) {
+      stops.putIfAbsent(event.group(), stop);
+    }
+  }
+
+  /**
+   * Checks a grant.
+   *
+   * @param judged false if the holder's data has been replaced since it was chosen
+   */
+  public void onGranted(
+      DataGrant grant, boolean judged, DataLedger ledger, SimulatedCluster cluster) {
+    Stop stop = stops.get(grant.event().group());
+    if (stop == null) {
+      return;
+    }
+    boolean canReturn =
+        stop.planned
+            && present.contains(stop.holder.member())
+            && stop.holder.dataId().equals(ledger.chosenData(stop.epoch));
+    boolean lossless =
+        canReturn || (stop.hasFinalOffset && grant.isBefore(GroupSetting.CATCH_UP_DEADLINE));
+    WriteLog writes = ledger.acknowledgedBy(stop.epoch);
+    if (judged && lossless && !grant.holder().log().contains(writes)) {
+      recordViolation(
+          grant
+              + ", but "
+              + stop.holder.member()
+              + " had acknowledged "
+              + writes
+              + " when it handed over epoch "
+              + stop.epoch);
+    }
+    cluster.recordCase(
+        grant.holder() == stop.holder
+            ? CoverageCase.RETURNED_TO_PRIMARY
+            : CoverageCase.DATA_HANDED_OVER,
+        lossless);
+    // A grant under the rules for a failover ends the handover, even if its promotion fails.
+    if (!lossless || ledger.isSynchronous() || !ledger.spec().equals(grant.group().info().spec())) {
+      stops.remove(grant.event().group());
+    }
+  }
+}

@@ -1,0 +1,13 @@
+package io.baton.simulation.invariant;
+
+import io.baton.simulation.replication.DataGrant;
+import io.baton.simulation.replication.DataLedger;
+
+/** Checks that each new holder of a synchronous group has every acknowledged write. */
+public final class SynchronousWritesSurvive extends Invariant {
+  public void onGranted(DataGrant grant, DataLedger ledger) {
+    if (grant.synchronous() && !grant.holder().log().contains(ledger.acknowledged())) {
+      recordViolation(grant + ", but " + ledger.acknowledged() + " were acknowledged");
+    }
+  }
+}

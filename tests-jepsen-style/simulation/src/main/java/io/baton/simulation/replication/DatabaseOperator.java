@@ -1,0 +1,64 @@
+package io.baton.simulation.replication;
+
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.Lineage;
+import io.baton.coordinator.state.spec.Preference;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.platform.SimScheduler;
+import java.util.List;
+
+/**
+ * Simulates an operator who accepts data loss. During the faults, the operator is sometimes
+ * impatient. Afterwards, the operator acts only if wipes have destroyed every copy that may be
+ * promoted, so that any other group without a primary fails the run.
+ */
+final class DatabaseOperator {
+  private static final long REVIEW_INTERVAL_NANOS = 5 * SimScheduler.SECOND;
+
+  private final SimulatedCluster cluster;
+  private final DataLedger ledger;
+
+  DatabaseOperator(SimulatedCluster cluster, DataLedger ledger) {
+    this.cluster = cluster;
+    this.ledger = ledger;
+  }
+
+  void begin() {
+    cluster
+        .scheduler()
+        .after(
+            REVIEW_INTERVAL_NANOS,
+            () -> {
+              review();
+              begin();
+            });
+  }
+
+  private void review() {
+    if (ledger.records().succession().positionRequest() == 0) {
+      return;
+    }
+    List<SimDatabase> copies =
+        ledger.databases().stream().filter(each -> !each.dataId().isEmpty()).toList();
+    boolean impatient = !cluster.isSettling() && cluster.random().nextInt(12) == 0;
+    if (copies.isEmpty()) {
+      ledger.databases().get(0).initialize();
+    } else if (impatient || copies.stream().noneMatch(this::mayBePromoted)) {
+      String to = copies.get(cluster.random().nextInt(copies.size())).member();
+      cluster
+          .operator()
+          .sendWithRetries(
+              new OperatorCommand.Failover(ledger.records().group(), 0, to, false, true));
+    }
+  }
+
+  private boolean mayBePromoted(SimDatabase copy) {
+    Lineage latest = ledger.records().lineages().latest();
+    if (latest.epoch() == 0 || copy.dataId().equals(ledger.chosenData(latest.epoch()))) {
+      return true;
+    }
+    return ledger.isSynchronous()
+        ? ledger.isInSync(copy)
+        : ledger.lineageOf(copy) != 0 && ledger.spec().preference().maxLag() == Preference.ANY_LAG;
+  }
+}

@@ -1,0 +1,203 @@
+package io.baton.simulation.replication;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.coordinator.state.spec.ReplicationMode;
+import io.baton.simulation.CoverageCase;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.invariant.BestCopyIsPromoted;
+import io.baton.simulation.invariant.HandoversLoseNoWrites;
+import io.baton.simulation.invariant.InSyncMembersHaveEveryWrite;
+import io.baton.simulation.invariant.Invariant;
+import io.baton.simulation.invariant.LineagesAreComplete;
+import io.baton.simulation.invariant.OnePrimaryAcknowledges;
+import io.baton.simulation.invariant.OnlyTheHolderLeads;
+import io.baton.simulation.invariant.PositionsAreFresh;
+import io.baton.simulation.invariant.StandbysDoNotBlockWrites;
+import io.baton.simulation.invariant.SynchronousWritesSurvive;
+import io.baton.simulation.invariant.WipedDataIsNotPromoted;
+import io.baton.simulation.tracking.HealthTracker;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** Keeps the ledger of each group with replication, and passes events to the data invariants. */
+public final class ReplicationTracker {
+  private final SimulatedCluster cluster;
+  private final OnePrimaryAcknowledges onePrimary = new OnePrimaryAcknowledges();
+  private final SynchronousWritesSurvive survival = new SynchronousWritesSurvive();
+  private final InSyncMembersHaveEveryWrite inSync = new InSyncMembersHaveEveryWrite();
+  private final HandoversLoseNoWrites handovers = new HandoversLoseNoWrites();
+  private final LineagesAreComplete lineages = new LineagesAreComplete();
+  private final PositionsAreFresh freshness = new PositionsAreFresh();
+  private final BestCopyIsPromoted ranking = new BestCopyIsPromoted();
+  private final WipedDataIsNotPromoted wipes = new WipedDataIsNotPromoted();
+  private final StandbysDoNotBlockWrites blocking = new StandbysDoNotBlockWrites();
+  private final OnlyTheHolderLeads authority = new OnlyTheHolderLeads();
+  private final SuccessionFaults faults;
+  private final Map<String, DataLedger> ledgers = new TreeMap<>();
+  private final Map<String, String> lossAcceptedFor = new HashMap<>();
+  private final Map<String, Long> freeSince = new HashMap<>();
+
+  ReplicationTracker(SimulatedCluster cluster) {
+    this.cluster = cluster;
+    this.faults = new SuccessionFaults(cluster);
+  }
+
+  public List<Invariant> invariants() {
+    return List.of(
+        onePrimary,
+        survival,
+        inSync,
+        handovers,
+        lineages,
+        freshness,
+        wipes,
+        ranking,
+        blocking,
+        authority);
+  }
+
+  void addGroup(String group, List<SimDatabase> databases) {
+    ledgers.put(group, new DataLedger(group, databases));
+  }
+
+  DataLedger ledger(String group) {
+    return Objects.requireNonNull(ledgers.get(group));
+  }
+
+  /** Handles a history event, given the state after its round. */
+  public void onEvent(HistoryEvent event, ClusterState state) {
+    Group group = state.group(event.group());
+    ReplicatedData records = group == null ? null : group.replication();
+    if (group == null || records == null) {
+      return;
+    }
+    faults.onEvent(event, ledger(event.group()));
+    authority.onEvent(event);
+    handovers.onEvent(event, records, cluster);
+    switch (event.type()) {
+      case LEASE_GRANTED -> onGranted(event, group, records);
+      case LEASE_ENDED -> {
+        freeSince.put(event.group(), cluster.scheduler().now());
+        freshness.onLeaseEnded(ledger(event.group()));
+      }
+      case DATA_LOSS_ACCEPTED -> lossAcceptedFor.put(event.group(), event.member());
+      case CATCH_UP_TIMED_OUT -> cluster.recordCase(CoverageCase.CATCH_UP_TIMED_OUT);
+      case IN_SYNC_CHANGED -> {
+        cluster.recordCase(
+            CoverageCase.STANDBY_ADDED, !event.details().getOrDefault("added", "").isEmpty());
+        cluster.recordCase(
+            CoverageCase.STANDBY_REMOVED, !event.details().getOrDefault("removed", "").isEmpty());
+      }
+      default -> {}
+    }
+  }
+
+  private void onGranted(HistoryEvent event, Group group, ReplicatedData records) {
+    DataLedger ledger = ledger(event.group());
+    DataGrant grant =
+        new DataGrant(
+            event,
+            group,
+            cluster.replication().database(event.member()),
+            records.replica(event.member()),
+            ledger.isSynchronous()
+                && ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS,
+            event.member().equals(lossAcceptedFor.remove(event.group())),
+            cluster.scheduler().now() - freeSince.getOrDefault(event.group(), 0L));
+    boolean judged = grant.isIntact() && !grant.lossAccepted();
+    handovers.onGranted(grant, judged, ledger, cluster);
+    wipes.onGranted(grant, judged, ledger);
+    if (judged) {
+      survival.onGranted(grant, ledger);
+      freshness.onGranted(grant, ledger);
+      ranking.onGranted(grant, ledger, cluster);
+    }
+    recordCases(grant, ledger);
+    ledger.onGranted(grant);
+  }
+
+  private void recordCases(DataGrant grant, DataLedger ledger) {
+    ChangeCause cause = grant.event().cause();
+    boolean loses = !grant.holder().log().contains(ledger.acknowledged());
+    cluster.recordCase(
+        ledger.databases().size() == 2
+            ? CoverageCase.FAILOVER_OF_TWO
+            : CoverageCase.FAILOVER_OF_THREE,
+        grant.synchronous() && cause != null && cause.isFailure());
+    cluster.recordCase(CoverageCase.LOSS_ACCEPTED, loses && grant.lossAccepted());
+    cluster.recordCase(
+        CoverageCase.ASYNCHRONOUS_LOSS, loses && !grant.lossAccepted() && !grant.synchronous());
+    cluster.recordCase(CoverageCase.GRANT_CROSSED_WIPE, !grant.isIntact());
+    cluster.recordCase(
+        CoverageCase.WIPED_PASSED_OVER,
+        ledger.databases().stream().anyMatch(each -> each != grant.holder() && each.isWiped()));
+    cluster.recordCase(CoverageCase.CHOSEN_EARLY, grant.isBefore(GroupSetting.POSITION_WAIT));
+  }
+
+  /** Handles a round that has been applied for the first time, after its events. */
+  public void onStateChanged(ClusterState state) {
+    ledgers.forEach(
+        (name, ledger) -> {
+          Group group = state.group(name);
+          if (group != null) {
+            ledger.onCommitted(group.info().spec(), Objects.requireNonNull(group.replication()));
+            checkCopies(ledger);
+          }
+        });
+  }
+
+  public void checkPeriodically(HealthTracker health) {
+    for (DataLedger ledger : ledgers.values()) {
+      for (SimDatabase each : ledger.databases()) {
+        blocking.check(each, ledger, health, cluster.scheduler().now());
+      }
+    }
+  }
+
+  private void checkCopies(DataLedger ledger) {
+    inSync.check(ledger);
+    lineages.check(ledger);
+  }
+
+  // ------------------------------------------------------------------ the databases
+
+  void onAcknowledged(SimDatabase primary, WriteLog writes) {
+    DataLedger ledger = ledger(primary.agent().group());
+    if (ledger.isBinding(primary)) {
+      onePrimary.onAcknowledged(primary, writes, ledger);
+    }
+    ledger.onAcknowledged(primary, writes);
+    inSync.check(ledger);
+  }
+
+  void onPromoted(SimDatabase primary, String initialDataId) {
+    DataLedger ledger = ledger(primary.agent().group());
+    ledger.onPromoted(primary);
+    wipes.onPromoted(primary, initialDataId, ledger);
+    cluster.recordCase(
+        CoverageCase.TWO_PRIMARIES,
+        ledger.isSynchronous()
+            && ledger.databases().stream().filter(SimDatabase::isPrimary).count() > 1);
+  }
+
+  void onFollow(SimDatabase replica, long epoch) {
+    authority.onFollow(replica, epoch);
+  }
+
+  void onRewound(SimDatabase replica) {
+    checkCopies(ledger(replica.agent().group()));
+  }
+
+  void beforeWipe(SimDatabase database) {
+    cluster.recordCase(
+        CoverageCase.IN_SYNC_WIPED, ledger(database.agent().group()).isInSync(database));
+  }
+}

@@ -1,0 +1,252 @@
+package io.baton.simulation.replication;
+
+import io.baton.agent.replication.ReplicaStatus;
+import io.baton.simulation.CoverageCase;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.node.SimAgent;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The model database of one member. It knows nothing about leases: a primary accepts writes until
+ * it is demoted, even while its agent is paused or dead. Its log survives a crash.
+ */
+public final class SimDatabase {
+  private final SimulatedCluster cluster;
+  private final SimAgent agent;
+
+  /** The offset that each connected standby has confirmed. */
+  private final Map<String, Long> confirmed = new TreeMap<>();
+
+  private Set<String> synchronousStandbys = Set.of();
+  private WriteLog log = WriteLog.EMPTY;
+  private String dataId;
+  private int copies;
+  private boolean wiped;
+  private long rewoundFor;
+  private boolean running = true;
+  private long primaryEpoch;
+
+  /** The offset up to which no client is waiting for an acknowledgement. */
+  private long answered;
+
+  private @Nullable ReplicationStream upstream;
+  private long stalledUntil;
+
+  SimDatabase(SimulatedCluster cluster, SimAgent agent) {
+    this.cluster = cluster;
+    this.agent = agent;
+    this.dataId = agent.member() + "-0";
+  }
+
+  public String member() {
+    return agent.member();
+  }
+
+  public SimAgent agent() {
+    return agent;
+  }
+
+  public WriteLog log() {
+    return log;
+  }
+
+  /** Returns the identity of the data, or an empty string if there is no data. */
+  public String dataId() {
+    return dataId;
+  }
+
+  /** Returns the epoch under which this database was promoted, or 0 if it is a replica. */
+  public long primaryEpoch() {
+    return primaryEpoch;
+  }
+
+  /** Returns whether the data was wiped, and has not replicated from a primary since. */
+  public boolean isWiped() {
+    return wiped;
+  }
+
+  /** Returns the epoch of the primary for which the log was last rewound, or 0. */
+  public long rewoundFor() {
+    return rewoundFor;
+  }
+
+  /** Returns the confirmed offset of each standby for which a write is waiting. */
+  public Map<String, Long> blockingStandbys() {
+    Map<String, Long> blocking = new TreeMap<>();
+    synchronousStandbys.forEach(each -> blocking.put(each, confirmed.getOrDefault(each, 0L)));
+    blocking.values().removeIf(offset -> !isPrimary() || offset >= log.length());
+    return blocking;
+  }
+
+  boolean isRunning() {
+    return running && !dataId.isEmpty();
+  }
+
+  boolean isPrimary() {
+    return isRunning() && primaryEpoch != 0;
+  }
+
+  boolean canReach(SimDatabase other) {
+    return running
+        && other.isRunning()
+        && !cluster.links().isCutBetween(agent.index(), other.agent.index());
+  }
+
+  // ------------------------------------------------------------------ the agent's calls
+
+  ReplicaStatus probe() {
+    if (!isRunning()) {
+      return ReplicaStatus.unavailable("simulated");
+    }
+    return isPrimary()
+        ? ReplicaStatus.primary(dataId, log.length(), confirmed)
+        : ReplicaStatus.replica(dataId, log.length(), upstream != null && upstream.isConnected());
+  }
+
+  void setSynchronousStandbys(Set<String> members) {
+    synchronousStandbys = Set.copyOf(members);
+    trace("waits for " + members.stream().sorted().toList());
+    acknowledge();
+  }
+
+  void promote(long epoch) {
+    stopFollowing();
+    primaryEpoch = epoch;
+    answered = log.length();
+    confirmed.clear();
+    trace("is promoted");
+  }
+
+  void demote() {
+    primaryEpoch = 0;
+    trace("is demoted");
+  }
+
+  /** Starts replicating, after a rewind or a clone if necessary. Returns whether that succeeded. */
+  boolean follow(SimDatabase primary) {
+    if (primaryEpoch != 0 || !primary.isPrimary() || !canReach(primary)) {
+      return false;
+    }
+    stopFollowing();
+    boolean diverged = !primary.log.contains(log);
+    if (dataId.isEmpty() || (diverged && cluster.random().nextInt(4) == 0)) {
+      cluster.recordCase(CoverageCase.REPLICA_CLONED);
+      replaceData(primary.log.prefix(primary.log.length() - cluster.random().nextInt(20)));
+    } else if (diverged) {
+      cluster.recordCase(CoverageCase.REPLICA_REWOUND);
+      log = log.commonPrefix(primary.log);
+      rewoundFor = primary.primaryEpoch;
+      cluster.replication().tracker().onRewound(this);
+    }
+    wiped = false;
+    upstream = new ReplicationStream(cluster, primary, this);
+    trace("follows " + primary.member());
+    return true;
+  }
+
+  private void stopFollowing() {
+    if (upstream != null) {
+      upstream.close();
+      upstream = null;
+    }
+  }
+
+  // ------------------------------------------------------------------ writes and replication
+
+  /** Accepts writes from clients, if this database is a primary. */
+  void write(int writes) {
+    if (isPrimary()) {
+      log = log.append(primaryEpoch, writes);
+      acknowledge();
+    }
+  }
+
+  void replicate() {
+    if (upstream != null) {
+      upstream.poll(cluster.scheduler().now() < stalledUntil);
+    }
+  }
+
+  void onReceived(WriteLog received) {
+    if (received.contains(log)) {
+      log = received;
+    }
+  }
+
+  void onConfirmed(String standby, WriteLog received) {
+    if (isPrimary() && log.contains(received)) {
+      confirmed.merge(standby, received.length(), Math::max);
+      acknowledge();
+    }
+  }
+
+  void onDisconnected(String standby) {
+    confirmed.remove(standby);
+  }
+
+  private void acknowledge() {
+    long offset = log.length();
+    for (String standby : synchronousStandbys) {
+      offset = Math.min(offset, confirmed.getOrDefault(standby, 0L));
+    }
+    if (isPrimary() && offset > answered) {
+      answered = offset;
+      cluster.replication().tracker().onAcknowledged(this, log.prefix(offset));
+    }
+  }
+
+  // ------------------------------------------------------------------ faults
+
+  /** Stops receiving the log for a while, but stays connected. */
+  public void stall(long nanos) {
+    stalledUntil = Math.max(stalledUntil, cluster.scheduler().now() + nanos);
+  }
+
+  /**
+   * Kills the database, and restarts it later.
+   *
+   * @param keepsRole whether a primary restarts as a primary, unless it is demoted meanwhile
+   */
+  public void crash(long nanos, boolean keepsRole) {
+    running = false;
+    primaryEpoch = keepsRole ? primaryEpoch : 0;
+    answered = log.length();
+    confirmed.clear();
+    stopFollowing();
+    trace("crashes");
+    cluster.scheduler().after(nanos, () -> running = true);
+  }
+
+  /** Kills the database, and leaves it with no data, a new empty log or an old backup. */
+  public void wipe(long nanos) {
+    cluster.replication().tracker().beforeWipe(this);
+    crash(nanos, false);
+    int variant = cluster.random().nextInt(3);
+    replaceData(log.prefix(variant == 0 ? log.length() - cluster.random().nextInt(100) : 0));
+    dataId = variant == 1 ? "" : dataId;
+    wiped = true;
+    trace("is wiped");
+  }
+
+  /** Creates a new, empty log. */
+  void initialize() {
+    replaceData(WriteLog.EMPTY);
+  }
+
+  private void replaceData(WriteLog replacement) {
+    log = replacement.length() > 0 ? replacement : WriteLog.EMPTY;
+    dataId = member() + "-" + ++copies;
+  }
+
+  private void trace(String action) {
+    cluster.trace("database", () -> this + " " + action);
+  }
+
+  @Override
+  public String toString() {
+    return member() + " (data \"" + dataId + "\", " + log + ")";
+  }
+}

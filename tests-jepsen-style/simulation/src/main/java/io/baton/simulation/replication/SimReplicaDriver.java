@@ -1,0 +1,161 @@
+package io.baton.simulation.replication;
+
+import io.baton.agent.ActiveMember;
+import io.baton.agent.Readiness;
+import io.baton.agent.health.Verdict;
+import io.baton.agent.internal.health.ReadinessEvaluator;
+import io.baton.agent.internal.protocol.ReplicationView;
+import io.baton.agent.internal.replication.ReplicaStep;
+import io.baton.agent.internal.replication.ReplicaTracker;
+import io.baton.agent.replication.ReplicaStatus;
+import io.baton.simulation.CoverageCase;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.node.CallbackSteps;
+import io.baton.simulation.node.SimAgent;
+import io.baton.simulation.platform.Alarm;
+import io.baton.simulation.platform.DriftingClock;
+import io.baton.simulation.platform.SimProcess;
+import io.baton.simulation.platform.SimScheduler;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out the decisions of one process's production {@link ReplicaTracker} on the model
+ * database, in place of the agent's threads. A call takes effect some time after it begins, and
+ * returns some time after that. It can fail, with or without having taken effect.
+ */
+public final class SimReplicaDriver {
+  private static final String FAILURE = "simulated";
+
+  // The longest delays of calls. Most are much shorter.
+  private static final int CALL_MILLIS = 600;
+  private static final int FOLLOW_MILLIS = 9_000;
+
+  private final SimulatedCluster cluster;
+  private final SimAgent agent;
+  private final SimProcess process;
+  private final DriftingClock clock;
+  private final SimDatabase database;
+  private final ReplicaTracker tracker;
+  private final SimRoleChanges roleChanges;
+  private final Alarm alarm;
+  private Readiness serviceReadiness = Readiness.READY;
+  private long endedFollows;
+  private boolean followInterrupted;
+  private boolean closed;
+
+  public SimReplicaDriver(SimulatedCluster cluster, SimAgent agent, DriftingClock clock) {
+    this.cluster = cluster;
+    this.agent = agent;
+    this.process = agent.process();
+    this.clock = clock;
+    this.database = cluster.replication().database(agent.member());
+    this.tracker = new ReplicaTracker(agent.member(), true, SimScheduler.SECOND);
+    this.alarm = new Alarm(cluster.scheduler(), () -> run(() -> {}));
+    this.roleChanges = new SimRoleChanges(cluster, database, tracker, alarm);
+    alarm.set(0);
+  }
+
+  public CallbackSteps callbackSteps() {
+    return roleChanges;
+  }
+
+  public void onView(@Nullable ReplicationView view) {
+    tracker.onView(view, clock.nanos());
+    alarm.set(0);
+  }
+
+  /** Sets the readiness that the member would have if its data did not matter. */
+  public void setServiceReadiness(Readiness readiness) {
+    run(() -> serviceReadiness = readiness);
+  }
+
+  /** Handles the end of the agent. The database either dies with it, or keeps its role. */
+  public void close() {
+    closed = true;
+    if (cluster.random().nextInt(3) != 0) {
+      database.crash(cluster.random().nextLong(3 * SimScheduler.SECOND), false);
+    }
+  }
+
+  private void run(Runnable action) {
+    process.run(
+        () -> {
+          if (!closed) {
+            action.run();
+            advance();
+          }
+        });
+  }
+
+  private void later(int longestMillis, Runnable action) {
+    boolean slow = cluster.faults().allowsSlowWork() && cluster.random().nextInt(15) == 0;
+    long millis = 1 + cluster.random().nextInt(slow ? longestMillis : longestMillis / 30);
+    cluster.scheduler().after(millis * SimScheduler.MILLI, () -> run(action));
+  }
+
+  private void advance() {
+    ReplicaStep step = tracker.takeStep(clock.nanos());
+    if (step != null) {
+      later(CALL_MILLIS, () -> perform(step));
+    }
+    advanceFollow();
+    long next = Math.min(tracker.nextStepAt(), tracker.nextFollowAt());
+    alarm.set(next == Long.MAX_VALUE ? next : clock.trueTimeOf(Math.max(next, clock.nanos())));
+    if (roleChanges.hasPrimaryFailed()) {
+      agent.fail();
+    }
+    agent.report(
+        tracker.update(),
+        new ReadinessEvaluator(serviceReadiness, "", Verdict.HEALTHY, false, tracker.verdict())
+            .evaluate());
+    roleChanges.advance();
+  }
+
+  private boolean fails() {
+    return cluster.faults().allowsSlowWork() && cluster.faults().shouldFailCallback();
+  }
+
+  private void perform(ReplicaStep step) {
+    boolean fails = fails();
+    boolean takesEffect = !fails || cluster.random().nextBoolean();
+    if (step instanceof ReplicaStep.Probe && !fails) {
+      ReplicaStatus status = database.probe();
+      later(CALL_MILLIS, () -> tracker.onProbed(status, clock.nanos()));
+      return;
+    } else if (step instanceof ReplicaStep.SetStandbys change && takesEffect) {
+      database.setSynchronousStandbys(change.synchronous());
+    } else if (step instanceof ReplicaStep.Demote && takesEffect) {
+      cluster.recordCase(CoverageCase.UNEXPECTED_PRIMARY);
+      database.demote();
+    }
+    later(CALL_MILLIS, () -> tracker.onStepEnded(fails ? FAILURE : null, clock.nanos()));
+  }
+
+  private void advanceFollow() {
+    long call = endedFollows;
+    ActiveMember primary = tracker.takeFollow(clock.nanos());
+    if (primary != null) {
+      cluster.replication().tracker().onFollow(database, primary.epoch());
+      later(FOLLOW_MILLIS, () -> follow(call, cluster.replication().database(primary.member())));
+    } else if (tracker.isFollowObsolete() && !followInterrupted) {
+      followInterrupted = true;
+      cluster.recordCase(CoverageCase.FOLLOW_INTERRUPTED);
+      later(CALL_MILLIS, () -> endFollow(call, "interrupted"));
+    }
+  }
+
+  private void follow(long call, SimDatabase primary) {
+    if (call == endedFollows) {
+      boolean succeeded = !fails() && database.follow(primary) && !fails();
+      later(FOLLOW_MILLIS / 3, () -> endFollow(call, succeeded ? null : FAILURE));
+    }
+  }
+
+  private void endFollow(long call, @Nullable String error) {
+    if (call == endedFollows) {
+      endedFollows++;
+      followInterrupted = false;
+      tracker.onFollowEnded(error, clock.nanos());
+    }
+  }
+}
