@@ -218,7 +218,8 @@ public final class EntityCodec {
             .setSpec(StoredSpecCodec.encode(group.spec()))
             .setSpecRevision(group.specRevision())
             .setCreatedRevision(group.createdRevision())
-            .setDeleting(group.deleting());
+            .setDeleting(group.deleting())
+            .setUsesLocks(group.usesLocks());
     for (GroupInfo.Hold hold : group.holds()) {
       image.addHolds(
           GroupImage.Hold.newBuilder()
@@ -289,7 +290,8 @@ public final class EntityCodec {
         image.getCreatedRevision(),
         image.getDeleting(),
         holds,
-        operating(image));
+        operating(image),
+        image.getUsesLocks());
   }
 
   private static MemberImage encode(Member member) {

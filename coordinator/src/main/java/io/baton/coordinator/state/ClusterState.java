@@ -324,11 +324,12 @@ public final class ClusterState {
   }
 
   /**
-   * Returns whether a group is used only for jobs, and so needs no active member. An all-active
-   * group never qualifies, because its slots do not show whether a member was active before.
+   * Returns whether a group is used only for jobs or locks, and so needs no active member. An
+   * all-active group never qualifies, because its slots do not show whether a member was active
+   * before.
    */
   public boolean isJobsOnly(Group group) {
-    return jobs.count(group.info().name()).all() > 0
+    return (group.info().usesLocks() || jobs.count(group.info().name()).all() > 0)
         && !group.info().spec().mode().hasSlotPerMember()
         && group.slots().values().stream()
             .allMatch(slot -> slot.lease() == null && slot.handover() == null)

@@ -7,6 +7,7 @@ import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.LockEpoch;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.policy.MemberRules;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -48,6 +49,10 @@ final class LockChanges {
             state.requireSession(command.session()).account());
     put(event.phase() == LockClaimState.Phase.HELD ? claim.granted(changes.atMillis()) : claim);
     state.requireSession(claim.session()).claim(claim);
+    Group group = state.requireGroup(claim.group());
+    if (!group.info().usesLocks() && state.cluster().featureLevel() >= FeatureLevel.THIRD) {
+      changes.put(group, group.info().withLocksUsed());
+    }
   }
 
   void granted(LockEvent.Granted event) {

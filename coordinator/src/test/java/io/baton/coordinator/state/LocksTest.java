@@ -51,6 +51,16 @@ final class LocksTest {
   }
 
   @Test
+  void aRejectionNamesTheHolderOrTheMinimumHoldTime() {
+    cluster.accept(tryAcquire(a, 1));
+    assertThat(cluster.assertRejected(Code.CONFLICT, "name", tryAcquire(b, 1)).message())
+        .isEqualTo("the lock is taken by a");
+    release(a, 1, 5_000);
+    assertThat(cluster.assertRejected(Code.CONFLICT, "name", tryAcquire(b, 1)).message())
+        .isEqualTo("the lock is taken until its minimum hold time has passed");
+  }
+
+  @Test
   void waitersAreGrantedInOrderWithIncreasingEpochs() {
     List.of(a, c, b).forEach(session -> cluster.accept(acquireOrWait(session, 1, 0)));
     long first = head().epoch();

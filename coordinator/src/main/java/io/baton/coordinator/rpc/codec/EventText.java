@@ -65,7 +65,14 @@ public final class EventText {
       case MEMBER_GONE ->
           "Member " + member + " of group " + group + " is gone" + causeClause(event.cause()) + ".";
       case READINESS_CHANGED ->
-          "Member " + member + " of group " + group + " is now " + detail(event, "readiness") + ".";
+          "Member "
+              + member
+              + " of group "
+              + group
+              + " is now "
+              + detail(event, "readiness")
+              + (event.details().containsKey("detail") ? " (" + detail(event, "detail") + ")" : "")
+              + ".";
       case LEASE_GRANTED ->
           member
               + " was granted "
@@ -161,8 +168,8 @@ public final class EventText {
               + causeClause(event.cause())
               + ".";
       case JOB_MISSED -> jobRun(event, "was missed");
-      case JOB_FAILED -> jobRun(event, "failed on " + member);
-      case JOB_INTERRUPTED -> jobRun(event, "was interrupted on " + member);
+      case JOB_FAILED -> jobRun(event, "failed on " + member + attemptClause(event));
+      case JOB_INTERRUPTED -> jobRun(event, "was interrupted on " + member + attemptClause(event));
       case IN_SYNC_CHANGED -> ReplicationText.inSyncChanged(event);
       case REPLICA_DATA_CHANGED -> ReplicationText.dataChanged(event);
       case CATCH_UP_TIMED_OUT -> ReplicationText.catchUpTimedOut(event);
@@ -197,6 +204,11 @@ public final class EventText {
             due,
             outcome,
             reason == null ? "" : " (" + reason + ")");
+  }
+
+  private static String attemptClause(HistoryEvent event) {
+    String attempt = event.details().get("attempt");
+    return attempt == null ? "" : " in attempt " + attempt;
   }
 
   private static String handover(HistoryEvent event) {

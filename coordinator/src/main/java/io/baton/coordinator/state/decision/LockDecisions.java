@@ -62,7 +62,27 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
     }
     return command.waits()
         ? Decision.ofLocks(new LockEvent.Claimed(command, Phase.WAITING))
-        : Decision.reject(Code.CONFLICT, "name", "the lock is taken");
+        : Decision.reject(Code.CONFLICT, "name", "the lock is taken" + holderClause(queue));
+  }
+
+  /** Names the first holder of a lock, or says why the lock is taken although it has no holder. */
+  private String holderClause(Collection<LockClaimState> queue) {
+    List<LockClaimState> held =
+        queue.stream()
+            .takeWhile(claim -> claim.phase() != Phase.WAITING)
+            .filter(claim -> claim.phase() == Phase.HELD)
+            .limit(2)
+            .toList();
+    if (held.isEmpty()) {
+      return queue.iterator().next().phase() == Phase.RESTING
+          ? " until its minimum hold time has passed"
+          : " until its revoked holder must have stopped";
+    }
+    LockClaimState first = held.get(0);
+    String member = state.requireSession(first.session()).memberships().get(first.group());
+    return " by "
+        + (member == null ? "a former member" : member)
+        + (held.size() > 1 ? " and others" : "");
   }
 
   /**

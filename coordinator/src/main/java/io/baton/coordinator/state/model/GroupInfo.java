@@ -11,6 +11,7 @@ import java.util.List;
  *     leases have not
  * @param operating the state that results from operator commands and failures
  * @param holds the TTL reductions whose old TTL an agent may still be using
+ * @param usesLocks whether a lock has ever been claimed in the group; false below feature level 3
  */
 public record GroupInfo(
     String name,
@@ -19,10 +20,23 @@ public record GroupInfo(
     long createdRevision,
     boolean deleting,
     List<Hold> holds,
-    OperatingState operating)
+    OperatingState operating,
+    boolean usesLocks)
     implements Entity {
   public GroupInfo {
     holds = List.copyOf(holds);
+  }
+
+  /** Creates the state of a group in which no lock has been claimed. */
+  public GroupInfo(
+      String name,
+      GroupSpec spec,
+      long specRevision,
+      long createdRevision,
+      boolean deleting,
+      List<Hold> holds,
+      OperatingState operating) {
+    this(name, spec, specRevision, createdRevision, deleting, holds, operating, false);
   }
 
   /**
@@ -59,23 +73,32 @@ public record GroupInfo(
         createdRevision,
         deleting,
         nextHolds,
-        sameKind ? operating : operating.withhold(WithheldFailovers.NONE));
+        sameKind ? operating : operating.withhold(WithheldFailovers.NONE),
+        usesLocks);
   }
 
   public GroupInfo withoutHold(long holdRevision) {
     List<Hold> remaining = holds.stream().filter(h -> h.specRevision() != holdRevision).toList();
-    return new GroupInfo(name, spec, specRevision, createdRevision, deleting, remaining, operating);
+    return new GroupInfo(
+        name, spec, specRevision, createdRevision, deleting, remaining, operating, usesLocks);
   }
 
   public GroupInfo delete() {
-    return new GroupInfo(name, spec, specRevision, createdRevision, true, holds, operating);
+    return new GroupInfo(
+        name, spec, specRevision, createdRevision, true, holds, operating, usesLocks);
   }
 
   public GroupInfo with(OperatingState next) {
-    return new GroupInfo(name, spec, specRevision, createdRevision, deleting, holds, next);
+    return new GroupInfo(
+        name, spec, specRevision, createdRevision, deleting, holds, next, usesLocks);
   }
 
   public boolean hasHold(long holdRevision) {
     return holds.stream().anyMatch(h -> h.specRevision() == holdRevision);
+  }
+
+  public GroupInfo withLocksUsed() {
+    return new GroupInfo(
+        name, spec, specRevision, createdRevision, deleting, holds, operating, true);
   }
 }
