@@ -2,6 +2,13 @@ package io.baton.coordinator.codec;
 
 import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Account;
+import io.baton.coordinator.state.model.FinalPosition;
+import io.baton.coordinator.state.model.InSyncSet;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.LineageHistory;
+import io.baton.coordinator.state.model.ReplicaRecord;
+import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.model.Succession;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
@@ -12,6 +19,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -37,6 +45,13 @@ final class RandomRecords {
       Account account = of(Account.class);
       return type.cast(
           new AccessControl(random.nextBoolean(), new TreeMap<>(Map.of(account.name(), account))));
+    }
+    if (type == OptionalLong.class) {
+      return type.cast(
+          random.nextBoolean() ? OptionalLong.empty() : OptionalLong.of(random.nextInt(3)));
+    }
+    if (type == ReplicatedData.class) {
+      return type.cast(replicatedData());
     }
     if (type.isSealed()) {
       Class<?>[] permitted = type.getPermittedSubclasses();
@@ -126,5 +141,20 @@ final class RandomRecords {
       text.append((char) random.nextInt(256));
     }
     return text.toString();
+  }
+
+  /** Returns data whose replicas and lease agree with the keys under which they are stored. */
+  private ReplicatedData replicatedData() {
+    ReplicaRecord replica = of(ReplicaRecord.class);
+    Lease lease =
+        new Lease(text(), 0, text(), 1, 2, 3, 4, true, true, of(Lease.Revocation.class)).pin(5);
+    FinalPosition last =
+        random.nextBoolean() ? null : new FinalPosition(lease, of(OptionalLong.class));
+    return new ReplicatedData(
+        lease.group(),
+        Map.of(replica.member(), replica),
+        of(LineageHistory.class),
+        of(InSyncSet.class),
+        of(Succession.class).withFinalPosition(last));
   }
 }

@@ -14,12 +14,16 @@ import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.model.InSyncSet;
+import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.spec.GroupCheck;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +43,14 @@ final class RequestSizeTest {
         new GroupCommand.UpdateGroup(NAME, specWithCheck(Collections.nCopies(500, "")), 1),
         new AgentCommand.Stopped(1, NAME, 0, 1, StopRecord.forcedBecause(DETAIL)),
         new AgentCommand.Releasing(1, NAME, 0, 1, ChangeCause.DRAINED, DETAIL),
+        new AgentCommand.ReportReplica(
+            1,
+            NAME,
+            1,
+            new ReplicaReport(1, DETAIL, 1, 1, 1, 1, 1, Map.of(NAME, 1L), true),
+            MemberReadiness.READY,
+            DETAIL),
+        new AgentCommand.ProposeInSync(1, NAME, new InSyncSet(1, 1, Map.of(NAME, DETAIL), 1)),
         new OperatorCommand.DrainHost(HOST, true),
         new OperatorCommand.ForceHandover(SELECTOR),
         new OperatorCommand.AbortHandover(SELECTOR),

@@ -122,6 +122,9 @@ final class Scenario {
     if (words.verb().equals("explain")) {
       return explain(words);
     }
+    if (words.verb().equals("replicas")) {
+      return ReplicationWords.describe(cluster.group(words.word(1)));
+    }
     if (words.verb().equals("lease")) {
       return List.of(lease(words));
     }
@@ -153,6 +156,9 @@ final class Scenario {
       if (handover != null) {
         lines.add(line(handover));
       }
+    }
+    if (lines.isEmpty() && words.verb().equals("replica") && !cluster.last().touched().isEmpty()) {
+      return List.of();
     }
     return lines.isEmpty() ? List.of("  nothing to do") : lines;
   }
@@ -194,7 +200,8 @@ final class Scenario {
               words.word(1),
               slot(words),
               words.option("to", ""),
-              words.option("holder-is-dead", 0) == 1);
+              words.option("holder-is-dead", 0) == 1,
+              words.option("accept-data-loss", 0) == 1);
       case "revoke" ->
           new OperatorCommand.Revoke(words.word(1), slot(words), words.option("from", ""));
       case "ack" -> new OperatorCommand.Acknowledge(words.word(1));
@@ -229,6 +236,10 @@ final class Scenario {
   private Command memberCommand(ScenarioWords words, long session, String group) {
     return switch (words.verb()) {
       case "join" -> join(words, session, group);
+      case "replica" ->
+          ReplicationWords.report(words, cluster.group(group), cluster.membership(session, group));
+      case "in-sync" ->
+          ReplicationWords.proposal(words, cluster.group(group), session, epoch(words, group));
       case "leave" -> new AgentCommand.Leave(session, group, joinRevision(session, group));
       case "returns" -> new AgentCommand.Returns(session, group, joinRevision(session, group));
       case "ready" ->

@@ -4,6 +4,8 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.OnDemoteDeadline;
@@ -52,6 +54,7 @@ final class MemberWarnings {
             check.zones(),
             check.spread(),
             check.maxLag(),
+            check.replication(),
             check.preferences(),
             check.priorities(),
             check.peers(),
@@ -96,6 +99,24 @@ final class MemberWarnings {
   private boolean hasPosition(Member member) {
     Session session = state.session(member.session());
     return session != null && session.progress(member.group()).position() != 0;
+  }
+
+  private Optional<String> replication() {
+    ReplicatedData data = group.replication();
+    if (data == null || ReplicationMode.of(spec) == ReplicationMode.NONE) {
+      return Optional.empty();
+    }
+    List<String> silent =
+        ids(
+            member ->
+                member.readiness() == MemberReadiness.READY
+                    && !data.replica(member.id()).hasData());
+    return warn(
+        !silent.isEmpty(),
+        () ->
+            "replication excludes members that report no copy of the data: "
+                + names(silent)
+                + "; run them with a recipe or a ReplicatedService");
   }
 
   /**

@@ -41,7 +41,8 @@ public final class MemberRules {
     this.agreement = agreement;
     this.spec = group.info().spec();
     ReplicatedData data = group.replication();
-    this.replicas = data == null ? null : new ReplicaRules(state, group, data);
+    this.replicas =
+        data == null ? null : new ReplicaRules(state, group, data, this::isAllowedByAgreement);
     this.highestPosition = spec.preference().maxLag() == Preference.ANY_LAG ? 0 : highestPosition();
   }
 

@@ -14,6 +14,7 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
 import io.baton.coordinator.state.spec.ReplicationMode;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,11 +26,14 @@ public final class ReplicaRules {
   private final Group group;
   private final ReplicatedData data;
   private final boolean synchronous;
+  private final Predicate<Member> allowedByAgreement;
 
-  ReplicaRules(ClusterState state, Group group, ReplicatedData data) {
+  ReplicaRules(
+      ClusterState state, Group group, ReplicatedData data, Predicate<Member> allowedByAgreement) {
     this.state = state;
     this.group = group;
     this.data = data;
+    this.allowedByAgreement = allowedByAgreement;
     this.synchronous = ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS;
   }
 
@@ -163,6 +167,7 @@ public final class ReplicaRules {
         former.readiness() == MemberReadiness.READY
             || (former.readiness() == MemberReadiness.UNHEALTHY && !former.startFailed());
     return ready
+        && allowedByAgreement.test(former)
         && hasFreshPosition(former)
         && !isOutOfSync(former)
         && (!unwanted || spec.minActive() > 0 || wasAborted());

@@ -69,10 +69,10 @@ public final class SuccessionRules {
 
   private boolean isEligibleTarget(Member target) {
     if (followsAbort()) {
-      return canReturnTo(target);
+      return replicas.canReturnTo(target);
     }
     Slot.Handover handover = slot.handover();
-    return handover != null && handover.approved()
+    return (handover != null && handover.approved())
         ? members.mayBeNamed(target)
         : members.isCandidate(target);
   }
@@ -133,7 +133,7 @@ public final class SuccessionRules {
    */
   @Nullable Member returningHolder() {
     Member former = replicas.formerHolder();
-    if (former == null || !canReturnTo(former)) {
+    if (former == null || !replicas.canReturnTo(former)) {
       return null;
     }
     // Members whose promotions have failed take turns, so that none of them blocks the others.
@@ -146,10 +146,6 @@ public final class SuccessionRules {
                             || member.yieldedRevision() < former.yieldedRevision())
             : successors(former.id());
     return followsAbort() || rivals.noneMatch(members::isCandidate) ? former : null;
-  }
-
-  private boolean canReturnTo(Member former) {
-    return replicas.canReturnTo(former) && members.isAllowedByAgreement(former);
   }
 
   /** Returns the lease that a planned move took from this member, or null if there is none. */

@@ -24,6 +24,7 @@ import io.baton.proto.v1.MemberPreference;
 import io.baton.proto.v1.Mode;
 import io.baton.proto.v1.OnDemoteDeadline;
 import io.baton.proto.v1.Preference;
+import io.baton.proto.v1.Replication;
 import io.baton.proto.v1.Spread;
 import java.util.List;
 import java.util.Map;
@@ -136,6 +137,17 @@ final class MemberWarningsTest extends AdminTest {
         .containsExactly("spread has no effect: no present member reports its zone");
     join("n", "b", new MemberLocation("", "east", 1, ""), true);
     assertThat(admin.getGroup(get).getGroup().getWarningsList()).isEmpty();
+  }
+
+  @Test
+  void replicationNeedsMembersThatReportTheirData() {
+    join("g", "a", MemberLocation.UNKNOWN, true);
+    assertThat(
+            warnings(
+                GroupSpec.newBuilder().setReplication(Replication.REPLICATION_SYNCHRONOUS).build()))
+        .singleElement()
+        .asString()
+        .contains("report no copy of the data: a;");
   }
 
   @Test

@@ -35,8 +35,18 @@ final class EveryReachableStateTest {
   void everyInvariantHoldsAmongHandovers(@ForAll long start, @ForAll("seeds") List<Integer> seeds) {
     Invariants invariants = new Invariants();
     RandomWalk walk = new RandomWalk();
-    walk.populate(start, invariants);
+    walk.populate(start, false, invariants);
     seeds.forEach(seed -> invariants.check(walk.step(seed)));
+  }
+
+  @Property(tries = 40, seed = "4")
+  void everyInvariantHoldsWithReplication(@ForAll long start) {
+    Invariants invariants = new Invariants();
+    RandomWalk walk = new RandomWalk();
+    walk.populate(start, true, invariants);
+    for (int i = 0; i < 120; i++) {
+      invariants.check(walk.step(1_000 * start + i));
+    }
   }
 
   @Provide
@@ -53,10 +63,10 @@ final class EveryReachableStateTest {
   void theWalksCoverEveryCommandAndEveryEventType() {
     Set<HistoryEvent.Type> events = EnumSet.noneOf(HistoryEvent.Type.class);
     Set<String> appliedCommands = new TreeSet<>();
-    for (int start = 0; start < 430; start++) {
+    for (int start = 0; start < 460; start++) {
       RandomWalk walk = new RandomWalk();
       if (start >= 400) {
-        walk.populate(start, step -> {});
+        walk.populate(start, start >= 430, step -> {});
       }
       for (int i = 0; i < 100; i++) {
         Step step = walk.step(1_000L * start + i);

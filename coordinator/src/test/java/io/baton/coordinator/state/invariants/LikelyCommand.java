@@ -29,9 +29,11 @@ import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
+import io.baton.coordinator.state.spec.ReplicationMode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -88,6 +90,15 @@ final class LikelyCommand {
     }
     if (!state.agreements().isEmpty() && !state.sessions().isEmpty()) {
       choices.addAll(List.of(this::agreementCommand, this::agreementCommand));
+    }
+    List<Member> replicas =
+        members().stream()
+            .filter(member -> state.requireGroup(member.group()).replication() != null)
+            .toList();
+    if (!replicas.isEmpty()) {
+      choices.addAll(
+          Collections.nCopies(
+              45, () -> LikelyReplicationCommand.draw(state, dice, dice.pick(replicas))));
     }
     List<Command> clearingCommands = clearingCommands();
     if (!clearingCommands.isEmpty()) {
@@ -353,14 +364,22 @@ final class LikelyCommand {
     return clearingCommands;
   }
 
-  /** Returns commands that create both groups and join every open session to each. */
-  List<Command> populate() {
+  /**
+   * Returns commands that create both groups, or one with replication, and join every open session
+   * to each.
+   */
+  List<Command> populate(boolean replicated) {
     List<Command> commands = new ArrayList<>();
-    for (String group : GROUPS) {
+    for (String group : replicated ? GROUPS.subList(0, 1) : GROUPS) {
       GroupSpec spec =
-          spec(newSpec())
+          spec(replicated ? GroupSpec.DEFAULT : newSpec())
               .withTtlMillis(5_000)
-              .withSettings(Map.of(GroupSetting.ON_DEMOTE_DEADLINE, dice.pick(1L, 2L)));
+              .withSettings(
+                  Map.of(
+                      GroupSetting.ON_DEMOTE_DEADLINE,
+                      dice.pick(1L, 2L),
+                      GroupSetting.REPLICATION,
+                      replicated ? dice.pick(2L, 3L) : 1L));
       commands.add(new GroupCommand.CreateGroup(group, spec));
       for (Session session : state.sessions()) {
         String id = session.agent();
@@ -420,7 +439,9 @@ final class LikelyCommand {
         failover,
         preference,
         List.of(),
-        settings(current.mode()),
+        ReplicationMode.of(current) == ReplicationMode.NONE
+            ? settings(current.mode())
+            : Map.of(GroupSetting.REPLICATION, dice.pick(1L, 2L, 2L, 3L, 3L)),
         "");
   }
 
@@ -431,7 +452,8 @@ final class LikelyCommand {
   private Map<GroupSetting, Long> settings(GroupMode mode) {
     Map<GroupSetting, Long> settings = new EnumMap<>(GroupSetting.class);
     boolean supported = state.cluster().featureLevel() >= FeatureLevel.SECOND;
-    for (GroupSetting setting : GroupSetting.values()) {
+    for (GroupSetting setting :
+        EnumSet.complementOf(EnumSet.range(GroupSetting.REPLICATION, GroupSetting.SYNC_TIMEOUT))) {
       if (setting == GroupSetting.ON_DEMOTE_DEADLINE) {
         if (dice.oneIn(state.cluster().supportsGracefulReleases() ? 2 : 50)) {
           settings.put(setting, 2L);

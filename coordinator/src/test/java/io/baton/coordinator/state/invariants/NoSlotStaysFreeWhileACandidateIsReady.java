@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Lineage;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.ReplicaRecord;
+import io.baton.coordinator.state.model.ReplicaReport;
+import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.Preference;
+import io.baton.coordinator.state.spec.ReplicationMode;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -64,8 +70,29 @@ final class NoSlotStaysFreeWhileACandidateIsReady implements Invariant {
         .filteredOn(m -> group.info().spec().preference().priority(m) >= 0)
         .filteredOn(m -> group.info().spec().preference().maxLag() == Preference.ANY_LAG)
         .filteredOn(m -> mayBeGranted(state.agreement(group.info().name()), group, m))
+        .filteredOn(m -> hasGoodCopy(state, group, m))
         .filteredOn(m -> sharded || !holders.contains(m.session()))
         .as("candidates of " + group.info())
         .isEmpty();
+  }
+
+  /** Returns whether the member has freshly reported a copy whose promotion loses nothing. */
+  private static boolean hasGoodCopy(ClusterState state, Group group, Member member) {
+    ReplicatedData data = group.replication();
+    if (data == null) {
+      return true;
+    }
+    ReplicaRecord replica = data.replica(member.id());
+    ReplicaReport report = replica.reportOf(member);
+    Lineage latest = data.lineages().latest();
+    boolean complete =
+        ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS
+            ? data.inSync().contains(member.id())
+            : latest.primary().equals(member.id()) && replica.lineage() == latest.epoch();
+    return complete
+        && report.hasData()
+        && report.positionRequest() >= data.succession().positionRequest()
+        && state.pendingDelay(PendingDelay.keyOf(data.group(), PendingDelay.Kind.CATCH_UP, 0))
+            == null;
   }
 }

@@ -34,13 +34,13 @@ public final class RandomWalk {
   private int releaseWeight = 3;
 
   /** Sets up a level 3 cluster with members. The walk then favours handovers. */
-  void populate(long seed, Invariant check) {
+  void populate(long seed, boolean replicated, Invariant check) {
     releaseWeight = 25;
     List<Command> first = new ArrayList<>();
     first.add(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
     LikelyCommand.MEMBERS.forEach(id -> first.add(new AgentCommand.OpenSession(id)));
     check.check(step(first));
-    check.check(step(new LikelyCommand(state, new SeededRandom(seed), 0).populate()));
+    check.check(step(new LikelyCommand(state, new SeededRandom(seed), 0).populate(replicated)));
   }
 
   private Step step(List<Command> commands) {

@@ -1,0 +1,102 @@
+package io.baton.coordinator.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.InSyncSet;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.policy.PlacementExplanation;
+import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.StateLimits;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the bounds of the records of replicated data, and what a restore keeps of them. */
+final class ReplicatedDataTest {
+  private StateFixture cluster = new StateFixture();
+
+  @BeforeEach
+  void startPrimaryAndStandby() {
+    cluster.accept(new ClusterCommand.RaiseLevel(3, "0.3.0"));
+    cluster.create("orders", GroupSpec.DEFAULT.withSettings(Map.of(GroupSetting.REPLICATION, 3L)));
+    for (String id : List.of("a", "b")) {
+      cluster.member(id);
+      cluster.accept(report(id, "10"));
+      cluster.accept(report(id, "10 follows=1"));
+    }
+  }
+
+  private Command report(String id, String words) {
+    return ReplicationWords.report(
+        new ScenarioWords("replica - orders " + words),
+        cluster.group("orders"),
+        cluster.member("orders", id));
+  }
+
+  private ReplicatedData data() {
+    return Objects.requireNonNull(cluster.group("orders").replication());
+  }
+
+  @Test
+  void onlyAbsentCopiesOutsideTheInSyncSetAreEvicted() {
+    Lease lease = cluster.lease("orders");
+    cluster.accept(
+        new AgentCommand.ProposeInSync(
+            lease.session(),
+            "orders",
+            new InSyncSet(lease.epoch(), 1, Map.of("a", "a1", "b", "b1"), 0)));
+    for (int i = 2; i < StateLimits.MAX_REPLICAS; i++) {
+      cluster.member("m" + i);
+      cluster.accept(report("m" + i, "5"));
+    }
+    cluster.accept(cluster.expiry(cluster.member("orders", "b").session(), "orders"));
+    cluster.member("late");
+    cluster.assertRejected(Outcome.Code.LIMIT, "replica", report("late", "5"));
+
+    cluster.accept(cluster.expiry(cluster.member("orders", "m7").session(), "orders"));
+    cluster.accept(report("late", "5"));
+    assertThat(data().replicas()).containsKeys("b", "late").doesNotContainKey("m7");
+  }
+
+  @Test
+  void theLagOfAnOldCopyStaysKnownAfterManyFailedPromotions() {
+    cluster.accept(report("b", "50"));
+    for (int offset = 20; offset <= 100; offset++) {
+      cluster.accept(StateFixture.lapsed(cluster.lease("orders"), ChangeCause.PROMOTION_FAILED));
+      cluster.accept(StateFixture.stopped(cluster.lease("orders")));
+      cluster.accept(report("a", Integer.toString(offset)));
+    }
+    assertThat(data().lineages().all()).hasSize(StateLimits.LINEAGES_KEPT);
+    assertThat(data().lag(data().replica("b"))).as("b diverged at 20").hasValue(80);
+  }
+
+  @Test
+  void afterARestoreAnOperatorChoosesThePrimary() {
+    cluster = new StateFixture(StateRestorer.seed(cluster.state()));
+    long restored = cluster.accept(new ClusterCommand.Restore("c", 1_000, List.of())).revision();
+    cluster.accept(new LeaderCommand.WaitOver("", PendingDelay.Kind.RESTORE, 0, restored));
+    for (String id : List.of("a", "b")) {
+      cluster.member(id);
+      cluster.accept(report(id, "20"));
+    }
+    assertThat(PlacementExplanation.heldBack(cluster.state(), cluster.group("orders")))
+        .containsValue(FailoverRule.DATA_UNVERIFIED);
+
+    cluster.accept(new OperatorCommand.Failover("orders", 0, "b", false, true));
+    assertThat(cluster.holder("orders")).isEqualTo("b");
+    assertThat(data().inSync().members()).containsOnlyKeys("b");
+  }
+}

@@ -1,0 +1,77 @@
+package io.baton.coordinator.state.invariants;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.InSyncSet;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Lineage;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.ReplicaRecord;
+import io.baton.coordinator.state.model.ReplicaReport;
+import io.baton.coordinator.state.model.ReplicatedData;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** Generates a random command about a member's copy of the data in a group with replication. */
+final class LikelyReplicationCommand {
+  private LikelyReplicationCommand() {}
+
+  static Command draw(ClusterState state, SeededRandom dice, Member member) {
+    String name = member.group();
+    Group group = state.requireGroup(name);
+    ReplicatedData data = Objects.requireNonNull(group.replication());
+    Lease lease = group.lease(0);
+    if (lease != null && dice.oneIn(4)) {
+      Map<String, String> members = new TreeMap<>();
+      data.replicas()
+          .forEach((id, replica) -> members.put(id, dice.oneIn(6) ? "other" : replica.dataId()));
+      return new AgentCommand.ProposeInSync(
+          lease.session(),
+          name,
+          new InSyncSet(
+              dice.maybeOffByOne(lease.epoch()),
+              dice.maybeOffByOne(data.inSync().sequence() + 1),
+              members,
+              0));
+    }
+    PendingDelay delay =
+        state.pendingDelay(
+            PendingDelay.keyOf(
+                name, dice.pick(PendingDelay.Kind.POSITIONS, PendingDelay.Kind.CATCH_UP), 0));
+    if (delay != null && dice.oneIn(3)) {
+      return new LeaderCommand.WaitOver(name, delay.kind(), 0, delay.revision());
+    }
+    return dice.oneIn(20)
+        ? new OperatorCommand.Failover(name, 0, member.id(), false, true)
+        : new AgentCommand.ReportReplica(
+            member.session(),
+            name,
+            member.joinRevision(),
+            report(data, dice, member),
+            dice.oneIn(2) ? null : MemberReadiness.READY,
+            "");
+  }
+
+  private static ReplicaReport report(ReplicatedData data, SeededRandom dice, Member member) {
+    ReplicaRecord known = data.replica(member.id());
+    Lineage latest = data.lineages().latest();
+    long offset = dice.oneIn(30) ? 0 : dice.pick(known.offset() + 1, latest.highestOffset());
+    return new ReplicaReport(
+        known.reportOf(member).sequence() + 1,
+        !known.hasData() || dice.oneIn(20) ? dice.pick("", "x", "y", "z") : known.dataId(),
+        offset,
+        latest.epoch(),
+        dice.oneIn(8) ? 0 : data.succession().positionRequest(),
+        dice.oneIn(4) ? 0 : known.lineage(),
+        offset,
+        Map.of(),
+        true);
+  }
+}
