@@ -48,6 +48,15 @@ on-coordinator-loss: stop   # The behavior of an active member whose lease no co
                             #   hold-if-peers-agree: it stays active while all its peers promise not to become active.
                             #     Every member needs a peer port.
 
+# Replicated data. Only for active-passive groups. Requires feature level 3. The durations range from 100ms to 24h.
+replication: none           # How the members replicate their data.
+                            #   none: the coordinators do not track the members' copies.
+                            #   asynchronous: a failover can lose writes, but a planned handover does not.
+                            #   synchronous: only members that have every acknowledged write are candidates.
+position-wait: 2s           # How long a free slot waits for the members to report fresh positions.
+catch-up-deadline: 3s       # How long a planned handover waits for its target to reach the holder's final position.
+sync-timeout: 2s            # How long a standby may hold up writes before it is removed from the in-sync set.
+
 # Preferences among candidates.
 max-lag: any                # The maximum distance between a candidate's position and the highest reported position,
                             # for example 0 or 500.
