@@ -64,7 +64,6 @@ final class RecipeFollower {
         }
       }
     } catch (IOException e) {
-      log("cannot follow " + primary.member() + ", retrying: " + e.getMessage());
       mutedLines = Set.copyOf(lines);
       throw e;
     }

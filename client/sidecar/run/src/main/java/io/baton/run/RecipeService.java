@@ -24,7 +24,7 @@ final class RecipeService implements ReplicatedService {
   private final RecipeFollower follower;
   private final CommandKeeper keeper;
   private volatile Set<String> lastSynchronous = Set.of();
-  private volatile String lastCondition = "";
+  private volatile boolean probeFailed;
 
   RecipeService(
       RunSettings settings,
@@ -54,27 +54,17 @@ final class RecipeService implements ReplicatedService {
   @Override
   public ReplicaStatus probe() throws IOException, InterruptedException {
     keeper.awaitStarted();
-    ReplicaStatus current;
     try {
-      current = mode.probe();
+      ReplicaStatus current = mode.probe();
+      probeFailed = false;
+      return current;
     } catch (IOException e) {
-      logIfChanged(String.valueOf(e.getMessage()));
+      // The agent reports a failure that lasts as its problem.
+      if (!probeFailed) {
+        status.log(String.valueOf(e.getMessage()));
+      }
+      probeFailed = true;
       throw e;
-    }
-    if (current.ready()) {
-      logIfChanged("the service is ready");
-    } else if (!current.detail().isEmpty()) {
-      logIfChanged("the service is not ready: " + current.detail());
-    }
-    return current;
-  }
-
-  /** Logs the line unless it differs from the previous one only in numbers, as progress does. */
-  private void logIfChanged(String line) {
-    String condition = line.replaceAll("[0-9]+", "");
-    if (!condition.equals(lastCondition)) {
-      lastCondition = condition;
-      status.log(line);
     }
   }
 

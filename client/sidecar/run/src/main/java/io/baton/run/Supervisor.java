@@ -47,7 +47,7 @@ public final class Supervisor implements AutoCloseable {
   private final CommandRoleListener listener;
   private final StartProbe probe;
   private final Agent agent;
-  private String lastProblem = "";
+  private final ProblemLog problems;
   private boolean closed;
 
   private Supervisor(
@@ -57,6 +57,7 @@ public final class Supervisor implements AutoCloseable {
       Consumer<String> log)
       throws IOException, InterruptedException {
     this.log = log;
+    problems = new ProblemLog(log, settings.replicated() != null);
     // The supervisor notifies systemd itself, so the command must not do so.
     InheritedEnvironment inheritance =
         InheritedEnvironment.fromLauncher().without(List.of(SystemdNotifier.SOCKET_VARIABLE));
@@ -202,11 +203,7 @@ public final class Supervisor implements AutoCloseable {
 
   private void reportLiveness() {
     systemd.send("WATCHDOG=1");
-    String problem = agent.problem().orElse("");
-    if (!problem.equals(lastProblem)) {
-      log.accept(problem.isEmpty() ? "no longer reported: " + lastProblem : problem);
-      lastProblem = problem;
-    }
+    problems.sample(agent.problem().orElse(""));
   }
 
   private void logStatus(String line) {

@@ -119,14 +119,15 @@ final class RecipeServiceTest extends ScriptedRecipeTest {
 
   @Test
   void aRepeatedFailureIsLoggedOnce() throws Exception {
-    startReplica();
+    Files.delete(scripts.file("position"));
+    start(TIMEOUT);
     write("on-follow", "printf 'connecting\\nno password' >&2; echo ignored; exit 1");
 
     for (int i = 0; i < 3; i++) {
       assertThatThrownBy(() -> service.follow(PRIMARY)).hasMessageEndingWith("failed: no password");
     }
 
-    assertThat(command.log).filteredOn(line -> line.contains("no password")).hasSize(1);
+    assertThat(command.log).filteredOn(line -> line.contains("copying the data")).hasSize(1);
   }
 
   @Test
