@@ -53,6 +53,8 @@ final class ProveTest {
             "demo-real",
             "doctor-faults",
             "job-faults",
+            "database-faults",
+            "demo-postgres",
             "monitoring",
             "browser-test",
             "installation",
@@ -179,7 +181,8 @@ final class ProveTest {
         .matches(
             line.formatted("simulation-20")
                 + line.formatted("simulation-handovers-20")
-                + line.formatted("simulation-jobs-20"));
+                + line.formatted("simulation-jobs-20")
+                + line.formatted("simulation-replication-20"));
   }
 
   // ------------------------------------------------------------------ helpers
