@@ -76,10 +76,10 @@ final class Machine {
 
   /** Starts the machine, which runs until it is killed or the command exits. */
   void boot(List<String> command, Map<String, String> environment) {
-    // The shell stays PID 1 and reaps orphans.
+    // The kernel can share the CPU between sessions. The shell stays PID 1 and reaps orphans.
     List<String> init =
         List.of(
-            "unshare",
+            "setsid", "unshare",
             "--pid",
             "--kill-child",
             "--mount-proc",

@@ -1,5 +1,6 @@
 package io.baton.jepsen.replication;
 
+import java.util.stream.Stream;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.ProcessLocation;
@@ -81,7 +82,7 @@ final class Testbed {
         host.apiPort(),
         host.httpPort(),
         host.raftPort(),
-        host.prefix(),
+        Stream.concat(Stream.of("setsid"), host.prefix().stream()).toList(),
         Map.of(),
         List.of());
   }
