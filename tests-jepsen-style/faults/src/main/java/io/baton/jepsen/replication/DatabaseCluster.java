@@ -61,6 +61,10 @@ final class DatabaseCluster implements AutoCloseable {
     return system + "-" + configuration.id();
   }
 
+  Testbed testbed() {
+    return testbed;
+  }
+
   String system() {
     return system;
   }

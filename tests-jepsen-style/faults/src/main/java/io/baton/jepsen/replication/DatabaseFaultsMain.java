@@ -65,6 +65,9 @@ public final class DatabaseFaultsMain {
       }
       default -> {
         inParallel(clusters, this::runEachFault);
+        if (options.faults().contains(Fault.COORDINATORS_DOWN)) {
+          runOutages(clusters);
+        }
         String table =
             new ComparisonTable(options.systems(), options.faults(), runner.results()).markdown();
         Files.writeString(testbed.output().resolve("table.md"), table);
@@ -88,12 +91,22 @@ public final class DatabaseFaultsMain {
   private void runEachFault(DatabaseCluster cluster) throws IOException, InterruptedException {
     Random random = random(cluster);
     List<Fault> faults = new ArrayList<>(options.faults());
+    faults.remove(Fault.COORDINATORS_DOWN);
     for (int i = 0; i < options.repetitions(); i++) {
       // In the same order, all clusters would need the CPU at the same moments.
       Collections.shuffle(faults, random);
       for (Fault fault : faults) {
         runner.run(cluster, fault, random);
       }
+    }
+  }
+
+  private void runOutages(List<DatabaseCluster> clusters)
+      throws InterruptedException, ExecutionException {
+    Random random = new Random(options.seed());
+    for (int i = 0; i < options.repetitions(); i++) {
+      inParallel(clusters, this::build);
+      inParallel(clusters, cluster -> runner.run(cluster, Fault.COORDINATORS_DOWN, random));
     }
   }
 

@@ -35,9 +35,17 @@ record Fault(String id, String title, boolean lossless, Procedure procedure) {
           new Fault("freeze", "The node freezes and thaws", false, FaultProcedures::freeze),
           new Fault(
               "coordinators-away",
-              "Coordinators away for 20 s",
+              "Cut off from the coordinators for 20 s",
               false,
               FaultProcedures::coordinatorsAway));
+
+  /** Affects all clusters of a run, so they must go through it together. */
+  static final Fault COORDINATORS_DOWN =
+      new Fault(
+          "coordinators-down",
+          "All coordinators are down for 20 s",
+          false,
+          FaultProcedures::coordinatorsDown);
 
   /** Injects a fault into a converged cluster, and repairs it. */
   @FunctionalInterface

@@ -118,6 +118,20 @@ final class FaultProcedures {
     Duration pause = cluster.writer().history().longestPause(start, System.nanoTime());
     cluster.note("reconnecting the coordinators");
     cut.repair();
+    return judgePauseWhileAway(pause);
+  }
+
+  static Observation coordinatorsDown(DatabaseCluster cluster, Machine primary, Machine replica)
+      throws InterruptedException {
+    long start = System.nanoTime();
+    cluster.testbed().joinOutage(AWAY_TIME);
+    Duration pause = cluster.writer().history().longestPause(start, System.nanoTime());
+    // Restarted servers report the old state until its leases are renewed or have expired.
+    sleep(FailoverManager.TTL);
+    return judgePauseWhileAway(pause);
+  }
+
+  private static Observation judgePauseWhileAway(Duration pause) {
     return pause.compareTo(MAX_PAUSE_WHILE_AWAY) > 0
         ? Observation.ofProblem(
             "writes paused for " + pause.toMillis() + " ms while the coordinators were away")

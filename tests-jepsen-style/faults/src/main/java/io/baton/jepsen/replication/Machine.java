@@ -79,7 +79,8 @@ final class Machine {
     // The kernel can share the CPU between sessions. The shell stays PID 1 and reaps orphans.
     List<String> init =
         List.of(
-            "setsid", "unshare",
+            "setsid",
+            "unshare",
             "--pid",
             "--kill-child",
             "--mount-proc",

@@ -1,6 +1,7 @@
 package io.baton.jepsen.replication;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A database, the system to compare Baton with, and the cases to run.
@@ -27,7 +28,9 @@ record Suite(
   }
 
   private static Suite postgres(List<Configuration> configurations) {
-    return new Suite(new Postgres(), "patroni", PatroniManager::new, configurations, Fault.COMMON);
+    List<Fault> faults =
+        Stream.concat(Fault.COMMON.stream(), Stream.of(Fault.COORDINATORS_DOWN)).toList();
+    return new Suite(new Postgres(), "patroni", PatroniManager::new, configurations, faults);
   }
 
   private static Suite redis() {

@@ -1,6 +1,5 @@
 package io.baton.jepsen.replication;
 
-import java.util.stream.Stream;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.ProcessLocation;
@@ -10,9 +9,14 @@ import io.baton.jepsen.trials.RetryingAdminClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +32,7 @@ final class Testbed {
   private final Path output;
   private final TestNetwork network;
   private final List<String> coordinatorAddresses = new ArrayList<>();
+  private final AtomicLong endedOutages = new AtomicLong();
   private int machineCount;
   private @Nullable LocalCluster coordinators;
   private @Nullable Machine etcd;
@@ -90,11 +95,40 @@ final class Testbed {
   synchronized Machine etcd() throws IOException {
     if (etcd == null) {
       etcd = newMachine("etcd", "etcd");
-      String url = "http://" + etcd.address() + ":" + ETCD_PORT;
-      etcd.boot(
-          List.of("etcd", "--listen-client-urls", url, "--advertise-client-urls", url), Map.of());
+      startEtcd(etcd);
     }
     return etcd;
+  }
+
+  private static void startEtcd(Machine etcd) {
+    String url = "http://" + etcd.address() + ":" + ETCD_PORT;
+    etcd.boot(
+        List.of("etcd", "--listen-client-urls", url, "--advertise-client-urls", url), Map.of());
+  }
+
+  /** Kills the coordinators and etcd for that long, or waits for the end of the current outage. */
+  void joinOutage(Duration length) throws InterruptedException {
+    long endedBefore = endedOutages.get();
+    synchronized (this) {
+      if (endedOutages.get() != endedBefore) {
+        return;
+      }
+      if (coordinators != null) {
+        IntStream.range(0, coordinators.size()).forEach(coordinators::kill9);
+      }
+      if (etcd != null) {
+        etcd.kill();
+      }
+      TimeUnit.MILLISECONDS.sleep(length.toMillis());
+      endedOutages.incrementAndGet();
+      if (etcd != null) {
+        startEtcd(etcd);
+      }
+      if (coordinators != null) {
+        coordinators.startAll();
+        coordinators.awaitServing();
+      }
+    }
   }
 
   /** Saves the coordinators' history, if they were started. */
