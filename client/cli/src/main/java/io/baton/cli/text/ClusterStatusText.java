@@ -126,7 +126,7 @@ public final class ClusterStatusText {
       return line.append(HealthStatus.since(status)).append(wasActive(group)).toString();
     }
     if (group.getLeasesCount() == 0) {
-      return line.append(group.getJobsOnly() ? "   runs only jobs" : "   no active member")
+      return line.append(group.getJobsOnly() ? "   only jobs or locks" : "   no active member")
           .toString();
     }
     ActiveSummary actives = ActiveSummary.of(status, group);
