@@ -76,6 +76,10 @@ public final class FollowUpDecisions {
     if (StateRestorer.blockingRule(state, groupName) != null) {
       return List.of();
     }
+    Event restarted = RestartedReplicas.next(group, state.agreement(groupName));
+    if (restarted != null) {
+      return List.of(restarted);
+    }
     GroupRules rules = new GroupRules(state, group, drainingHost);
     // Withdraw the release requests whose reason no longer applies.
     List<Event> withdrawals = ObsoleteReleases.findObsolete(rules);

@@ -20,7 +20,7 @@ public record Peer(String member, String incarnation, String directory, String a
     return peers.stream().map(Peer::member).collect(Collectors.joining(","));
   }
 
-  boolean is(Member other) {
+  public boolean is(Member other) {
     return member.equals(other.id()) && incarnation.equals(other.incarnation());
   }
 

@@ -31,6 +31,7 @@ final class OnlyPeersAreGranted implements Invariant {
   @Override
   public void check(Step step) {
     step.result().events().forEach(this::track);
+    succeeded.clear();
   }
 
   private void track(HistoryEvent event) {
@@ -55,7 +56,12 @@ final class OnlyPeersAreGranted implements Invariant {
           listsByGroup.remove(group);
         }
       }
-      case PEER_SUCCEEDED -> succeeded.put(group, event.member());
+      case PEER_SUCCEEDED -> {
+        succeeded.put(group, event.member());
+        // A replica is recognized by its data after its join, and any other peer just before it.
+        lists.acknowledged.put(
+            event.member(), incarnations.getOrDefault(memberKey(event, event.member()), ""));
+      }
       case LEASE_GRANTED -> onGranted(event, lists);
       default -> {}
     }
