@@ -83,7 +83,7 @@ apply_setting() {
     dir) config[dir]=$path ;;
     port | tls-port | bind | requirepass | cluster-enabled) config[$name]=$2 ;;
     rename-command)
-      [[ ${2^^} != @(INFO|ROLE|REPLICAOF|CLIENT|CONFIG|BGSAVE|SYNC) ]] ||
+      [[ ${2^^} != @(INFO|REPLICAOF|CLIENT|CONFIG|BGSAVE|SYNC) ]] ||
         fail "the recipe needs the command $2; restrict it with an ACL instead of rename-command"
       ;;
   esac

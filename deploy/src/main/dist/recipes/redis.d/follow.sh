@@ -4,7 +4,7 @@
 follow() {
   [[ ${BATON_SERVICE:-} != stopped ]] || fail "the server is not running; see its log for the reason"
 
-  BATON_REDIS_HOST=$BATON_PRIMARY_HOST BATON_REDIS_PORT=$BATON_PRIMARY_PORT read_info
+  on_primary read_info
   is_primary || fail "the server at $BATON_PRIMARY_ADDRESS is not a primary"
   local primary_id=${info[master_replid]} parent_id=${info[master_replid2]} fork_offset=${info[second_repl_offset]}
 
@@ -19,6 +19,10 @@ follow() {
   request REPLICAOF "$BATON_PRIMARY_HOST" "$BATON_PRIMARY_PORT"
   await_replication
   write_origin "replica $primary_id"
+}
+
+on_primary() {
+  BATON_REDIS_HOST=$BATON_PRIMARY_HOST BATON_REDIS_PORT=$BATON_PRIMARY_PORT "$@"
 }
 
 # Succeeds unless the server's writes are known to be in the primary's history or in a saved copy.
@@ -100,10 +104,16 @@ await_replication() {
   local idle_polls=0
   read_info
   until [[ ${info[master_link_status]:-} == up && ${info[master_replid]} == "$primary_id" ]]; do
-    request ROLE
-    [[ $reply == *$'\n'@(handshake|sync)$'\n'* ]] || is_loading || ((++idle_polls < 25)) ||
+    is_transferring || ((++idle_polls < 25)) ||
       fail "the server does not replicate from $BATON_PRIMARY_ADDRESS; see its log, and check masterauth and masteruser"
     sleep 0.2
     read_info
   done
+}
+
+# The replica's own state is not enough, because Valkey also reports a transfer while it repeats a rejected request.
+is_transferring() {
+  if is_loading; then return 0; fi
+  on_primary request INFO replication
+  [[ $reply == *state=@(wait_bgsave|send_bulk|bg_transfer)* ]]
 }

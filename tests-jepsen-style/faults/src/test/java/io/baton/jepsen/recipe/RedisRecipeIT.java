@@ -99,6 +99,13 @@ final class RedisRecipeIT {
   }
 
   @Test
+  void followWaitsForASlowTransfer() throws Exception {
+    RedisNode replica = node().start().follow(primary("repl-diskless-sync-delay 10"));
+
+    assertThat(replica.request("GET key")).isEqualTo("value");
+  }
+
+  @Test
   void aStalledReplicaReachesTheFinalOffsetAfterTheDemotion() throws Exception {
     RedisNode first = primary("repl-ping-replica-period 1");
     RedisNode second = node().start().follow(first);
@@ -230,7 +237,7 @@ final class RedisRecipeIT {
   @Test
   void anAclUserNeedsOnlyTheDocumentedCommands() throws Exception {
     String user =
-        "user baton on >s3cret +info +ping +role +replicaof +client|kill +config|get +config|set"
+        "user baton on >s3cret +info +ping +replicaof +client|kill +config|get +config|set"
             + " +bgsave +sync +psync +replconf";
     RedisNode first = node("user default off", user);
     RedisNode second = node("user default off", user);
