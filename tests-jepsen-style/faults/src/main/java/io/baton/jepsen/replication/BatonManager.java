@@ -4,6 +4,7 @@ import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.operator.Operator;
 import io.baton.operator.OperatorException;
+import io.baton.proto.v1.FailoverRequest;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
@@ -125,6 +126,15 @@ final class BatonManager implements FailoverManager {
   public String switchover(Machine from, Machine to) {
     try {
       return operator.switchover(group, to.name()).await(TTL.multipliedBy(6)).toString();
+    } catch (OperatorException refused) {
+      return refused.toString();
+    }
+  }
+
+  /** Requests a failover that accepts data loss, and returns the response. */
+  String forceFailover(Machine to) {
+    try {
+      return operator.failovers().failover(FailoverRequest.newBuilder().setGroup(group).setTo(to.name()).setAcceptDataLoss(true).build()).toString();
     } catch (OperatorException refused) {
       return refused.toString();
     }
