@@ -131,10 +131,19 @@ final class BatonManager implements FailoverManager {
     }
   }
 
-  /** Requests a failover that accepts data loss, and returns the response. */
+  /** Requests a failover from a dead holder that accepts data loss, and returns the response. */
   String forceFailover(Machine to) {
     try {
-      return operator.failovers().failover(FailoverRequest.newBuilder().setGroup(group).setTo(to.name()).setAcceptDataLoss(true).build()).toString();
+      return operator
+          .failovers()
+          .failover(
+              FailoverRequest.newBuilder()
+                  .setGroup(group)
+                  .setTo(to.name())
+                  .setAcceptDataLoss(true)
+                  .setHolderIsDead(true)
+                  .build())
+          .toString();
     } catch (OperatorException refused) {
       return refused.toString();
     }
