@@ -25,7 +25,7 @@ final class PatroniManager implements FailoverManager {
   private static final String CLUSTER_SETTINGS =
       """
       bootstrap:
-        initdb: [{wal-segsize: "1"}, {auth: scram-sha-256}]
+        initdb: [{wal-segsize: "1"}, {auth-host: scram-sha-256}, {auth-local: trust}]
         pg_hba: %s
         dcs:
           ttl: %d

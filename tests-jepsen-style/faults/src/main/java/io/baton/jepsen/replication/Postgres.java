@@ -57,7 +57,8 @@ final class Postgres implements Database {
             PROGRAMS.resolve("initdb").toString(),
             "--pgdata=" + data,
             "--username=" + USER,
-            "--auth=scram-sha-256",
+            "--auth-host=scram-sha-256",
+            "--auth-local=trust",
             "--pwfile=" + machine.write("password", PASSWORD),
             "--wal-segsize=1"));
     Files.write(data.resolve("pg_hba.conf"), ACCESS_RULES, StandardOpenOption.APPEND);
