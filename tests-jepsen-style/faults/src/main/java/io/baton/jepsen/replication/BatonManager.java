@@ -52,8 +52,7 @@ final class BatonManager implements FailoverManager {
     for (int i = 0; i < machines.size(); i++) {
       database.prepare(machines.get(i), i == 0);
     }
-    this.operator =
-        Operator.builder(String.join(",", endpoints)).timeout(TTL.multipliedBy(3)).connect();
+    this.operator = Operator.builder(String.join(",", endpoints)).timeout(TTL).connect();
   }
 
   private void createGroup() throws IOException, InterruptedException {

@@ -223,6 +223,10 @@ final class DatabaseCluster implements AutoCloseable {
     long start = System.nanoTime();
     String error = "";
     while (System.nanoTime() - start < timeout.toNanos()) {
+      if (testbed.isCoordinatorKilled()) {
+        // Another cluster's fault must not use up this cluster's time to recover.
+        start = System.nanoTime();
+      }
       for (Machine machine : machines) {
         if (!machine.isRunning()) {
           throw new IllegalStateException(machine + " has exited");

@@ -105,8 +105,10 @@ final class RandomFaults implements Fault.Procedure {
                 FaultProcedures.stall(cluster, other, victim)));
       }
       case CUT_ALL_FROM_COORDINATORS -> FaultProcedures.cutOffCoordinators(cluster);
-      case KILL_COORDINATOR_LEADER -> killCoordinators(coordinators.leader().stream());
-      case KILL_ALL_COORDINATORS -> killCoordinators(IntStream.range(0, coordinators.size()));
+      case KILL_COORDINATOR_LEADER ->
+          cluster.testbed().killCoordinators(coordinators.leader().stream());
+      case KILL_ALL_COORDINATORS ->
+          cluster.testbed().killCoordinators(IntStream.range(0, coordinators.size()));
     };
   }
 
@@ -114,20 +116,6 @@ final class RandomFaults implements Fault.Procedure {
     List<Machine> running = machines.stream().filter(Machine::isRunning).toList();
     running.forEach(cluster::kill);
     return () -> running.forEach(cluster::start);
-  }
-
-  /** All clusters share the coordinators, so each one restarts only those that it has killed. */
-  private FaultRepair killCoordinators(IntStream indexes) {
-    List<Integer> running;
-    synchronized (coordinators) {
-      running = indexes.filter(coordinators::isRunning).boxed().toList();
-      running.forEach(coordinators::kill9);
-    }
-    return () -> {
-      synchronized (coordinators) {
-        running.forEach(coordinators::start);
-      }
-    };
   }
 
   private void sleepUpTo(Duration limit) throws InterruptedException {

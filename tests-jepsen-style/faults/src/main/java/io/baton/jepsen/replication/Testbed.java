@@ -3,6 +3,7 @@ package io.baton.jepsen.replication;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.ProcessLocation;
+import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.net.NamespaceNetwork;
 import io.baton.jepsen.net.TestNetwork;
 import io.baton.jepsen.trials.RetryingAdminClient;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -33,6 +35,7 @@ final class Testbed {
   private final TestNetwork network;
   private final List<String> coordinatorAddresses = new ArrayList<>();
   private final AtomicLong endedOutages = new AtomicLong();
+  private final AtomicLong killedCoordinators = new AtomicLong();
   private int machineCount;
   private @Nullable LocalCluster coordinators;
   private @Nullable Machine etcd;
@@ -129,6 +132,25 @@ final class Testbed {
         coordinators.awaitServing();
       }
     }
+  }
+
+  /** Returns whether a fault currently keeps a coordinator from running. */
+  boolean isCoordinatorKilled() {
+    return killedCoordinators.get() > 0;
+  }
+
+  /** Kills those of the coordinators that are running. The repair starts only these again. */
+  synchronized FaultRepair killCoordinators(IntStream indexes) {
+    LocalCluster cluster = Objects.requireNonNull(coordinators);
+    List<Integer> running = indexes.filter(cluster::isRunning).boxed().toList();
+    killedCoordinators.addAndGet(running.size());
+    running.forEach(cluster::kill9);
+    return () -> {
+      synchronized (this) {
+        running.forEach(cluster::start);
+        killedCoordinators.addAndGet(-running.size());
+      }
+    };
   }
 
   /** Saves the coordinators' history, if they were started. */
