@@ -1,6 +1,7 @@
 package io.baton.simulation.replication;
 
 import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.FinalPosition;
 import io.baton.coordinator.state.model.Lineage;
 import io.baton.coordinator.state.spec.Preference;
 import io.baton.simulation.SimulatedCluster;
@@ -43,7 +44,9 @@ final class DatabaseOperator {
     boolean impatient = !cluster.isSettling() && cluster.random().nextInt(12) == 0;
     if (copies.isEmpty()) {
       ledger.databases().get(0).initialize();
-    } else if (impatient || copies.stream().noneMatch(this::mayBePromoted)) {
+    } else if (impatient
+        || waitsForEmptyHolder()
+        || copies.stream().noneMatch(this::mayBePromoted)) {
       String to = copies.get(cluster.random().nextInt(copies.size())).member();
       cluster
           .operator()
@@ -52,9 +55,22 @@ final class DatabaseOperator {
     }
   }
 
+  /**
+   * Returns whether an asynchronous handover waits for a former holder that has no data at all. The
+   * coordinators cannot tell that from a database that is slow to start.
+   */
+  private boolean waitsForEmptyHolder() {
+    FinalPosition last = ledger.records().succession().finalPosition();
+    return !ledger.isSynchronous()
+        && last != null
+        && last.isPlanned()
+        && cluster.replication().database(last.lease().member()).dataId().isEmpty();
+  }
+
   private boolean mayBePromoted(SimDatabase copy) {
     Lineage latest = ledger.records().lineages().latest();
-    if (latest.epoch() == 0 || copy.dataId().equals(ledger.chosenData(latest.epoch()))) {
+    if (latest.epoch() == 0
+        || (copy.member().equals(latest.primary()) && ledger.lineageOf(copy) == latest.epoch())) {
       return true;
     }
     return ledger.isSynchronous()
