@@ -36,7 +36,9 @@ final class ReplicationStream {
       return;
     }
     connected = true;
-    int writes = stalled ? 0 : cluster.random().nextInt(MAX_WRITES_PER_POLL);
+    // A long backlog is sent in larger parts, so that an empty copy catches up within seconds.
+    long backlog = source.log().length() - replica.log().length();
+    long writes = stalled ? 0 : cluster.random().nextInt(MAX_WRITES_PER_POLL) + backlog / 200 * 20;
     WriteLog sent = source.log().prefix(replica.log().length() + writes);
     send(
         source,

@@ -24,7 +24,7 @@ final class SuccessionFaults {
       case LEASE_RELEASE_REQUESTED -> stallSome(ledger);
       case LEASE_GRANTED -> {
         if (oneIn(25)) {
-          soon(2, () -> holder(event).wipe(randomNanos(10)));
+          cluster.scheduler().after(0, () -> holder(event).wipe(randomNanos(2)));
         }
       }
       case LEASE_STARTED -> {
