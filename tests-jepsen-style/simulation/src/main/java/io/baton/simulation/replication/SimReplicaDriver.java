@@ -89,7 +89,7 @@ public final class SimReplicaDriver {
 
   private void later(int longestMillis, Runnable action) {
     boolean slow = cluster.faults().allowsSlowWork() && cluster.random().nextInt(15) == 0;
-    long millis = 1 + cluster.random().nextInt(slow ? longestMillis : longestMillis / 30);
+    long millis = 1L + cluster.random().nextInt(slow ? longestMillis : longestMillis / 30);
     cluster.scheduler().after(millis * SimScheduler.MILLI, () -> run(action));
   }
 
