@@ -30,7 +30,7 @@ find_programs() {
     fail "the postgres recipe requires PostgreSQL 14 or later, but found $version"
 }
 
-setting() { "$bin/postgres" -C "$1" "${server_command[@]:1}" || exit 1; }
+setting() { "$bin/postgres" -C "$1" "${server_command[@]:1}" -c log_min_messages=fatal || exit 1; }
 
 find_paths() {
   local argument previous='' name

@@ -1,0 +1,229 @@
+package io.baton.jepsen.recipe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.jepsen.cluster.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+/** A real PostgreSQL server, controlled through the recipe in the way that baton run does. */
+final class PostgresNode {
+  private static final String PASSWORD = "it's a secret";
+  private static final int STOP_AND_REPEAT = 10;
+
+  /** A started process, and the file that has both of its outputs. */
+  record Call(Process process, Path log) {
+    String output() throws Exception {
+      process.waitFor();
+      return Files.readString(log).strip();
+    }
+
+    String expect(int exitCode) throws Exception {
+      assertThat(process.waitFor()).as("%s", output()).isEqualTo(exitCode);
+      return output();
+    }
+  }
+
+  final String port = FreePorts.free(1).get(0).toString();
+  final List<String> command = new ArrayList<>();
+  final Map<String, String> environment = new HashMap<>();
+  private final String member;
+  private final Path home;
+  private final List<ProcessHandle> processes = new ArrayList<>();
+  private Call server;
+
+  PostgresNode(String member, Path parent, Path programs) throws Exception {
+    this.member = member;
+    home = Files.createDirectory(parent.resolve(member));
+    Files.setOwner(home, Files.getOwner(parent));
+    command.addAll(List.of("postgres", "-D", "data", "-p", port, "-k", parent.toString()));
+    command.add("--fsync=off");
+    environment.putAll(
+        Map.of(
+            "PATH",
+            programs + ":" + System.getenv("PATH"),
+            "PGUSER",
+            "postgres",
+            "PGPASSWORD",
+            PASSWORD,
+            "BATON_MEMBER",
+            member,
+            "BATON_ADDRESS",
+            "127.0.0.1:" + port));
+  }
+
+  static void eventually(Callable<Boolean> condition) {
+    await()
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .atMost(Duration.ofSeconds(90))
+        .until(condition);
+  }
+
+  PostgresNode initdb() throws Exception {
+    shell(
+        "initdb data -N -U postgres --wal-segsize 1 -A scram-sha-256 --pwfile <(echo $PGPASSWORD)");
+    return this;
+  }
+
+  /** Starts the server, and waits until it accepts connections. */
+  PostgresNode start() throws Exception {
+    run("check");
+    server = call("start");
+    eventually(
+        () -> {
+          assertThat(isRunning()).as("%s", Files.readString(server.log())).isTrue();
+          return !run("probe").get("role").equals("stopped");
+        });
+    return this;
+  }
+
+  PostgresNode promote() throws Exception {
+    awaitReady();
+    run("standbys");
+    run("promote");
+    return this;
+  }
+
+  PostgresNode stop() throws Exception {
+    run("demote");
+    server.process().waitFor();
+    return this;
+  }
+
+  /** Kills only the postmaster. */
+  PostgresNode crash() throws Exception {
+    server.process().descendants().forEach(processes::add);
+    server.process().destroyForcibly().waitFor();
+    return this;
+  }
+
+  /** Follows the primary, with a repair if one is needed. Returns the log of the repair. */
+  String follow(PostgresNode primary) throws Exception {
+    if (isRunning()) {
+      Call attempt = callFollow(primary);
+      if (attempt.process().waitFor() != STOP_AND_REPEAT) {
+        return attempt.expect(0);
+      }
+      stop();
+    }
+    String log = callFollow(primary).expect(0);
+    server = call("start");
+    callFollow(primary).expect(0);
+    return log;
+  }
+
+  Call callFollow(PostgresNode primary) throws IOException {
+    environment.putAll(
+        Map.of(
+            "BATON_PRIMARY_MEMBER",
+            primary.member,
+            "BATON_PRIMARY_ADDRESS",
+            "127.0.0.1:" + primary.port,
+            "BATON_PRIMARY_HOST",
+            "127.0.0.1",
+            "BATON_PRIMARY_PORT",
+            primary.port,
+            "BATON_PRIMARY_EPOCH",
+            "1"));
+    return call("follow");
+  }
+
+  Call callStandbys(String all, String synchronous) throws IOException {
+    environment.putAll(Map.of("BATON_STANDBYS", all, "BATON_SYNC_STANDBYS", synchronous));
+    return call("standbys");
+  }
+
+  /** Returns the first probe that says that the server is ready. */
+  Map<String, String> awaitReady() {
+    Map<String, String> probe = new HashMap<>();
+    eventually(
+        () -> {
+          probe.putAll(run("probe"));
+          return probe.containsKey("ready");
+        });
+    return probe;
+  }
+
+  /** Runs an action that must succeed, and returns its results. */
+  Map<String, String> run(String action) throws Exception {
+    Map<String, String> results = new HashMap<>();
+    for (String line : call(action).expect(0).lines().toList()) {
+      assertThat(line).contains("=");
+      String[] pair = line.split("=", 2);
+      (line.startsWith("env.") ? environment : results).put(pair[0].replace("env.", ""), pair[1]);
+    }
+    return results;
+  }
+
+  Call call(String action) throws IOException {
+    environment.put("BATON_SERVICE", isRunning() ? "running" : "stopped");
+    List<String> words = new ArrayList<>(List.of("../recipes/postgres", action));
+    words.addAll(command);
+    return launch(words);
+  }
+
+  Call callSql(String statement) throws IOException {
+    return launch(List.of("psql", "-XwqAt", "-h", "127.0.0.1", "-p", port, "-c", statement));
+  }
+
+  String sql(String statement) throws Exception {
+    return callSql(statement).expect(0);
+  }
+
+  void awaitResult(String query, String expected) {
+    eventually(() -> callSql(query).output().equals(expected));
+  }
+
+  /** Sends SIGSTOP to the server's processes of that type, and returns their PIDs. */
+  String freeze(String backendType) throws Exception {
+    String pids =
+        sql("SELECT pid FROM pg_stat_activity WHERE backend_type = '" + backendType + "'")
+            .replace('\n', ' ');
+    shell("kill -STOP " + pids);
+    return pids;
+  }
+
+  /** Runs a script in the parent of the data directory, which is named {@code data}. */
+  String shell(String script) throws Exception {
+    return launch(List.of("bash", "-ec", script)).expect(0);
+  }
+
+  void killAll() {
+    for (ProcessHandle process : processes) {
+      if (process.isAlive()) {
+        List<ProcessHandle> children = process.descendants().toList();
+        // A postmaster that is asked to stop removes its shared memory.
+        process.destroy();
+        children.forEach(ProcessHandle::destroyForcibly);
+      }
+    }
+    eventually(() -> !isRunning());
+    processes.forEach(ProcessHandle::destroyForcibly);
+  }
+
+  private boolean isRunning() {
+    return server != null && server.process().isAlive();
+  }
+
+  private Call launch(List<String> words) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder("env").directory(home.toFile());
+    builder.command().addAll(PostgresNodes.AS_OWNER);
+    builder.command().addAll(words);
+    builder.environment().clear();
+    builder.environment().putAll(environment);
+    Path log = Files.createTempFile(home.getParent(), member, ".log");
+    Files.setOwner(log, Files.getOwner(home));
+    Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    processes.add(process.toHandle());
+    return new Call(process, log);
+  }
+}

@@ -1,0 +1,131 @@
+package io.baton.jepsen.recipe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests how the PostgreSQL recipe rewinds and clones, against real servers. */
+@Tag("long")
+@Timeout(300)
+final class PostgresRepairIT {
+  private static final String COUNT_OLD_COPIES =
+      "find data -path '*.old-*/global/pg_control' | wc -l";
+
+  @RegisterExtension final PostgresNodes nodes = new PostgresNodes();
+
+  @Test
+  void aDivergedPrimaryIsRewoundAndKeepsItsOwnFiles() throws Exception {
+    PostgresNode a = nodes.primary("a");
+    PostgresNode b = nodes.replica("b", a);
+    String dataId = a.run("probe").get("data");
+    a.sql("ALTER SYSTEM SET work_mem = '7MB'");
+    a.shell("echo 'cluster_name = own' >>data/postgresql.conf");
+    diverge(a, b);
+
+    assertThat(a.start().follow(b)).contains("Rewound");
+
+    a.awaitResult("TABLE t", "2");
+    assertThat(a.sql("SELECT current_setting('work_mem'), current_setting('cluster_name')"))
+        .isEqualTo("7MB|own");
+    assertThat(a.awaitReady().get("data")).isNotIn(dataId, b.run("probe").get("data"));
+  }
+
+  @Test
+  void aPrimaryThatCrashedBeforeItsFirstCheckpointIsRewound() throws Exception {
+    PostgresNode a = nodes.primary("a");
+    PostgresNode b = nodes.replica("b", a);
+    b.freeze("checkpointer");
+    a.stop().start();
+    a.awaitReady();
+    String end = a.sql("SELECT pg_last_wal_replay_lsn()");
+    b.awaitResult("SELECT pg_last_wal_replay_lsn()", end);
+    a.follow(b.promote());
+    diverge(b, a);
+
+    assertThat(b.start().follow(a)).contains("Rewound");
+    b.awaitResult("TABLE t", "2");
+  }
+
+  @Test
+  void aKilledRewindLeavesNoValidDatabaseAndEndsInAClone() throws Exception {
+    PostgresNode a = nodes.primary("a");
+    PostgresNode b = nodes.replica("b", a);
+    diverge(a, b);
+    a.start().callFollow(b).expect(10);
+    a.stop()
+        .shell(
+            """
+        mkdir bin; ln -s "$BATON_POSTGRES_BIN"/* bin; rm bin/pg_rewind
+        printf '%s\\n' '#!/bin/bash' '[[ $* == *--dry-run ]] || kill -KILL 0' >bin/pg_rewind
+        chmod +x bin/pg_rewind
+        ! BATON_POSTGRES_BIN=bin BATON_SERVICE=stopped setsid -w ../recipes/postgres follow postgres
+        """);
+
+    assertThat(a.run("probe")).containsEntry("role", "empty").doesNotContainKey("data");
+    assertThat(a.call("start").expect(1)).contains("has no database");
+
+    assertThat(a.follow(b)).contains("Cloned");
+    a.awaitResult("TABLE t", "2");
+    assertThat(a.shell(COUNT_OLD_COPIES)).isEqualTo("1");
+  }
+
+  @Test
+  void missingWalLeadsToACloneAndRetriesKeepOneOldCopy() throws Exception {
+    PostgresNode a = nodes.empty("a").initdb();
+    a.shell("printf '%s\\n' wal_keep_size=0 max_slot_wal_keep_size=4MB >>data/postgresql.conf");
+    PostgresNode b = nodes.replica("b", a.start().promote()).stop();
+    b.shell("chmod a-w .");
+    String writeWal = "SELECT pg_logical_emit_message(true, '', repeat('x', 9000000)); CHECKPOINT";
+    a.sql(writeWal);
+    assertThat(b.start().callFollow(a).expect(10)).contains("has removed WAL");
+    b.stop().callFollow(a).expect(0);
+    a.sql(writeWal);
+
+    assertThat(b.start().follow(a)).contains("Cloned");
+    assertThat(b.shell(COUNT_OLD_COPIES)).isEqualTo("1");
+    assertThat(nodes.replica("c", b.promote()).shell(COUNT_OLD_COPIES)).isEqualTo("0");
+  }
+
+  @Test
+  void twoTimelinesWithTheSameNumberLeadToAClone() throws Exception {
+    PostgresNode a = nodes.primary("a");
+    PostgresNode b = nodes.replica("b", a).stop();
+    a.stop().start().promote();
+    diverge(a, b.start());
+
+    assertThat(a.start().follow(b)).contains("Cloned");
+    a.awaitResult("TABLE t", "2");
+  }
+
+  @Test
+  void anotherDatabaseSystemIsNeverFollowed() throws Exception {
+    PostgresNode a = nodes.primary("a");
+    PostgresNode b = nodes.empty("b").initdb().start();
+
+    assertThat(b.callFollow(a).expect(1)).contains("system identifier");
+    assertThat(b.stop().callFollow(a).expect(1)).contains("system identifier");
+  }
+
+  @Test
+  void aRejectedConnectionIsReportedAndCausesNoRepair() throws Exception {
+    PostgresNode a = nodes.primary("a");
+    PostgresNode b = nodes.replica("b", a);
+    String dataId = b.awaitReady().get("data");
+    b.stop();
+    a.shell("sed -i /replication/d data/pg_hba.conf; pg_ctl -D data reload");
+
+    assertThat(b.start().callFollow(a).expect(1)).contains("no pg_hba.conf entry");
+    b.stop().callFollow(a).expect(0);
+    assertThat(b.start().awaitReady()).containsEntry("data", dataId);
+  }
+
+  /** Leaves a crashed primary that has the row 1, and its successor, which has the row 2. */
+  private static void diverge(PostgresNode primary, PostgresNode successor) throws Exception {
+    successor.promote().sql("INSERT INTO t VALUES (2)");
+    primary.sql("SET synchronous_commit = local; INSERT INTO t VALUES (1)");
+    primary.crash();
+  }
+}

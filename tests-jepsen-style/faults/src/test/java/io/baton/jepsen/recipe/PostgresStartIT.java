@@ -1,0 +1,119 @@
+package io.baton.jepsen.recipe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests how the PostgreSQL recipe checks, starts and identifies a node, against real servers. */
+@Tag("long")
+@Timeout(300)
+final class PostgresStartIT {
+  @RegisterExtension final PostgresNodes nodes = new PostgresNodes();
+
+  @Test
+  void aCrashedPrimaryRestartsAsAReplicaWithItsWholeOffset() throws Exception {
+    PostgresNode a = nodes.primary("a");
+    a.sql("INSERT INTO t SELECT generate_series(1, 100000)");
+    Map<String, String> before = a.run("probe");
+    String orphan = a.freeze("checkpointer");
+    a.crash();
+    assertThat(a.run("probe")).containsEntry("role", "stopped").doesNotContainKey("offset");
+
+    Map<String, String> after = a.start().awaitReady();
+
+    assertThat(a.shell("readlink /proc/" + orphan + "/cwd || true")).isEmpty();
+    assertThat(after).containsEntry("role", "replica").containsEntry("data", before.get("data"));
+    assertThat(Long.parseLong(after.get("offset")))
+        .isGreaterThanOrEqualTo(Long.parseLong(before.get("offset")));
+    assertThat(a.sql("SHOW synchronous_standby_names")).isNotEmpty();
+  }
+
+  @Test
+  void aStandbyHasNoPositionUntilItHasReplayedItsLocalWal() throws Exception {
+    PostgresNode a = nodes.primary("a");
+    PostgresNode b = nodes.replica("b", a);
+    b.sql("ALTER SYSTEM SET recovery_min_apply_delay = '1h'");
+    b.stop().start().follow(a);
+    a.callStandbys("b", "b").expect(0);
+    a.sql("INSERT INTO t VALUES (1)");
+    a.stop();
+
+    assertThat(b.stop().start().run("probe")).doesNotContainKeys("ready", "offset");
+
+    b.sql("ALTER SYSTEM RESET ALL");
+    b.sql("SELECT pg_reload_conf()");
+    b.awaitReady();
+    assertThat(b.sql("TABLE t")).isEqualTo("1");
+  }
+
+  @Test
+  void anAdoptedStandbyHasNoPositionUntilItFollows() throws Exception {
+    PostgresNode a = nodes.primary("a");
+    PostgresNode b = nodes.empty("b");
+    b.shell("pg_basebackup -R -N -c fast -D data -h 127.0.0.1 -p " + a.port);
+
+    assertThat(b.start().run("probe").get("detail")).contains("has not followed");
+    assertThat(b.sql("SHOW primary_conninfo")).isEmpty();
+
+    assertThat(b.follow(a)).isEmpty();
+    assertThat(b.awaitReady().get("data")).isNotEqualTo(a.run("probe").get("data"));
+  }
+
+  @Test
+  void aRestoredCopyGetsANewDataId() throws Exception {
+    PostgresNode a = nodes.primary("a");
+    String dataId = a.stop().run("probe").get("data");
+
+    a.shell("tar cf backup data; rm -r data; tar xf backup");
+
+    assertThat(a.run("probe")).doesNotContainKey("data");
+    assertThat(a.start().awaitReady().get("data")).isNotEqualTo(dataId);
+  }
+
+  @Test
+  void debiansLayoutWorksWithAPasswordFile() throws Exception {
+    PostgresNode a = nodes.empty("a").initdb();
+    PostgresNode b = nodes.empty("b");
+    a.shell("mkdir etc; mv data/{postgresql,pg_hba,pg_ident}.conf etc; cp -r etc ../b");
+    for (PostgresNode node : List.of(a, b)) {
+      node.shell(
+          """
+          printf "%s = '$PWD/%s'\\n" data_directory 'the data' hba_file etc/pg_hba.conf \\
+            ident_file etc/pg_ident.conf >>etc/postgresql.conf
+          umask 077; echo "*:*:*:postgres:$PGPASSWORD" >pgpass; chmod -R a-w etc
+          """);
+      node.environment.remove("PGPASSWORD");
+      node.environment.put("PGPASSFILE", node.shell("realpath pgpass"));
+    }
+    a.shell("mv data 'the data'");
+    a.command.set(2, "the data");
+    a.command.addAll(List.of("-c", "config_file=etc/postgresql.conf"));
+    b.command.set(2, "etc");
+    a.start().promote();
+    b.run("check");
+    b.follow(a);
+    b.promote();
+    a.sql("CREATE TABLE diverged ()");
+
+    assertThat(a.crash().start().follow(b)).contains("Rewound");
+    assertThat(a.shell("grep -rl 'a secret' .. --exclude pgpass || true")).isEmpty();
+  }
+
+  @Test
+  void theCheckRejectsSetupsThatCannotWork() throws Exception {
+    PostgresNode a = nodes.empty("a");
+    a.shell("mkdir data; touch data/letter.txt");
+    assertThat(a.call("check").expect(1)).contains("neither empty nor");
+    a.command.add("--synchronous-standby-names=b");
+    assertThat(a.call("check").expect(1)).contains("Baton manages synchronous_standby_names");
+    a.command.set(0, "pg_ctl");
+    assertThat(a.call("check").expect(1)).contains("must be the server program");
+    a.environment.remove("BATON_ADDRESS");
+    assertThat(a.call("check").expect(1)).contains("requires --address");
+  }
+}
