@@ -257,7 +257,7 @@ public enum CoverageCase {
   ASYNCHRONOUS_LOSS(BestCopyIsPromoted.class, "writes lost in an asynchronous failover"),
   WIPED_PASSED_OVER(WipedDataIsNotPromoted.class, "wiped copy passed over"),
   GRANT_CROSSED_WIPE(
-      WipedDataIsNotPromoted.class, "lease granted for data that had just been replaced"),
+      WipedDataIsNotPromoted.class, "chosen copy wiped before its agent got the grant"),
 
   TAKEN_FROM_FEW(EnoughStayActive.class, "lease moved while the group was at or below min_active");
 

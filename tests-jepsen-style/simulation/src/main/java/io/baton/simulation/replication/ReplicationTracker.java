@@ -135,7 +135,6 @@ public final class ReplicationTracker {
     cluster.recordCase(CoverageCase.LOSS_ACCEPTED, loses && grant.lossAccepted());
     cluster.recordCase(
         CoverageCase.ASYNCHRONOUS_LOSS, loses && !grant.lossAccepted() && !grant.synchronous());
-    cluster.recordCase(CoverageCase.GRANT_CROSSED_WIPE, !grant.isIntact());
     cluster.recordCase(
         CoverageCase.WIPED_PASSED_OVER,
         ledger.databases().stream().anyMatch(each -> each != grant.holder() && each.isWiped()));

@@ -1,6 +1,7 @@
 package io.baton.simulation.replication;
 
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.SimScheduler;
 
@@ -24,6 +25,7 @@ final class SuccessionFaults {
       case LEASE_RELEASE_REQUESTED -> stallSome(ledger);
       case LEASE_GRANTED -> {
         if (oneIn(25)) {
+          cluster.recordCase(CoverageCase.GRANT_CROSSED_WIPE);
           cluster.scheduler().after(0, () -> holder(event).wipe(randomNanos(2)));
         }
       }
