@@ -205,7 +205,12 @@ final class GroupMembership {
   private void acknowledgePeers() {
     long reliedUntil = NanoTimes.DISTANT_PAST;
     for (LeaseLifecycle lease : leases.values()) {
-      if (lease.isRenewed() && lease.expiryTime() > deadline) {
+      // Renewals do not cover a frozen lease, whose time to stop may have come from promises.
+      boolean relies =
+          lease.isRenewed()
+              ? lease.expiryTime() > deadline
+              : lease.phase() == Phase.STOPPING && agreement.hasEverRelied();
+      if (relies) {
         reliedUntil = Math.max(reliedUntil, lease.expiryTime());
       }
     }

@@ -184,8 +184,8 @@ public final class LeaseLifecycle {
   }
 
   /**
-   * Returns when the lease expires unless it is extended. Meaningful only while the lease is
-   * renewed.
+   * Returns when the lease expires unless it is extended. For a lease that is no longer renewed,
+   * returns the time by which its work must stop.
    */
   long expiryTime() {
     return Math.max(stopBy, reconfirmBy);

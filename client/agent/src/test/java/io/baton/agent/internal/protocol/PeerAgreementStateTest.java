@@ -143,6 +143,19 @@ class PeerAgreementStateTest {
     assertThat(script.lastReport().peersRevision()).isEqualTo(50);
   }
 
+  @Test
+  void aNewListIsNotAcknowledgedWhileStoppingWorkReliesOnPromises() {
+    relyOn(B);
+    advanceWithPromises(10_000);
+    receivePeerLists(list(40, B), list(50, B, C));
+
+    script.core.fail(script.now(), CoreScript.GROUP, "crashed");
+    script.ackLatest();
+
+    assertThat(lease.remainingToStopAt(script.now().nanos())).isPositive();
+    assertThat(script.lastReport().peersRevision()).isEqualTo(40);
+  }
+
   /** Once the empty list is acknowledged, the cluster may grant the lease to any member. */
   @Test
   void stopsRelyingOnPeersOnceAnEmptyListIsOffered() {
