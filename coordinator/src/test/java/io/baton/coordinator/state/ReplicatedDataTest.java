@@ -84,6 +84,12 @@ final class ReplicatedDataTest {
   }
 
   @Test
+  void theHolderHasNoLagEvenIfAStandbyHasReportedLater() {
+    cluster.accept(report("b", "50 follows=1"));
+    assertThat(data().lag(data().replica("a"))).hasValue(0);
+  }
+
+  @Test
   void afterARestoreAnOperatorChoosesThePrimary() {
     cluster = new StateFixture(StateRestorer.seed(cluster.state()));
     long restored = cluster.accept(new ClusterCommand.Restore("c", 1_000, List.of())).revision();

@@ -69,6 +69,9 @@ public record ReplicatedData(
     }
     OptionalLong lag = lineages.lag(replica);
     ReplicaRecord primary = replica(lineages.latest().primary());
+    if (lag.isPresent() && replica.equals(primary) && succession.positionRequest() == 0) {
+      return OptionalLong.of(0); // A standby's report can be newer than the holder's.
+    }
     Long confirmed = primary.lastReport().standbyOffsets().get(replica.member());
     return lag.isEmpty() || confirmed == null || replica.lineage() != primary.lineage()
         ? lag
