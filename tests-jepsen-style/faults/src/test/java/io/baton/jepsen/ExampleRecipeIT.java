@@ -51,6 +51,7 @@ final class ExampleRecipeIT {
     GroupSpec spec =
         GroupSpec.newBuilder()
             .setTtlMillis(15_000)
+            .setCatchUpDeadlineMillis(120_000)
             .setReplication(Replication.REPLICATION_ASYNCHRONOUS)
             .build();
     group = GroupOperator.create(cluster, "journal", spec);
@@ -96,6 +97,12 @@ final class ExampleRecipeIT {
     awaitReplica(returned, a);
     assertThat(returned.journal()).hasContent("first\ncrash\nswitchover\nshutdown");
     assertThat(returned.log()).content().containsOnlyOnce("recipe.py follow: moved the diverged");
+
+    // Without a successor, the coordinators keep waiting for the final offset to be reached.
+    assertThat(returned.supervisor().stop()).isZero();
+    write(a, "last");
+    assertThat(a.supervisor().stop()).isZero();
+    assertThat(group.group().getReplication().getFinalOffset()).isEqualTo(Files.size(a.journal()));
   }
 
   private Node start(String name) throws IOException {
