@@ -77,7 +77,8 @@ public record ReplicaStatus(
 
   /**
    * Returns the status of a service that is not running or is still starting, and whose position is
-   * unknown. An active member keeps its lease with this status, so that the service can restart.
+   * unknown. An active member keeps its lease with this status for the {@link
+   * ReplicatedService#recoveryTimeout}, so that the service can restart.
    */
   public static ReplicaStatus unavailable(String detail) {
     return new ReplicaStatus(ServiceRole.STOPPED, "", 0, false, false, Map.of(), detail);

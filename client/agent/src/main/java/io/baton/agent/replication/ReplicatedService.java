@@ -72,6 +72,14 @@ public interface ReplicatedService {
     return false;
   }
 
+  /**
+   * Returns how long the primary may report that it is stopped, for example while it restarts after
+   * a crash. After that, its member gives up the lease.
+   */
+  default Duration recoveryTimeout() {
+    return Duration.ofSeconds(30);
+  }
+
   /** Returns the delay between probes. The agent probes more often during a handover. */
   default Duration probeInterval() {
     return Duration.ofSeconds(1);

@@ -29,7 +29,8 @@ final class RecipeMode implements CommandMode {
   private static final Duration EMPTY_RECHECK = Duration.ofSeconds(5);
 
   /**
-   * After this many consecutive failed probes, a graceful demotion would only delay the failover.
+   * After this many consecutive probes without a response from the service, a graceful demotion
+   * would only delay the failover.
    */
   private static final int PROBES_UNTIL_UNRESPONSIVE = 3;
 
@@ -48,9 +49,6 @@ final class RecipeMode implements CommandMode {
 
   /** The latest observation with a position that the agent was given. */
   private volatile RecipeProcess.@Nullable Observation reported;
-
-  /** The time until which a primary whose process is running may report that it is stopped. */
-  private volatile MonotonicDeadline recoveryDeadline = MonotonicDeadline.NONE;
 
   /** Delays the restart after a demotion until the agent has read the final offset. */
   private volatile CountDownLatch finalProbe = new CountDownLatch(0);
@@ -82,26 +80,17 @@ final class RecipeMode implements CommandMode {
       if (leased && observation.instance() != promoted) {
         return restarting;
       }
-      limitRecovery(observation.status());
     } catch (IOException e) {
       failedProbes.incrementAndGet();
       throw e;
     }
     awaited.countDown();
-    failedProbes.set(0);
+    boolean responding = observation.status().role() != ServiceRole.STOPPED;
+    failedProbes.updateAndGet(failed -> responding ? 0 : failed + 1);
     if (!observation.status().dataId().isEmpty()) {
       reported = observation;
     }
     return observation.status();
-  }
-
-  /** The agent lets a stopped service keep its lease, so the time for that is limited here. */
-  private void limitRecovery(ReplicaStatus current) throws IOException {
-    if (!leased || current.role() != ServiceRole.STOPPED) {
-      recoveryDeadline = MonotonicDeadline.after(startTimeout);
-    } else if (recoveryDeadline.hasPassed()) {
-      throw notReadyInTime(current);
-    }
   }
 
   /** Applies the standbys. During a restart, that is left to the promotion that completes it. */
@@ -137,7 +126,6 @@ final class RecipeMode implements CommandMode {
       // The agent enforces the promote deadline, but not for a restart.
       Duration timeout = restart ? startTimeout : MonotonicDeadline.NONE.remaining();
       recipe.promote(environment.epoch(), timeout, command.latestExit());
-      recoveryDeadline = MonotonicDeadline.after(startTimeout);
       failedProbes.set(0);
       promotedInstance = command.runningInstance();
     } catch (IOException | InterruptedException e) {

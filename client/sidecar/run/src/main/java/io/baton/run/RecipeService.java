@@ -23,6 +23,7 @@ final class RecipeService implements ReplicatedService {
   private final RecipeMode mode;
   private final RecipeFollower follower;
   private final CommandKeeper keeper;
+  private final Duration startTimeout;
   private volatile Set<String> lastSynchronous = Set.of();
   private volatile boolean probeFailed;
 
@@ -35,7 +36,7 @@ final class RecipeService implements ReplicatedService {
     this.recipe = recipe;
     this.status = status;
     process = new RecipeProcess(recipe, command);
-    Duration startTimeout = Objects.requireNonNull(settings.replicated()).startTimeout();
+    startTimeout = Objects.requireNonNull(settings.replicated()).startTimeout();
     mode = new RecipeMode(recipe, process, command, status, startTimeout);
     follower =
         new RecipeFollower(
@@ -102,6 +103,11 @@ final class RecipeService implements ReplicatedService {
       String names = String.join(", ", new TreeSet<>(synchronous));
       status.log("synchronous standbys: " + (names.isEmpty() ? "none" : names));
     }
+  }
+
+  @Override
+  public Duration recoveryTimeout() {
+    return startTimeout;
   }
 
   @Override

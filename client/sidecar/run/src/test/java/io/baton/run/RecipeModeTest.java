@@ -112,17 +112,17 @@ final class RecipeModeTest extends ScriptedRecipeTest {
   }
 
   @Test
-  void aPrimaryThatDoesNotRecoverFailsItsProbesAndIsKilledWithoutADemotion() throws Exception {
+  void aPrimaryThatDoesNotRecoverIsKilledWithoutADemotion() throws Exception {
     start(Duration.ZERO);
     awaitRole(ServiceRole.REPLICA);
     command.promote();
     write("on-probe", "exec echo role=stopped");
 
     for (int i = 0; i < 3; i++) {
-      assertThatThrownBy(service::probe).hasMessageContaining("--start-timeout");
+      assertThat(service.probe().role()).isEqualTo(ServiceRole.STOPPED);
     }
 
-    assertThat(command.log).filteredOn(line -> line.contains("--start-timeout")).hasSize(1);
+    assertThat(service.recoveryTimeout()).isZero();
     assertThatThrownBy(command::demote).hasMessageContaining("probes kept failing");
   }
 }

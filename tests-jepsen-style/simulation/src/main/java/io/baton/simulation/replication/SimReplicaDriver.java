@@ -49,7 +49,8 @@ public final class SimReplicaDriver {
     this.process = agent.process();
     this.clock = clock;
     this.database = cluster.replication().database(agent.member());
-    this.tracker = new ReplicaTracker(agent.member(), true, SimScheduler.SECOND);
+    this.tracker =
+        new ReplicaTracker(agent.member(), true, SimScheduler.SECOND, 30 * SimScheduler.SECOND);
     this.alarm = new Alarm(cluster.scheduler(), () -> run(() -> {}));
     this.roleChanges = new SimRoleChanges(cluster, database, tracker, alarm);
     alarm.set(0);

@@ -118,6 +118,12 @@ final class FollowPlanner {
     } else if (!error.isEmpty()) {
       return "cannot follow " + target.member() + ": " + error;
     }
-    return isRunning() || isPending() ? "synchronizing with " + target.member() : "";
+    return isRunning() || isPending() ? describeSynchronizing() : "";
+  }
+
+  /** Describes a call without its error, or returns an empty string if there is no primary. */
+  String describeSynchronizing() {
+    ActiveMember target = running != null ? running : primary;
+    return target == null ? "" : "synchronizing with " + target.member();
   }
 }

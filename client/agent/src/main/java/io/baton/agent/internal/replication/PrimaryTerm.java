@@ -11,17 +11,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class PrimaryTerm {
   private static final int MAX_FINAL_PROBES = 3;
+  private static final long NEVER = Long.MAX_VALUE;
 
   private final long epoch;
   private final String dataId;
   private final InSyncPlanner inSync;
+  private final long recoveryNanos;
+  private long recoverBy = NEVER;
   private ReplicaPhase phase = ReplicaPhase.PREPARING;
   private boolean verified;
   private int finalProbes;
   private String failure = "";
 
   /** Creates a term for the copy with {@code dataId}, which the coordinators have chosen. */
-  PrimaryTerm(String self, long epoch, String dataId, ReplicationView view) {
+  PrimaryTerm(String self, long epoch, String dataId, ReplicationView view, long recoveryNanos) {
+    this.recoveryNanos = recoveryNanos;
     this.epoch = epoch;
     this.dataId = dataId;
     this.inSync = new InSyncPlanner(self, dataId, epoch, view);
@@ -48,7 +52,17 @@ final class PrimaryTerm {
       fail("the service reports that it is a replica");
     } else if (status.ready()) {
       verified = true;
+      recoverBy = NEVER;
       inSync.onProbe(status, now);
+    } else if (status.role() == ServiceRole.STOPPED) {
+      onStopped(status.detail(), now);
+    }
+  }
+
+  private void onStopped(String detail, long now) {
+    recoverBy = Math.min(recoverBy, now + recoveryNanos);
+    if (now >= recoverBy) {
+      fail("the service did not recover in time" + (detail.isEmpty() ? "" : ": " + detail));
     }
   }
 

@@ -55,7 +55,10 @@ public final class ReplicaDriver {
     this.onChange = onChange;
     this.tracker =
         new ReplicaTracker(
-            member, service.supportsSynchronousReplication(), service.probeInterval().toNanos());
+            member,
+            service.supportsSynchronousReplication(),
+            service.probeInterval().toNanos(),
+            service.recoveryTimeout().toNanos());
   }
 
   public void start() {

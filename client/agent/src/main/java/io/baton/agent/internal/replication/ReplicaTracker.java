@@ -31,6 +31,7 @@ public final class ReplicaTracker {
   private final String self;
   private final boolean supportsSynchronous;
   private final long intervalNanos;
+  private final long recoveryNanos;
   private final FollowPlanner follow = new FollowPlanner();
   private final ReplicaObservation observation = new ReplicaObservation();
   private ReplicationView view = ReplicationView.EMPTY;
@@ -50,10 +51,12 @@ public final class ReplicaTracker {
   /** Whether a probe has ended since the service was last told to follow or to change its role. */
   private boolean probed;
 
-  public ReplicaTracker(String self, boolean supportsSynchronous, long intervalNanos) {
+  public ReplicaTracker(
+      String self, boolean supportsSynchronous, long intervalNanos, long recoveryNanos) {
     this.self = self;
     this.supportsSynchronous = supportsSynchronous;
     this.intervalNanos = intervalNanos;
+    this.recoveryNanos = recoveryNanos;
   }
 
   /** Handles an assignment. The view is null if the group has no replication. */
@@ -87,7 +90,7 @@ public final class ReplicaTracker {
   /** Begins a lease. The phase becomes PROMOTING or FAILED once the steps have run. */
   public void beginPromotion(long epoch, long now) {
     String chosen = view.dataIds().getOrDefault(self, observation.status().dataId());
-    term = new PrimaryTerm(self, epoch, chosen, view);
+    term = new PrimaryTerm(self, epoch, chosen, view, recoveryNanos);
     enter(ReplicaPhase.PREPARING, now);
   }
 
@@ -295,6 +298,9 @@ public final class ReplicaTracker {
     if (probed && observation.status().ready() && !follow.isRunning() && !follow.isPending()) {
       // A replica that cannot follow stays a candidate, because the primary may be at fault.
       return new Verdict(Verdict.State.WELL, following);
+    }
+    if (following.isEmpty() && !probed) {
+      following = follow.describeSynchronizing(); // Only the next probe completes a follow call.
     }
     return new Verdict(
         Verdict.State.UNKNOWN, following.isEmpty() ? observation.notReadyReason() : following);

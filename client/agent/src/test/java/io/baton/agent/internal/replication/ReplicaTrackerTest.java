@@ -19,7 +19,7 @@ final class ReplicaTrackerTest {
   private static final ReplicaStatus FOLLOWING = ReplicaStatus.replica("B", 10, true);
   private static final ReplicaStatus PROMOTED = ReplicaStatus.primary("B", 10, Map.of());
 
-  private final ReplicaTracker tracker = new ReplicaTracker("b", false, SECOND);
+  private final ReplicaTracker tracker = new ReplicaTracker("b", false, SECOND, 2 * SECOND);
   private long now = -5 * SECOND;
 
   @BeforeEach
@@ -122,6 +122,25 @@ final class ReplicaTrackerTest {
     assertThat(tracker.phase()).isEqualTo(ReplicaPhase.PRIMARY);
     probe(DETACHED);
     assertThat(tracker.phase()).isEqualTo(ReplicaPhase.FAILED);
+  }
+
+  @Test
+  void aPrimaryThatStaysStoppedFailsAfterTheRecoveryTimeout() {
+    ReplicaStatus restarting = ReplicaStatus.unavailable("restarting");
+    promote();
+    probe(restarting);
+    probe(PROMOTED);
+    probe(restarting);
+    probe(restarting);
+    assertThat(tracker.phase()).isEqualTo(ReplicaPhase.PRIMARY);
+    probe(restarting);
+    assertThat(tracker.failure()).isEqualTo("the service did not recover in time: restarting");
+  }
+
+  @Test
+  void aReplicaIsSynchronizingUntilTheProbeAfterItsFollowCall() {
+    follow(null);
+    assertThat(tracker.verdict().reason()).isEqualTo("synchronizing with a");
   }
 
   @Test
