@@ -1,6 +1,5 @@
 package io.baton.agent.internal.replication;
 
-
 /** The phases of a replicated service, in the order in which a lease goes through them. */
 public enum ReplicaPhase {
   /** The service is a replica, and follows the primary if there is one. */
