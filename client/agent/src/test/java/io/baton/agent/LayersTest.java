@@ -17,11 +17,11 @@ class LayersTest {
   static final ArchRule protocolIsPure =
       classes()
           .that()
-          .resideInAPackage("io.baton.agent.internal.protocol")
+          .resideInAPackage("io.baton.agent.internal.protocol..")
           .should()
           .onlyDependOnClassesThat(
               resideInAnyPackage(
-                      "io.baton.agent.internal.protocol",
+                      "io.baton.agent.internal.protocol..",
                       "java.lang..",
                       "java.util..",
                       "org.jspecify..")
@@ -31,7 +31,7 @@ class LayersTest {
   static final ArchRule protocolHasNoClockAndNoThreads =
       noClasses()
           .that()
-          .resideInAnyPackage("io.baton.agent.internal.protocol", "io.baton.agent.internal.local")
+          .resideInAnyPackage("io.baton.agent.internal.protocol..", "io.baton.agent.internal.local")
           .should()
           .callMethod(System.class, "nanoTime")
           .orShould()

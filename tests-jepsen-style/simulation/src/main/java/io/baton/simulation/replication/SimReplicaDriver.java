@@ -4,7 +4,7 @@ import io.baton.agent.ActiveMember;
 import io.baton.agent.Readiness;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.health.ReadinessEvaluator;
-import io.baton.agent.internal.protocol.ReplicationView;
+import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.replication.ReplicaStep;
 import io.baton.agent.internal.replication.ReplicaTracker;
 import io.baton.agent.replication.ReplicaStatus;

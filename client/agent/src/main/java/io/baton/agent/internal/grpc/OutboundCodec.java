@@ -5,7 +5,7 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.MemberProgress;
 import io.baton.agent.internal.protocol.OutboundMessage;
-import io.baton.agent.internal.protocol.ReplicaUpdate;
+import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.proto.v1.Acquire;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CloseSession;

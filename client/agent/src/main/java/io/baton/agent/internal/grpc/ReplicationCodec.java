@@ -1,8 +1,8 @@
 package io.baton.agent.internal.grpc;
 
-import io.baton.agent.internal.protocol.InSyncSet;
-import io.baton.agent.internal.protocol.ReplicaReport;
-import io.baton.agent.internal.protocol.ReplicationView;
+import io.baton.agent.internal.protocol.replica.InSyncSet;
+import io.baton.agent.internal.protocol.replica.ReplicaReport;
+import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.proto.v1.ReplicationAssignment;
 import java.util.Set;
 

@@ -10,7 +10,7 @@ import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.OutboundMessage;
-import io.baton.agent.internal.protocol.ReplicationView;
+import io.baton.agent.internal.protocol.replica.ReplicationView;
 import java.util.List;
 
 /** A group with one slot and one member, which is granted the lease whenever it is READY. */

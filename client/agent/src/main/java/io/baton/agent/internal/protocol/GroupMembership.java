@@ -5,6 +5,7 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
+import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;

@@ -1,5 +1,6 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.internal.protocol.replica.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,6 +2,7 @@ package io.baton.agent.internal.protocol;
 
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

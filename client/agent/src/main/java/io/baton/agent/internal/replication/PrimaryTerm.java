@@ -1,6 +1,6 @@
 package io.baton.agent.internal.replication;
 
-import io.baton.agent.internal.protocol.ReplicationView;
+import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicaStatus.ServiceRole;
 import org.jspecify.annotations.Nullable;

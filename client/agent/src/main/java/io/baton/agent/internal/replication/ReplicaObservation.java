@@ -1,6 +1,6 @@
 package io.baton.agent.internal.replication;
 
-import io.baton.agent.internal.protocol.ReplicaReport;
+import io.baton.agent.internal.protocol.replica.ReplicaReport;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicaStatus.ServiceRole;
 import java.util.Map;

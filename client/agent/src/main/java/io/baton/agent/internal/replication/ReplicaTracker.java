@@ -2,8 +2,8 @@ package io.baton.agent.internal.replication;
 
 import io.baton.agent.ActiveMember;
 import io.baton.agent.health.Verdict;
-import io.baton.agent.internal.protocol.ReplicaUpdate;
-import io.baton.agent.internal.protocol.ReplicationView;
+import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
+import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicaStatus.ServiceRole;
 import java.util.Objects;

@@ -17,7 +17,7 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.PeerMember;
 import io.baton.agent.internal.protocol.PromiseRequest;
-import io.baton.agent.internal.protocol.ReplicationView;
+import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.transport.GrpcTransport;
 import io.baton.agent.internal.transport.LocalTransport;
 import io.baton.agent.internal.transport.SessionStream;

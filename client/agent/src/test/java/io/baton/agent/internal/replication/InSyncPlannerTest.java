@@ -2,8 +2,8 @@ package io.baton.agent.internal.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.agent.internal.protocol.InSyncSet;
-import io.baton.agent.internal.protocol.ReplicationView;
+import io.baton.agent.internal.protocol.replica.InSyncSet;
+import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.replication.ReplicaStatus;
 import java.util.HashMap;
 import java.util.Map;

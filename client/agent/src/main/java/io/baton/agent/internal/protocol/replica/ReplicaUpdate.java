@@ -1,4 +1,4 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.replica;
 
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ public record ReplicaUpdate(ReplicaReport report, @Nullable InSyncSet proposal) 
    * Returns whether the update cannot wait for the next keepalive. Offsets alone can, unless the
    * coordinators are choosing a primary.
    */
-  boolean isUrgentAfter(@Nullable ReplicaUpdate previous, ReplicationView view) {
+  public boolean isUrgentAfter(@Nullable ReplicaUpdate previous, ReplicationView view) {
     return previous == null
         || (proposal != null && !Objects.equals(proposal, previous.proposal))
         || !report.differsOnlyInOffsets(previous.report)

@@ -1,4 +1,4 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.replica;
 
 import java.util.Collections;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.replica;
 
 import io.baton.agent.ActiveMember;
 import java.util.Collections;
