@@ -70,7 +70,7 @@ final class ShellJobsIT {
 
     assertThat(shell(line, "echo $BATON_JOB >&2; exit 42").awaitExit(42)).isEqualTo("failing\n");
     assertThat(shell(line, "exit 42").awaitExit(0)).isEmpty();
-    assertThat(query("jobs batch -o json")).contains("the command ended with exit code 42");
+    assertThat(query("jobs batch -o json")).contains("the command exited with status 42");
     assertThat(query("history batch")).contains("JOB_FAILED").doesNotContain("READINESS_CHANGED");
   }
 
@@ -92,12 +92,11 @@ final class ShellJobsIT {
     assertThat(
             shell("once batch twice --every 366d --max-attempts 2 --retry-delay 1s", "exit 3")
                 .awaitExit(3))
-        .contains(
-            "attempt 1 of 2 failed: the command ended with exit code 3; the retry delay is 1s")
+        .contains("attempt 1 of 2 failed: the command exited with status 3; the retry delay is 1s")
         .hasLineCount(3);
 
     baton("once batch broken --cron", "* * * * * *", "--", "false")
-        .awaitOutput("failed: the command ended with exit code 1\n");
+        .awaitOutput("failed: the command exited with status 1\n");
   }
 
   @Test

@@ -25,7 +25,7 @@ public final class CommandTask implements JobTask {
       return;
     }
     if (command.isStopped()) {
-      throw new InterruptedException(describe(exit, "baton once was stopped, and the command"));
+      throw new InterruptedException(exit.describe("baton once was stopped, and the command"));
     }
     throw new CommandFailedException(exit);
   }
@@ -33,10 +33,6 @@ public final class CommandTask implements JobTask {
   /** Returns the exit of the latest command, or empty if there was none or it lost its lock. */
   public Optional<ProgramExit> lastExit() {
     return lastExit;
-  }
-
-  private static String describe(ProgramExit exit, String subject) {
-    return exit.describe(subject).replaceFirst("exited with status", "ended with exit code");
   }
 
   private static Map<String, String> variables(JobRun run) {
@@ -52,7 +48,7 @@ public final class CommandTask implements JobTask {
   @SuppressWarnings("OverrideThrowableToString")
   private static final class CommandFailedException extends RuntimeException {
     CommandFailedException(ProgramExit exit) {
-      super(describe(exit, "the command"), null, false, false);
+      super(exit.describe("the command"), null, false, false);
     }
 
     @Override
