@@ -15,15 +15,9 @@ import org.junit.jupiter.api.Test;
 
 /** Rebalances four groups, in all of which member a is active because member b has joined late. */
 final class RebalanceCommandTest {
-  private static final Runnable NOTHING = () -> {};
-  private static final Runnable FAIL =
-      () -> {
-        throw new IllegalStateException("disk full");
-      };
-
   private final LiveCluster cluster = new LiveCluster();
-  private volatile Runnable whenAStops = NOTHING;
-  private volatile Runnable whenBStarts = NOTHING;
+  private volatile Runnable whenAStops = () -> {};
+  private volatile Runnable whenBStarts = () -> {};
 
   private record Service(Runnable start, Runnable stop) implements RoleListener {
     @Override
@@ -41,16 +35,20 @@ final class RebalanceCommandTest {
     for (String group : List.of("g1", "g2", "g3", "g4")) {
       cluster.createGroup(group, Mode.MODE_ACTIVE_PASSIVE);
       cluster.join(
-          group, "a", agent -> agent.listener(new Service(NOTHING, () -> whenAStops.run())));
+          group, "a", agent -> agent.listener(new Service(() -> {}, () -> whenAStops.run())));
       cluster.join(
-          group, "b", agent -> agent.listener(new Service(() -> whenBStarts.run(), NOTHING)));
+          group, "b", agent -> agent.listener(new Service(() -> whenBStarts.run(), () -> {})));
     }
+  }
+
+  private static void throwDiskFull() {
+    throw new IllegalStateException("disk full");
   }
 
   @AfterEach
   void close() {
-    whenAStops = NOTHING;
-    whenBStarts = NOTHING;
+    whenAStops = () -> {};
+    whenBStarts = () -> {};
     cluster.close();
   }
 
@@ -88,14 +86,14 @@ final class RebalanceCommandTest {
   @Test
   @Tag("long")
   void stopsIfTheTargetFailsToStart() {
-    whenBStarts = FAIL;
+    whenBStarts = RebalanceCommandTest::throwDiskFull;
     assertStopsAfterTheFirstMove(1, "FAILED", "not b");
   }
 
   @Test
   @Tag("long")
   void stopsIfTheHolderDoesNotStopCleanly() {
-    whenAStops = FAIL;
+    whenAStops = RebalanceCommandTest::throwDiskFull;
     assertStopsAfterTheFirstMove(1, "FORCED", "was forced");
   }
 

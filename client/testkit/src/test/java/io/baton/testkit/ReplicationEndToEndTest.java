@@ -86,7 +86,7 @@ final class ReplicationEndToEndTest {
     }
 
     @Override
-    public void onPassive(Cause cause) {
+    public synchronized void onPassive(Cause cause) {
       offset += 5;
       primary = false;
     }

@@ -2,8 +2,8 @@ package io.baton.cli.rebalance;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 record GroupPlan(
     MoveRules rules,
-    SortedMap<String, Integer> initial,
+    NavigableMap<String, Integer> initial,
     List<Move> moves,
-    SortedMap<String, Integer> holders) {
+    NavigableMap<String, Integer> holders) {
   private record Step(String from, String to) {}
 
-  static GroupPlan empty(MoveRules rules, SortedMap<String, Integer> holders) {
+  static GroupPlan empty(MoveRules rules, NavigableMap<String, Integer> holders) {
     return new GroupPlan(rules, holders, List.of(), holders);
   }
 
@@ -61,7 +61,7 @@ record GroupPlan(
   }
 
   private @Nullable GroupPlan replay(List<Step> steps) {
-    SortedMap<String, Integer> current = new TreeMap<>(initial);
+    NavigableMap<String, Integer> current = new TreeMap<>(initial);
     List<Move> replayed = new ArrayList<>();
     for (Step step : steps) {
       if (!rules.allows(current.keySet(), step.from(), step.to())) {

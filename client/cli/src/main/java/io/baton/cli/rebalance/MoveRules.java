@@ -12,9 +12,9 @@ import io.baton.proto.v1.Preference;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Readiness;
 import java.util.Comparator;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ final class MoveRules {
   private final Group group;
   private final boolean clusterPaused;
   private final Preference preference;
-  private final SortedMap<String, Member> members = new TreeMap<>();
+  private final NavigableMap<String, Member> members = new TreeMap<>();
 
   private MoveRules(Group group, boolean clusterPaused) {
     this.group = group;
@@ -35,8 +35,8 @@ final class MoveRules {
   }
 
   /** Returns the rules of every group, by name. */
-  static SortedMap<String, MoveRules> of(GetStatusResponse status) {
-    SortedMap<String, MoveRules> all = new TreeMap<>();
+  static NavigableMap<String, MoveRules> of(GetStatusResponse status) {
+    NavigableMap<String, MoveRules> all = new TreeMap<>();
     status
         .getGroupsList()
         .forEach(group -> all.put(group.getName(), new MoveRules(group, status.hasPaused())));
@@ -58,8 +58,8 @@ final class MoveRules {
   }
 
   /** Returns a new map from each holder to its slot. */
-  SortedMap<String, Integer> holders() {
-    SortedMap<String, Integer> holders = new TreeMap<>();
+  NavigableMap<String, Integer> holders() {
+    NavigableMap<String, Integer> holders = new TreeMap<>();
     group.getLeasesList().forEach(lease -> holders.put(lease.getMember(), lease.getSlot()));
     return holders;
   }

@@ -4,10 +4,10 @@ import io.baton.proto.v1.GetStatusResponse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -19,13 +19,13 @@ import java.util.TreeMap;
  * @param skipped the reason for each selected group whose leases may not move
  */
 public record RebalancePlan(
-    List<Move> moves, SortedMap<String, Integer> loads, SortedMap<String, String> skipped) {
+    List<Move> moves, NavigableMap<String, Integer> loads, NavigableMap<String, String> skipped) {
   /** Plans the moves in the named groups, or in all groups if none is named. */
   public static RebalancePlan of(GetStatusResponse status, Set<String> names) {
     Collection<MoveRules> groups = MoveRules.of(status).values();
     List<MoveRules> movable = new ArrayList<>();
-    SortedMap<String, Integer> loads = new TreeMap<>();
-    SortedMap<String, String> skipped = new TreeMap<>();
+    NavigableMap<String, Integer> loads = new TreeMap<>();
+    NavigableMap<String, String> skipped = new TreeMap<>();
     for (MoveRules group : groups) {
       if (names.isEmpty() ? group.hasMovableRoles() : names.contains(group.name())) {
         group.members().forEach(member -> loads.put(member, 0));
@@ -63,8 +63,8 @@ public record RebalancePlan(
   }
 
   /** Returns the loads after the first {@code count} moves. */
-  SortedMap<String, Integer> loadsAfter(int count) {
-    SortedMap<String, Integer> after = new TreeMap<>(loads);
+  NavigableMap<String, Integer> loadsAfter(int count) {
+    NavigableMap<String, Integer> after = new TreeMap<>(loads);
     for (Move move : moves.subList(0, count)) {
       after.merge(move.from(), -1, Integer::sum);
       after.merge(move.to(), 1, Integer::sum);

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -40,9 +40,9 @@ final class RebalancePlanner {
     }
   }
 
-  private final SortedMap<String, Integer> loads;
+  private final NavigableMap<String, Integer> loads;
   private final List<GroupPlan> plans = new ArrayList<>();
-  private final SortedMap<Integer, List<Shift>> shiftsByGroup = new TreeMap<>();
+  private final NavigableMap<Integer, List<Shift>> shiftsByGroup = new TreeMap<>();
 
   private RebalancePlanner(List<MoveRules> groups, Map<String, Integer> loads) {
     this.loads = new TreeMap<>(loads);

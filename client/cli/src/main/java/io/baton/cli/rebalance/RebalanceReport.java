@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.stream.IntStream;
 
 /** Collects the outcomes of a plan's moves, and formats them as text or JSON. Not thread-safe. */
@@ -59,7 +59,7 @@ public final class RebalanceReport {
         + Collections.frequency(outcomes, Outcome.FORCED);
   }
 
-  private SortedMap<String, Integer> loadsAfter() {
+  private NavigableMap<String, Integer> loadsAfter() {
     return plan.loadsAfter(dryRun ? plan.moves().size() : completed());
   }
 

@@ -29,6 +29,7 @@ final class PropertyCoverageTest {
           "listener",
           "onResync",
           "readiness",
+          "replicatedService",
           "runtime",
           "shards",
           "shutdownHook",
