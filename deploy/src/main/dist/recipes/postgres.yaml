@@ -6,3 +6,4 @@ max-lag: 1048576            # With asynchronous: a replica that is known to lack
 ttl: 10s
 promote-deadline: 5m        # A promotion first replays all the WAL that the replica has received.
 demote-deadline: 1m         # A demotion writes a shutdown checkpoint.
+gather: 10s                 # With asynchronous: after all nodes were down, how long to wait for the latest primary.

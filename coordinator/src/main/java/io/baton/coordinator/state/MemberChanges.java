@@ -76,7 +76,7 @@ final class MemberChanges {
             null,
             event.handlesReleaseRequests());
     changes.put(group, member);
-    if (first) {
+    if (first || ReplicationChanges.isRestarting(group)) {
       startGatherDelay(group.info());
     }
     state.requireSession(event.session()).join(event.group(), event.member());
@@ -84,8 +84,8 @@ final class MemberChanges {
   }
 
   /**
-   * Starts the {@code gather} delay when a new group gets its first member, to give the other
-   * members time to join.
+   * Starts the {@code gather} delay when a new or restarting group gets its first member, to give
+   * the other members time to join.
    */
   private void startGatherDelay(GroupInfo info) {
     long millis = info.spec().setting(GroupSetting.GATHER);

@@ -30,6 +30,16 @@ final class ReplicationChanges {
     this.changes = changes;
   }
 
+  /**
+   * Returns whether an asynchronous group has just got its first member after all were gone. A
+   * synchronous group need not wait for more, because each of its candidates has every write.
+   */
+  static boolean isRestarting(Group group) {
+    return ReplicationMode.of(group.info().spec()) == ReplicationMode.ASYNCHRONOUS
+        && group.members().size() == 1
+        && !group.hasLeases();
+  }
+
   void reported(ReplicationEvent.Reported event) {
     Group group = state.requireGroup(event.next().group());
     List<String> followers = Objects.requireNonNull(group.replication()).followers();
@@ -123,6 +133,7 @@ final class ReplicationChanges {
             ? next
             : resetInSync(group, next));
     endDelays(group);
+    changes.endDelay(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.GATHER, 0));
     notifyMembers(group);
   }
 

@@ -26,12 +26,20 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the bounds of the records of replicated data, and what a restore keeps of them. */
 final class ReplicatedDataTest {
+  private static final long ASYNCHRONOUS = 2;
+  private static final long SYNCHRONOUS = 3;
+
   private StateFixture cluster = new StateFixture();
 
   @BeforeEach
   void startPrimaryAndStandby() {
+    start(SYNCHRONOUS);
+  }
+
+  private void start(long replication) {
     cluster.accept(new ClusterCommand.RaiseLevel(3, "0.3.0"));
-    cluster.create("orders", GroupSpec.DEFAULT.withSettings(Map.of(GroupSetting.REPLICATION, 3L)));
+    cluster.create(
+        "orders", GroupSpec.DEFAULT.withSettings(Map.of(GroupSetting.REPLICATION, replication)));
     for (String id : List.of("a", "b")) {
       cluster.member(id);
       cluster.accept(report(id, "10"));
@@ -87,6 +95,34 @@ final class ReplicatedDataTest {
   void theHolderHasNoLagEvenIfAStandbyHasReportedLater() {
     cluster.accept(report("b", "50 follows=1"));
     assertThat(data().lag(data().replica("a"))).hasValue(0);
+  }
+
+  private void restartAllAndReturnTheReplicaFirst() {
+    cluster = new StateFixture();
+    start(ASYNCHRONOUS);
+    for (String id : List.of("b", "a")) {
+      cluster.accept(cluster.expiry(cluster.member("orders", id).session(), "orders"));
+    }
+    cluster.member("b");
+    cluster.accept(report("b", "10"));
+    assertThat(PlacementExplanation.heldBack(cluster.state(), cluster.group("orders")))
+        .containsValue(FailoverRule.GATHERING);
+  }
+
+  @Test
+  void aRestartingGroupWaitsForItsLatestPrimary() {
+    restartAllAndReturnTheReplicaFirst();
+    cluster.member("a");
+    cluster.accept(report("a", "30"));
+    assertThat(cluster.holder("orders")).isEqualTo("a");
+  }
+
+  @Test
+  void aRestartingGroupWaitsNoLongerThanGather() {
+    restartAllAndReturnTheReplicaFirst();
+    long joined = cluster.member("orders", "b").joinRevision();
+    cluster.accept(new LeaderCommand.WaitOver("orders", PendingDelay.Kind.GATHER, 0, joined));
+    assertThat(cluster.holder("orders")).isEqualTo("b");
   }
 
   @Test

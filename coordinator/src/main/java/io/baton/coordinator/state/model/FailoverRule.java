@@ -58,7 +58,7 @@ public enum FailoverRule {
       "the previous holder announced a restart, so its slots are reserved for return-grace"),
   GATHERING(
       Kind.HOLDS_BACK,
-      "the group is new, and waits until gather has passed or another member joins"),
+      "the group is new or restarting, and waits until gather has passed or another member joins"),
 
   // ------------------------------------------------------------------ rules that choose a member
   TARGET(

@@ -39,7 +39,7 @@ public record PendingDelay(String group, Kind kind, long number, long revision, 
     SWITCHOVER,
     /** The failure counts of the group's members are reset. */
     CALM,
-    /** The first members of a new group have had time to join. */
+    /** The first members of a new or restarting group have had time to join. */
     GATHER,
     /** The slots of a member that announced a restart are no longer reserved for it. */
     RETURN,

@@ -46,10 +46,23 @@ public final class SuccessionRules {
     if (awaitedPosition() != null) {
       return FailoverRule.CATCHING_UP;
     }
+    if (replicas.isPending(PendingDelay.Kind.GATHER) && isLatestPrimaryMissing()) {
+      return FailoverRule.GATHERING;
+    }
     return replicas.isPending(PendingDelay.Kind.POSITIONS)
             && group.members().values().stream().anyMatch(this::owesPosition)
         ? FailoverRule.AWAITING_POSITIONS
         : null;
+  }
+
+  /** Returns whether the copy with the latest writes is absent, or is still starting. */
+  private boolean isLatestPrimaryMissing() {
+    String latest = replicas.data().lineages().latest().primary();
+    Member primary = group.member(latest);
+    return replicas.data().replica(latest).lineage() != 0
+        && (primary == null
+            || primary.readiness() == MemberReadiness.SYNCING
+            || !replicas.hasResponded(primary));
   }
 
   /**

@@ -16,7 +16,9 @@ public enum GroupSetting {
   SPREAD("spread", FeatureLevel.SECOND, 1, 1, 3, EnumSet.of(GroupMode.N_ACTIVE)),
   /**
    * How long a new group waits for its first members, if those already present would otherwise get
-   * too much: many slots, or another lease in addition to those in other groups.
+   * too much: many slots, or another lease in addition to those in other groups. It also limits how
+   * long an asynchronously replicated group waits for its latest primary after all members were
+   * gone.
    */
   GATHER(
       "gather_millis",
