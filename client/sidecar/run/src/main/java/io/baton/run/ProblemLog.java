@@ -1,6 +1,9 @@
 package io.baton.run;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 
 /** Logs the changes of the agent's problem, which is sampled once a second. Not thread-safe. */
 final class ProblemLog {
@@ -18,6 +21,20 @@ final class ProblemLog {
   ProblemLog(Consumer<String> log, boolean replicated) {
     this.log = log;
     this.replicated = replicated;
+  }
+
+  /** Creates a log that suggests the recipe's group file if the group is missing or unsuitable. */
+  static ProblemLog forRecipe(Consumer<String> log, Path recipe) {
+    Path groupFile = Path.of(recipe + ".yaml");
+    return new ProblemLog(
+        line -> log.accept(Files.exists(groupFile) ? suggest(groupFile, line) : line), true);
+  }
+
+  private static String suggest(Path groupFile, String line) {
+    String command = "baton apply -f " + groupFile;
+    return line.endsWith("needs the setting \"replication\"")
+        ? line + "; the recipe's group file has it: " + command
+        : line.replaceFirst("baton group create \\S+", Matcher.quoteReplacement(command));
   }
 
   /** Takes the current problem, which is empty if there is none. */

@@ -57,7 +57,6 @@ public final class Supervisor implements AutoCloseable {
       Consumer<String> log)
       throws IOException, InterruptedException {
     this.log = log;
-    problems = new ProblemLog(log, settings.replicated() != null);
     // The supervisor notifies systemd itself, so the command must not do so.
     InheritedEnvironment inheritance =
         InheritedEnvironment.fromLauncher().without(List.of(SystemdNotifier.SOCKET_VARIABLE));
@@ -65,6 +64,10 @@ public final class Supervisor implements AutoCloseable {
     guard = startGuard(settings.containment(), inheritance, marker);
     status = new AgentStatus(settings.group(), this::logStatus, finished::countDown);
     RunSettings.Replicated replicated = settings.replicated();
+    problems =
+        replicated == null
+            ? new ProblemLog(log, false)
+            : ProblemLog.forRecipe(log, replicated.recipe());
     String program =
         replicated == null ? settings.command().get(0) : replicated.recipe().toString();
     probe = new StartProbe(program, inheritance, guard);

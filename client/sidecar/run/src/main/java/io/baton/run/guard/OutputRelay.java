@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * Copies a program's output to the guard's output, and keeps its last lines for the cluster's
@@ -18,6 +19,7 @@ final class OutputRelay {
   private static final int KEPT_BYTES = 2_048;
   private static final int KEPT_LINES = 5;
   private static final int BUFFER_BYTES = 16_384;
+  private static final Pattern FATAL = Pattern.compile("\\b(FATAL|PANIC)\\b");
 
   /** Receives the bytes of a pipe, and finally a count of 0. */
   interface Sink {
@@ -90,6 +92,18 @@ final class OutputRelay {
     }
     List<String> lines =
         new String(ordered, UTF_8).lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
-    return lines.subList(Math.max(0, lines.size() - KEPT_LINES), lines.size());
+    return excerpt(lines);
+  }
+
+  /** Returns the last lines, or slightly earlier ones if a shutdown has followed a fatal error. */
+  static List<String> excerpt(List<String> lines) {
+    int start = Math.max(0, lines.size() - KEPT_LINES);
+    for (int i = lines.size() - 1; i >= Math.max(0, start - KEPT_LINES); i--) {
+      if (FATAL.matcher(lines.get(i)).find()) {
+        start = Math.min(start, i);
+        break;
+      }
+    }
+    return lines.subList(start, Math.min(start + KEPT_LINES, lines.size()));
   }
 }

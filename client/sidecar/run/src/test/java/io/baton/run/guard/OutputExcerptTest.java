@@ -1,0 +1,24 @@
+package io.baton.run.guard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests which lines of a failed program's output are reported. */
+final class OutputExcerptTest {
+  private static String excerpt(String lines) {
+    return String.join(" ", OutputRelay.excerpt(List.of(lines.split(" "))));
+  }
+
+  @Test
+  void aFatalErrorIsShownEvenIfShutdownMessagesFollowIt() {
+    assertThat(excerpt("1 FATAL: 3 4 5 6 7 8")).isEqualTo("FATAL: 3 4 5 6");
+  }
+
+  @Test
+  void anOlderFatalErrorDoesNotHideTheLastLines() {
+    assertThat(excerpt("FATAL: 2 3 4 5 6 7 8 9 10 11")).isEqualTo("7 8 9 10 11");
+    assertThat(excerpt("FATAL: 2 3 4 5 PANIC: 7")).isEqualTo("3 4 5 PANIC: 7");
+  }
+}
