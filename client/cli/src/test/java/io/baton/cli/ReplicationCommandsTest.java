@@ -87,6 +87,14 @@ final class ReplicationCommandsTest {
   }
 
   @Test
+  void statusSuggestsRepeatingADrainThatDidNotMoveThePrimary() {
+    Group.Builder group = heldBy("db1").toBuilder();
+    coordinator.replies(GetStatusResponse.newBuilder().addGroups(group.addDrained("db1")).build());
+
+    assertThat(run("status").out()).contains("still the primary. Try: baton drain db db1");
+  }
+
+  @Test
   void anUnknownLagIsNotShownAsZero() {
     coordinator.replies(
         ListMembersResponse.newBuilder()

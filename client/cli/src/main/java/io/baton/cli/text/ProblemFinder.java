@@ -202,10 +202,19 @@ final class ProblemFinder {
       problems.add(name + " is waiting for a manual failover. Try: baton failover " + name);
     }
     for (String member : group.getDrainedList()) {
-      problems.add(
-          member + " of " + name + " is drained. Try: baton undrain " + name + " " + member);
+      problems.add(drained(group, member));
     }
     return problems;
+  }
+
+  private static String drained(Group group, String member) {
+    boolean stillPrimary =
+        group.hasReplication()
+            && group.getLeasesList().stream().anyMatch(lease -> lease.getMember().equals(member));
+    String advice =
+        stillPrimary ? ", but is still the primary. Try: baton drain" : ". Try: baton undrain";
+    return "%s of %s is drained%s %s %s"
+        .formatted(member, group.getName(), advice, group.getName(), member);
   }
 
   /** Returns whether no member could take over. */

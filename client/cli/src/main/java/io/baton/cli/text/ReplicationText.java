@@ -95,7 +95,8 @@ public final class ReplicationText {
         .ifPresent(
             member ->
                 lines.add(
-                    "To promote %s anyway, and accept the loss:\n  baton failover %s --to %s --accept-data-loss"
+                    ("To promote %s anyway, and accept the loss:\n  baton failover %s --to %s --accept-data-loss\n"
+                            + "To recover the lost writes later, copy the former primary's data before it rejoins.")
                         .formatted(member, group, member)));
     return lines;
   }
