@@ -21,7 +21,8 @@ import java.util.Set;
 /**
  * Checks that the successor in a planned move has every write that the former holder acknowledged,
  * for as long as that member and its data are present. If the holder resigned or is gone, but has
- * reported its final offset, this applies until {@code catch-up-deadline}.
+ * reported its final offset, this applies until {@code catch-up-deadline}, unless every copy with
+ * those writes has been wiped.
  */
 public final class HandoversLoseNoWrites extends Invariant {
   /** A lease that ended on purpose, and whose successor has not started. */
@@ -81,9 +82,12 @@ public final class HandoversLoseNoWrites extends Invariant {
         stop.planned
             && present.contains(stop.holder.member())
             && stop.holder.dataId().equals(ledger.chosenData(stop.epoch));
-    boolean lossless =
-        canReturn || (stop.hasFinalOffset && grant.isBefore(GroupSetting.CATCH_UP_DEADLINE));
     WriteLog writes = ledger.acknowledgedBy(stop.epoch);
+    boolean canCatchUp =
+        stop.hasFinalOffset
+            && grant.isBefore(GroupSetting.CATCH_UP_DEADLINE)
+            && ledger.databases().stream().anyMatch(copy -> copy.log().contains(writes));
+    boolean lossless = canReturn || canCatchUp;
     if (judged && lossless && !grant.holder().log().contains(writes)) {
       recordViolation(
           grant
