@@ -15,9 +15,10 @@ import io.baton.coordinator.ops.OpsServer;
 import io.baton.coordinator.ops.ReadinessMonitor;
 import io.baton.coordinator.raft.BootstrapPolicy;
 import io.baton.coordinator.raft.ClusterBootstrapper;
+import io.baton.coordinator.raft.LeadershipAvoidance;
 import io.baton.coordinator.raft.PeerClients;
+import io.baton.coordinator.raft.PeerPoller;
 import io.baton.coordinator.raft.PeerPortProbe;
-import io.baton.coordinator.raft.PeerRevisionPoller;
 import io.baton.coordinator.raft.PeerService;
 import io.baton.coordinator.raft.RaftConfig;
 import io.baton.coordinator.raft.RatisLog;
@@ -153,7 +154,9 @@ final class CoordinatorServer {
         callOnCore(core, () -> new CoordinatorCore(settings, ports, store.reload()));
     CoreThreadQueries queries = new CoreThreadQueries(node, core);
     RatisVoterChanges voterChanges =
-        resources.add(new RatisVoterChanges(raft, directory, log, peers, queries::submit));
+        resources.add(
+            new RatisVoterChanges(
+                raft, directory, log, peers, queries::registryEntry, queries::submit));
     PeerService peerService = new PeerService(raft, directory, store, trust);
 
     CoordinatorEntry own = config.localEntry();
@@ -228,7 +231,8 @@ final class CoordinatorServer {
         };
     api.startServing();
     readiness.start(api::ready);
-    resources.add(new PeerRevisionPoller(log, peers, queries::onPeerRevision));
+    resources.add(new PeerPoller(log, peers, voterChanges, queries::onPeerRevision));
+    resources.add(new LeadershipAvoidance(raft, log, peers));
     config
         .backup()
         .ifPresent(

@@ -55,6 +55,8 @@ final class CoreThreadQueries {
     return new CoordinatorRegistry.Entry(
         view.state().revision(),
         view.state().cluster().id(),
+        view.state().cluster().featureLevel(),
+        view.state().access().enforced(),
         Optional.ofNullable(view.state().coordinators().get(id)));
   }
 

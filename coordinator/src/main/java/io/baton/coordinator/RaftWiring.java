@@ -39,7 +39,8 @@ final class RaftWiring {
         new RaftConfig.Elections(
             (int) config.timing().electionMin().toMillis(),
             (int) config.timing().electionMax().toMillis()),
-        retention(config.advanced().snapshots()));
+        retention(config.advanced().snapshots()),
+        new RaftConfig.Preferences(config.node().autoRejoin(), config.node().avoidLeadership()));
   }
 
   private static RaftConfig.Addresses peer(CoordinatorEntry entry) {

@@ -191,7 +191,13 @@ class ExitCodesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"group create scheduler", "switchover scheduler", "coordinator remove n3"})
+  @CsvSource({
+    "group create scheduler",
+    "switchover scheduler",
+    "coordinator remove n3",
+    "coordinator rejoin n3",
+    "coordinator transfer --to n2"
+  })
   void aChangeSentToAFrozenCoordinatorMayHaveBeenExecuted(String line) {
     coordinator.freezesOnRequest();
 

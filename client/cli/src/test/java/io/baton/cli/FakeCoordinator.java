@@ -51,6 +51,8 @@ import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.ListMembersResponse;
 import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.PauseResponse;
+import io.baton.proto.v1.RejoinCoordinatorRequest;
+import io.baton.proto.v1.RejoinCoordinatorResponse;
 import io.baton.proto.v1.ReleaseLockRequest;
 import io.baton.proto.v1.ReleaseLockResponse;
 import io.baton.proto.v1.RemoveCoordinatorRequest;
@@ -59,6 +61,8 @@ import io.baton.proto.v1.RevokeRequest;
 import io.baton.proto.v1.RevokeResponse;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
+import io.baton.proto.v1.TransferLeadershipRequest;
+import io.baton.proto.v1.TransferLeadershipResponse;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.UpdateGroupResponse;
 import io.baton.proto.v1.WatchGroupRequest;
@@ -444,6 +448,18 @@ final class FakeCoordinator implements AutoCloseable {
     public void removeCoordinator(
         RemoveCoordinatorRequest request, StreamObserver<RemoveCoordinatorResponse> observer) {
       answer(request, RemoveCoordinatorResponse.class, observer);
+    }
+
+    @Override
+    public void rejoinCoordinator(
+        RejoinCoordinatorRequest request, StreamObserver<RejoinCoordinatorResponse> observer) {
+      answer(request, RejoinCoordinatorResponse.class, observer);
+    }
+
+    @Override
+    public void transferLeadership(
+        TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> observer) {
+      answer(request, TransferLeadershipResponse.class, observer);
     }
 
     @Override

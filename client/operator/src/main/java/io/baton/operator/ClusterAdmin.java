@@ -11,10 +11,14 @@ import io.baton.proto.v1.ListCoordinatorsResponse;
 import io.baton.proto.v1.LogLevelsResponse;
 import io.baton.proto.v1.RaiseLevelRequest;
 import io.baton.proto.v1.RaiseLevelResponse;
+import io.baton.proto.v1.RejoinCoordinatorRequest;
+import io.baton.proto.v1.RejoinCoordinatorResponse;
 import io.baton.proto.v1.RemoveCoordinatorRequest;
 import io.baton.proto.v1.RemoveCoordinatorResponse;
 import io.baton.proto.v1.SaveBackupRequest;
 import io.baton.proto.v1.SetLogLevelsRequest;
+import io.baton.proto.v1.TransferLeadershipRequest;
+import io.baton.proto.v1.TransferLeadershipResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +28,7 @@ import java.util.List;
  * instance from {@link Operator#cluster}.
  *
  * <p>Calls block, retry and fail as {@link Operator} describes, with one exception. Requests that
- * add or remove a coordinator or raise the feature level have no request id, so they are not
+ * change the coordinators, their leader or the feature level have no request id, so they are not
  * retried once they may have been executed. After {@link ExitCode#OUTCOME_OPEN}, check the state of
  * the cluster before you repeat such a call.
  *
@@ -91,6 +95,39 @@ public interface ClusterAdmin {
    * Removes a coordinator. Set {@code allow_shrink} if fewer than three coordinators will remain.
    */
   RemoveCoordinatorResponse removeCoordinator(RemoveCoordinatorRequest request);
+
+  /**
+   * Lets a coordinator that lost its disk rejoin under its old id and addresses, and blocks until
+   * it is a voter again. It must already be running with an empty data directory. The call is safe
+   * to repeat.
+   *
+   * @return the coordinators after the change
+   * @throws OperatorException with {@link ExitCode#NOT_FOUND} if there is no such voter, or with
+   *     {@link ExitCode#PRECONDITION} if it does not respond or the feature level is below 3
+   */
+  default List<Coordinator> rejoinCoordinator(String id) {
+    return rejoinCoordinator(RejoinCoordinatorRequest.newBuilder().setId(id).build())
+        .getCoordinatorsList();
+  }
+
+  /** Lets a coordinator rejoin, with all options. See {@link #rejoinCoordinator(String)}. */
+  RejoinCoordinatorResponse rejoinCoordinator(RejoinCoordinatorRequest request);
+
+  /**
+   * Makes another coordinator the Raft leader.
+   *
+   * @param id the new leader, or an empty string for the best one
+   * @return the id of the new leader
+   * @throws OperatorException with {@link ExitCode#PRECONDITION} if that coordinator is down, lags
+   *     behind or avoids leadership
+   */
+  default String transferLeadership(String id) {
+    return transferLeadership(TransferLeadershipRequest.newBuilder().setTo(id).build())
+        .getLeaderId();
+  }
+
+  /** Transfers leadership, with all options. See {@link #transferLeadership(String)}. */
+  TransferLeadershipResponse transferLeadership(TransferLeadershipRequest request);
 
   /**
    * Raises the cluster's feature level to the highest one that all coordinators support. This

@@ -37,12 +37,16 @@ final class ClusterAdminTest {
     admin.removeCoordinator("n2");
     admin.removeCoordinator(
         RemoveCoordinatorRequest.newBuilder().setId("n3").setAllowShrink(true).build());
+    admin.rejoinCoordinator("n4");
+    assertThat(admin.transferLeadership("n1")).isEqualTo("n1");
 
     assertThat(cluster.voters.changes)
         .containsExactly(
             "add n2 raft=n2:7002 api=n2:7000 by deployer",
             "remove n2 shrink=false by deployer",
-            "remove n3 shrink=true by deployer");
+            "remove n3 shrink=true by deployer",
+            "rejoin n4 by deployer",
+            "transfer to=n1 by deployer");
   }
 
   @Test

@@ -40,6 +40,16 @@ final class RecordingVoters implements VoterChanges {
   }
 
   @Override
+  public CompletableFuture<Void> rejoin(String id, Actor actor) {
+    return recordChange("rejoin " + id, actor);
+  }
+
+  @Override
+  public CompletableFuture<Void> transferLeadership(String id, Actor actor) {
+    return recordChange("transfer to=" + id, actor);
+  }
+
+  @Override
   public CompletableFuture<SortedMap<String, Integer>> supportedLevels(
       List<CoordinatorInfo> coordinators) {
     SortedMap<String, Integer> levels = new TreeMap<>();

@@ -39,6 +39,7 @@ final class SharedTypeCodec {
         .setRaftAddress(coordinator.raftAddress())
         .setHttpAddress(coordinator.httpAddress())
         .setRetired(coordinator.retired())
+        .setGeneration(coordinator.generation())
         .build();
   }
 
@@ -49,7 +50,8 @@ final class SharedTypeCodec {
         coordinator.getApiAddress(),
         coordinator.getRaftAddress(),
         coordinator.getHttpAddress(),
-        coordinator.getRetired());
+        coordinator.getRetired(),
+        coordinator.getGeneration());
   }
 
   static io.baton.disk.v1.Actor encode(Actor actor) {

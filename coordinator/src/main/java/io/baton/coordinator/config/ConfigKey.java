@@ -18,6 +18,8 @@ enum ConfigKey {
   CLUSTER("cluster", null),
   NODE_ID("node.id", null),
   NODE_DATA_DIR("node.data-dir", null),
+  NODE_AUTO_REJOIN("node.auto-rejoin", "false"),
+  NODE_AVOID_LEADERSHIP("node.avoid-leadership", "false"),
   INSECURE("insecure", "false"),
   TLS_CA("tls.ca", ""),
   TLS_CERT("tls.cert", ""),

@@ -78,6 +78,9 @@ public final class ConfigLoader {
     Optional<String> cluster = values.value(ConfigKey.CLUSTER, ConfigLoader::name);
     Optional<String> id = values.value(ConfigKey.NODE_ID, ConfigLoader::name);
     Optional<Path> dataDir = values.value(ConfigKey.NODE_DATA_DIR, this::directory);
+    Optional<Boolean> autoRejoin = values.value(ConfigKey.NODE_AUTO_REJOIN, Quantities::bool);
+    Optional<Boolean> avoidLeadership =
+        values.value(ConfigKey.NODE_AVOID_LEADERSHIP, Quantities::bool);
     Optional<Boolean> insecure = values.value(ConfigKey.INSECURE, Quantities::bool);
     Optional<TimingConfig> timing =
         values.value(ConfigKey.ELECTION_TIMEOUT, Function.identity()).flatMap(this::timing);
@@ -109,7 +112,11 @@ public final class ConfigLoader {
         () ->
             new ServerConfig(
                 cluster.orElseThrow(),
-                new NodeConfig(id.orElseThrow(), dataDir.orElseThrow()),
+                new NodeConfig(
+                    id.orElseThrow(),
+                    dataDir.orElseThrow(),
+                    autoRejoin.orElseThrow(),
+                    avoidLeadership.orElseThrow()),
                 insecure.orElseThrow(),
                 values.coordinators(),
                 timing.orElseThrow(),

@@ -3,4 +3,4 @@ package io.baton.coordinator.config;
 import java.nio.file.Path;
 
 /** The settings that are specific to this node. */
-public record NodeConfig(String id, Path dataDir) {}
+public record NodeConfig(String id, Path dataDir, boolean autoRejoin, boolean avoidLeadership) {}

@@ -170,15 +170,16 @@ public final class DataDirectory implements Closeable {
             UUID.randomUUID().toString(),
             DirectoryMarker.Phase.EMPTY,
             "",
-            new TreeMap<>());
+            new TreeMap<>(),
+            0);
     DurableFiles.write(file, marker.encode());
     return marker;
   }
 
   /** Returns instructions for replacing a coordinator whose directory can no longer be trusted. */
   public static String rejoinAdvice() {
-    return "To rejoin, remove this id with 'baton coordinator remove', empty the directory, start"
-        + " the server with a new id, and add it with 'baton coordinator add'.";
+    return "To rejoin, empty the directory, start the server again, and run 'baton coordinator"
+        + " rejoin' while the other coordinators are running.";
   }
 
   /** Returns the directory's path. */
@@ -192,14 +193,18 @@ public final class DataDirectory implements Closeable {
   }
 
   /**
-   * Durably assigns an empty directory to a Raft group.
+   * Durably assigns an empty directory to the Raft group that it bootstraps.
    *
-   * @param founders the directory id of each founder by coordinator id, or an empty map if this
-   *     coordinator joins an existing cluster
+   * @param founders the directory id of each founder by coordinator id
    */
   public synchronized void assignToGroup(UUID group, SortedMap<String, String> founders)
       throws IOException {
-    writeMarker(marker.withGroup(group, founders));
+    writeMarker(marker.withGroup(group, founders, 0));
+  }
+
+  /** Durably assigns an empty directory to an existing Raft group. */
+  public synchronized void joinGroup(UUID group, int generation) throws IOException {
+    writeMarker(marker.withGroup(group, new TreeMap<>(), generation));
   }
 
   /** Durably records the backup and the cluster that this directory is restored from. */

@@ -17,6 +17,8 @@ import java.util.UUID;
  *     been assigned yet
  * @param founders the directory id of each founder by coordinator id, as this coordinator saw them
  *     at bootstrap; empty if it did not take part in the bootstrap
+ * @param generation 0 unless the directory was admitted to replace an earlier one of the same
+ *     coordinator
  */
 public record DirectoryMarker(
     String cluster,
@@ -24,8 +26,13 @@ public record DirectoryMarker(
     String directory,
     Phase phase,
     String group,
-    SortedMap<String, String> founders) {
+    SortedMap<String, String> founders,
+    int generation) {
   private static final String FORMAT = "1";
+
+  /** Earlier releases must not read this format, because they would vote as the old directory. */
+  private static final String REJOINED_FORMAT = "2";
+
   private static final String FOUNDER_PREFIX = "founder.";
 
   public DirectoryMarker {
@@ -45,15 +52,23 @@ public record DirectoryMarker(
     MEMBER
   }
 
-  DirectoryMarker withGroup(UUID groupId, SortedMap<String, String> founderDirectories) {
+  DirectoryMarker withGroup(
+      UUID groupId, SortedMap<String, String> founderDirectories, int newGeneration) {
     requirePhase(Phase.EMPTY);
     return new DirectoryMarker(
-        cluster, coordinator, directory, Phase.DECIDED, groupId.toString(), founderDirectories);
+        cluster,
+        coordinator,
+        directory,
+        Phase.DECIDED,
+        groupId.toString(),
+        founderDirectories,
+        newGeneration);
   }
 
   DirectoryMarker asFormatted() {
     requirePhase(Phase.DECIDED);
-    return new DirectoryMarker(cluster, coordinator, directory, Phase.MEMBER, group, founders);
+    return new DirectoryMarker(
+        cluster, coordinator, directory, Phase.MEMBER, group, founders, generation);
   }
 
   private void requirePhase(Phase expected) {
@@ -65,12 +80,15 @@ public record DirectoryMarker(
 
   byte[] encode() {
     StringBuilder text = new StringBuilder();
-    appendLine(text, "format", FORMAT);
+    appendLine(text, "format", generation == 0 ? FORMAT : REJOINED_FORMAT);
     appendLine(text, "cluster", cluster);
     appendLine(text, "coordinator", coordinator);
     appendLine(text, "directory", directory);
     appendLine(text, "phase", phase.name());
     appendLine(text, "group", group);
+    if (generation != 0) {
+      appendLine(text, "generation", Integer.toString(generation));
+    }
     founders.forEach((id, founder) -> appendLine(text, FOUNDER_PREFIX + id, founder));
     return text.toString().getBytes(StandardCharsets.UTF_8);
   }
@@ -86,12 +104,15 @@ public record DirectoryMarker(
     } catch (IllegalArgumentException e) {
       throw new IOException("malformed escape sequence", e);
     }
-    if (!FORMAT.equals(properties.getProperty("format"))) {
+    boolean rejoined = REJOINED_FORMAT.equals(properties.getProperty("format"));
+    if (!rejoined && !FORMAT.equals(properties.getProperty("format"))) {
       throw new IOException(
           "unsupported format "
               + properties.getProperty("format")
-              + "; this version reads format "
-              + FORMAT);
+              + "; this version reads formats "
+              + FORMAT
+              + " and "
+              + REJOINED_FORMAT);
     }
     SortedMap<String, String> founders = new TreeMap<>();
     for (String key : properties.stringPropertyNames()) {
@@ -105,7 +126,15 @@ public record DirectoryMarker(
         value(properties, "directory"),
         phase(value(properties, "phase")),
         value(properties, "group"),
-        founders);
+        founders,
+        rejoined ? generation(value(properties, "generation")) : 0);
+  }
+
+  private static int generation(String text) throws IOException {
+    if (!text.matches("[1-9][0-9]{0,8}")) {
+      throw new IOException("invalid generation " + text);
+    }
+    return Integer.parseInt(text);
   }
 
   private static Phase phase(String name) throws IOException {

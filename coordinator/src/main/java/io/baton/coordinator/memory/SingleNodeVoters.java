@@ -21,6 +21,18 @@ final class SingleNodeVoters implements VoterChanges {
   }
 
   @Override
+  public CompletableFuture<Void> rejoin(String id, Actor actor) {
+    return CompletableFuture.failedFuture(
+        new UnsupportedOperationException("an in-memory cluster has no data directories"));
+  }
+
+  @Override
+  public CompletableFuture<Void> transferLeadership(String id, Actor actor) {
+    return CompletableFuture.failedFuture(
+        new UnsupportedOperationException("an in-memory cluster has only one coordinator"));
+  }
+
+  @Override
   public CompletableFuture<SortedMap<String, Integer>> supportedLevels(
       List<CoordinatorInfo> coordinators) {
     SortedMap<String, Integer> levels = new TreeMap<>();

@@ -1,6 +1,5 @@
 package io.baton.coordinator.raft;
 
-import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
@@ -38,19 +37,18 @@ import java.util.UUID;
  * d, gave a vote or an acknowledgement to another coordinator X, then lost d and restarted with
  * directory d'. X recorded its founder set before it requested the vote, while d still existed, so
  * the set cannot contain d'. X keeps the set on disk, and B needs a response from X before it can
- * bootstrap, so B is refused. A third coordinator may have collected its responses slowly, and have
- * d' or an older directory in its set. That makes no difference, because all coordinators must
- * agree. A vote that B gave only to itself does not need to be remembered: to become the leader, B
- * also needs the vote of another coordinator, which recorded its set before voting.
+ * bootstrap, so B must wait to rejoin. A third coordinator may have collected its responses slowly,
+ * and have d' or an older directory in its set. That makes no difference, because all coordinators
+ * must agree. A vote that B gave only to itself does not need to be remembered: to become the
+ * leader, B also needs the vote of another coordinator, which recorded its set before voting.
  *
  * <p>Votes and entries are valid in only one Raft group, whose id is derived from the founder set.
  * Coordinators with different sets therefore never form a cluster. If a coordinator loses its disk
  * and lists too few peers to detect that, it bootstraps a separate cluster and cannot vote in the
  * old one.
  *
- * <p>A coordinator that joins later does not rely on this argument. It starts only after it has
- * been notified that its directory is registered, and the log binds each id to one directory
- * permanently.
+ * <p>A coordinator that joins later does not rely on this argument. It starts only after the leader
+ * has admitted it, with a {@link VoterId} that no other directory can have.
  */
 public final class BootstrapPolicy {
   /** The decision for an empty directory. */
@@ -160,6 +158,9 @@ public final class BootstrapPolicy {
                     : Phase.PHASE_INITIALISED)
             .setApiAddress(config.ownAddresses().apiAddress())
             .setRaftAddress(config.ownAddresses().raftAddress())
+            .setGeneration(marker.generation())
+            .setAutoRejoin(config.preferences().autoRejoin())
+            .setAvoidsLeadership(config.preferences().avoidLeadership())
             .setLevel(FeatureLevel.LATEST)
             .addAllListed(listedIds(config));
     marker
@@ -199,6 +200,9 @@ public final class BootstrapPolicy {
       }
       descriptions.add(description);
     }
+    if (descriptions.stream().anyMatch(this::knowsAnotherDirectory)) {
+      return awaitRejoin();
+    }
     if (descriptions.stream().anyMatch(this::isOtherCluster)) {
       return new Decision.Wait(
           "'baton coordinator add', because the cluster already exists without this coordinator");
@@ -230,16 +234,26 @@ public final class BootstrapPolicy {
           "coordinator %s was removed from the cluster, and its id cannot be reused; add it again with a new id"
               .formatted(config.self()));
     }
+    return Optional.empty();
+  }
+
+  private boolean knowsAnotherDirectory(Description response) {
     String founder = founders(response).getOrDefault(config.self(), marker.directory());
     String registered = response.getRegisteredDirectory();
-    boolean sameDirectory =
-        founder.equals(marker.directory())
-            && (registered.isEmpty() || registered.equals(marker.directory()));
-    return sameDirectory
-        ? Optional.empty()
-        : Optional.of(
-            "coordinator %s lost its disk: %s has a different data directory on record for it. %s"
-                .formatted(config.self(), peerId, DataDirectory.rejoinAdvice()));
+    return !founder.equals(marker.directory())
+        || (!registered.isEmpty() && !registered.equals(marker.directory()));
+  }
+
+  private Decision awaitRejoin() {
+    String trigger =
+        config.preferences().autoRejoin()
+            ? "the leader to admit it"
+            : "'baton coordinator rejoin " + config.self() + "'";
+    return new Decision.Wait(
+        trigger
+            + ", because coordinator "
+            + config.self()
+            + " lost its disk. If a majority of the disks is lost, use 'baton recover' instead");
   }
 
   private boolean isOtherCluster(Description response) {

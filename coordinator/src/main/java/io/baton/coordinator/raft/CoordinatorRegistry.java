@@ -1,6 +1,7 @@
 package io.baton.coordinator.raft;
 
 import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -16,9 +17,16 @@ public interface CoordinatorRegistry {
    * The result of a lookup.
    *
    * @param clusterId the cluster id, or empty before bootstrap
+   * @param level the cluster's feature level
    */
-  record Entry(long revision, String clusterId, Optional<CoordinatorInfo> coordinator) {
+  record Entry(
+      long revision,
+      String clusterId,
+      int level,
+      boolean accessEnforced,
+      Optional<CoordinatorInfo> coordinator) {
     /** The result before the state is loaded. */
-    public static final Entry UNKNOWN = new Entry(0, "", Optional.empty());
+    public static final Entry UNKNOWN =
+        new Entry(0, "", FeatureLevel.FIRST, false, Optional.empty());
   }
 }

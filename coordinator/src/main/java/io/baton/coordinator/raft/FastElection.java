@@ -115,7 +115,7 @@ final class FastElection implements AutoCloseable {
     if (leader.equals(division.getInfo().getLeaderId())
         && term == division.getInfo().getCurrentTerm()) {
       lastElectionNanos = System.nanoTime();
-      LOG.info("leader {} is down; starting an election", leader);
+      LOG.info("leader {} is down; starting an election", RaftPeers.name(leader));
       var unused = server.startLeaderElection(electionRequest(leader));
     }
   }
@@ -160,6 +160,7 @@ final class FastElection implements AutoCloseable {
               .setEnded(true)
               .setLastTerm(own.term())
               .setLastIndex(own.index())
+              .setAvoidsLeadership(own.avoidsLeadership())
               .build();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -169,7 +170,10 @@ final class FastElection implements AutoCloseable {
 
   private @Nullable LogEnd logEnd() {
     TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-    return last == null ? null : new LogEnd(config.self(), last.getTerm(), last.getIndex());
+    return last == null
+        ? null
+        : new LogEnd(
+            config.self(), last.getTerm(), last.getIndex(), config.preferences().avoidLeadership());
   }
 
   /**
@@ -179,7 +183,7 @@ final class FastElection implements AutoCloseable {
    */
   private boolean isDown(RaftPeerId id, long probeMillis) throws InterruptedException {
     RaftPeer peer = division.getRaftConf().getPeer(id);
-    String name = id.toString();
+    String name = RaftPeers.name(id);
     if (peer == null
         || config.raftAddressOverrides().containsKey(name)
         || config.apiAddressOverrides().containsKey(name)) {
@@ -230,13 +234,14 @@ final class FastElection implements AutoCloseable {
   }
 
   private @Nullable LogEnd requestConfirmation(RaftPeer voter, RaftPeerId leader) {
-    String id = voter.getId().toString();
+    String id = RaftPeers.name(voter.getId());
     try {
       long millis = scale(CONFIRMATION_TIMEOUT_MILLIS);
       Testimony response =
           peers.at(id, voter.getClientAddress()).checkPeerDown(leader.toString(), millis);
       return response.getEnded()
-          ? new LogEnd(id, response.getLastTerm(), response.getLastIndex())
+          ? new LogEnd(
+              id, response.getLastTerm(), response.getLastIndex(), response.getAvoidsLeadership())
           : null;
     } catch (IOException unreachable) {
       LOG.debug("coordinator {} did not respond to the leader check", id, unreachable);

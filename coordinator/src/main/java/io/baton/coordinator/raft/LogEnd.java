@@ -7,11 +7,12 @@ import java.util.Comparator;
  * The term and index of the last entry in a coordinator's log. The coordinator with the most
  * up-to-date log can get the vote of every other.
  */
-record LogEnd(String coordinator, long term, long index) {
+record LogEnd(String coordinator, long term, long index, boolean avoidsLeadership) {
   private static final Comparator<LogEnd> BEST_FIRST =
       Comparator.comparingLong(LogEnd::term)
           .thenComparingLong(LogEnd::index)
           .reversed()
+          .thenComparing(LogEnd::avoidsLeadership)
           .thenComparing(LogEnd::coordinator);
 
   /** Returns whether this coordinator and the given others form a majority of the voters. */

@@ -67,7 +67,8 @@ final class PeerClient {
     }
   }
 
-  void admit(String coordinator, String directory, String group) throws IOException {
+  void admit(String coordinator, String directory, int generation, String group)
+      throws IOException {
     try {
       AdmitReply unused =
           stubWithTimeout()
@@ -76,6 +77,7 @@ final class PeerClient {
                       .setClusterName(clusterName)
                       .setCoordinator(coordinator)
                       .setDirectory(directory)
+                      .setGeneration(generation)
                       .setGroup(group)
                       .build());
     } catch (StatusRuntimeException e) {

@@ -28,6 +28,7 @@ public final class PeerClients implements AutoCloseable {
   private final TrustSettings trust;
   private final Dialer dialer;
   private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
+  private final Map<String, Boolean> avoidsLeadership = new ConcurrentHashMap<>();
 
   /**
    * Creates the pool. Channels are opened on demand, and use this coordinator's address overrides
@@ -75,10 +76,17 @@ public final class PeerClients implements AutoCloseable {
   /** Returns a peer's description, or empty if the request fails. */
   Optional<Description> describe(String id, String advertised) {
     try {
-      return Optional.of(at(id, advertised).describe(config.self()));
+      Description description = at(id, advertised).describe(config.self());
+      avoidsLeadership.put(id, description.getAvoidsLeadership());
+      return Optional.of(description);
     } catch (IOException unreachable) {
       return Optional.empty();
     }
+  }
+
+  /** Returns whether the peer's latest description said that it avoids leadership. */
+  boolean avoidsLeadership(String id) {
+    return avoidsLeadership.getOrDefault(id, false);
   }
 
   PeerClient to(RaftConfig.Addresses peer) {

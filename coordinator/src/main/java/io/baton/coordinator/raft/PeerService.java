@@ -24,7 +24,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -140,6 +139,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     if (registered.isPresent()) {
       description
           .setRegisteredDirectory(registered.get().directory())
+          .setRegisteredGeneration(registered.get().generation())
           .setRetired(registered.get().retired());
     }
     return description.build();
@@ -180,10 +180,14 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
           .asRuntimeException();
     }
     if (marker.phase() == DirectoryMarker.Phase.EMPTY && directory.restoredFrom().isEmpty()) {
-      directory.assignToGroup(group(request), new TreeMap<>());
+      directory.joinGroup(group(request), request.getGeneration());
     } else if (!marker.group().equals(request.getGroup())) {
       throw Status.FAILED_PRECONDITION
           .withDescription(marker.coordinator() + " " + ANOTHER_CLUSTER)
+          .asRuntimeException();
+    } else if (marker.generation() != request.getGeneration()) {
+      throw Status.FAILED_PRECONDITION
+          .withDescription("the directory was admitted with generation " + marker.generation())
           .asRuntimeException();
     }
     admitted.complete(null);

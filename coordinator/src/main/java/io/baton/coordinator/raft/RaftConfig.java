@@ -27,7 +27,8 @@ public record RaftConfig(
     Map<String, String> apiAddressOverrides,
     Path directory,
     Elections elections,
-    Retention retention) {
+    Retention retention,
+    Preferences preferences) {
   public RaftConfig {
     coordinators = List.copyOf(coordinators);
     raftAddressOverrides = Map.copyOf(raftAddressOverrides);
@@ -36,6 +37,17 @@ public record RaftConfig(
 
   /** A coordinator's id and its advertised addresses, each as {@code host:port}. */
   public record Addresses(String id, String raftAddress, String apiAddress) {}
+
+  /**
+   * How this coordinator wants to take part in the cluster. Its peers learn this from its
+   * description.
+   *
+   * @param autoRejoin whether an empty data directory replaces a lost one without an operator
+   * @param avoidLeadership whether it leads only while no other coordinator can
+   */
+  public record Preferences(boolean autoRejoin, boolean avoidLeadership) {
+    public static final Preferences DEFAULT = new Preferences(false, false);
+  }
 
   /** The bounds of the randomized election timeout. */
   public record Elections(int minMillis, int maxMillis) {

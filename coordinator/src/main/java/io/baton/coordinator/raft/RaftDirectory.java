@@ -45,7 +45,7 @@ final class RaftDirectory {
           throw new UnusableDirectoryException(
               "the Raft log directory " + group + " is missing. " + DataDirectory.rejoinAdvice());
         }
-        new VoteFile(config, marker.group()).check();
+        new VoteFile(config, marker).check();
         long snapshotIndex = snapshot.map(Position::index).orElse(-1L);
         requireNoGap(current, snapshotIndex);
         SegmentCheck.run(current, snapshotIndex);

@@ -3,7 +3,9 @@ package io.baton.coordinator.raft;
 import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import java.util.List;
+import java.util.Optional;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 
 /**
  * Converts coordinators to Ratis peers. All peers have the same priority. Ratis does not use the
@@ -29,15 +31,22 @@ final class RaftPeers {
         .toList();
   }
 
-  /** Returns the peers for which this coordinator has a Raft address override. */
-  static List<RaftPeer> withAddressOverrides(RaftConfig config) {
-    return config.raftAddressOverrides().entrySet().stream()
-        .map(e -> RaftPeer.newBuilder().setId(e.getKey()).setAddress(e.getValue()).build())
-        .toList();
+  static VoterId voterId(RaftPeer peer) {
+    return VoterId.parse(peer.getId().toString());
+  }
+
+  /** Returns the name of the coordinator that has the given Raft peer id. */
+  static String name(RaftPeerId id) {
+    return VoterId.parse(id.toString()).name();
+  }
+
+  static Optional<RaftPeer> find(List<RaftPeer> voters, String name) {
+    return voters.stream().filter(peer -> name(peer.getId()).equals(name)).findFirst();
   }
 
   static RaftPeer peer(CoordinatorInfo coordinator) {
-    return peer(coordinator.id(), coordinator.raftAddress(), coordinator.apiAddress());
+    return peer(
+        VoterId.of(coordinator).toString(), coordinator.raftAddress(), coordinator.apiAddress());
   }
 
   private static RaftPeer peer(String id, String raftAddress, String apiAddress) {

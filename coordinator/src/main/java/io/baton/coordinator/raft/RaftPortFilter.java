@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -36,8 +37,11 @@ final class RaftPortFilter implements ServerInterceptor {
   private final Runnable onAppendStreamClosed;
   private final TrustSettings trust;
   private final Audit audit;
+  private final RaftPeerId self;
 
-  private RaftPortFilter(TrustSettings trust, Audit audit, Runnable onAppendStreamClosed) {
+  private RaftPortFilter(
+      RaftPeerId self, TrustSettings trust, Audit audit, Runnable onAppendStreamClosed) {
+    this.self = self;
     this.audit = audit;
     this.trust = trust;
     this.onAppendStreamClosed = onAppendStreamClosed;
@@ -53,7 +57,11 @@ final class RaftPortFilter implements ServerInterceptor {
    *     an event loop, so it must not block
    */
   static Parameters parameters(
-      TrustSettings trust, int limit, BooleanSupplier isFollower, Runnable onAppendStreamClosed) {
+      RaftPeerId self,
+      TrustSettings trust,
+      int limit,
+      BooleanSupplier isFollower,
+      Runnable onAppendStreamClosed) {
     Parameters parameters = new Parameters();
     Audit audit = AuditLog.open();
     RaftConnectionLimiter connections =
@@ -63,7 +71,7 @@ final class RaftPortFilter implements ServerInterceptor {
         (builder, types) ->
             builder
                 .protocolNegotiator(new RaftNegotiator(trust.credentials(), connections))
-                .intercept(new RaftPortFilter(trust, audit, onAppendStreamClosed))
+                .intercept(new RaftPortFilter(self, trust, audit, onAppendStreamClosed))
                 .callExecutor(new AppendExecutorSupplier(isFollower)));
     PeerTransport.setClientCredentials(parameters, trust.outboundCredentials());
     return parameters;
@@ -99,10 +107,10 @@ final class RaftPortFilter implements ServerInterceptor {
       return new ServerCall.Listener<>() {};
     }
     if (APPEND_ENTRIES.equals(method.getFullMethodName())) {
-      return new CloseListener<>(next.startCall(call, headers));
+      return new RecipientCheck<>(call, self, new CloseListener<>(next.startCall(call, headers)));
     }
     if (RAFT_SERVICE.equals(method.getServiceName())) {
-      return next.startCall(call, headers);
+      return new RecipientCheck<>(call, self, next.startCall(call, headers));
     }
     call.close(
         Status.PERMISSION_DENIED.withDescription("this port serves only the Raft protocol"),

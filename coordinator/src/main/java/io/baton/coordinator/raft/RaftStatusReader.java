@@ -3,15 +3,18 @@ package io.baton.coordinator.raft;
 import io.baton.coordinator.service.LogStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +36,7 @@ final class RaftStatusReader {
     return new LogStatus(
         role(info.getCurrentRole()),
         info.getCurrentTerm(),
-        leader == null ? "" : leader.toString(),
+        leader == null ? "" : RaftPeers.name(leader),
         info.getLastAppliedIndex(),
         Math.max(log.getLastCommittedIndex(), committedByLeader(division).orElse(-1)),
         log.getFlushIndex(),
@@ -71,10 +74,15 @@ final class RaftStatusReader {
   private static List<LogStatus.PeerStatus> peers(RaftServer.Division division) {
     Map<String, Follower> followers = followers(division.getInfo());
     List<LogStatus.PeerStatus> peers = new ArrayList<>();
-    for (RaftPeer peer : division.getRaftConf().getAllPeers()) {
-      String id = peer.getId().toString();
-      if (!peer.getId().equals(division.getId())) {
-        Follower follower = followers.getOrDefault(id, Follower.UNKNOWN);
+    // During a rejoin, the previous voters have another directory under the same name.
+    RaftConfiguration configuration = division.getRaftConf();
+    List<RaftPeer> voters = new ArrayList<>(configuration.getCurrentPeers());
+    voters.addAll(configuration.getPreviousPeers());
+    Set<String> seen = new HashSet<>(Set.of(RaftPeers.name(division.getId())));
+    for (RaftPeer peer : voters) {
+      String id = RaftPeers.name(peer.getId());
+      if (seen.add(id)) {
+        Follower follower = followers.getOrDefault(peer.getId().toString(), Follower.UNKNOWN);
         peers.add(
             new LogStatus.PeerStatus(
                 id, peer.getAddress(), true, follower.matchIndex(), follower.silentMillis()));

@@ -11,9 +11,7 @@ import io.baton.coordinator.state.model.Entity;
 import io.baton.internal.v1.Testimony;
 import java.io.IOException;
 import java.net.BindException;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -58,7 +56,6 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private final SnapshotStore snapshots;
   private final Executor core;
   private final FaultHandler faults;
-  private final RaftPeerId self;
   private final PeerClients peers;
   private final int maxConnections;
   private final ClientId client = ClientId.randomId();
@@ -112,7 +109,6 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     this.snapshots = snapshots;
     this.core = core;
     this.faults = faults;
-    this.self = RaftPeerId.valueOf(config.self());
     this.peers = peers;
     this.maxConnections = maxConnections;
   }
@@ -141,6 +137,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     RaftDirectory.prepare(config, directory, properties, snapshots.newest());
     String groupName = directory.marker().group();
     RaftGroupId group = RaftGroupId.valueOf(UUID.fromString(groupName));
+    RaftPeerId self = RaftPeerId.valueOf(VoterId.of(directory.marker()).toString());
     RatisTimers.onSync(self, group, syncListener);
     SnapshotFetcher fetcher = new SnapshotFetcher(groupName, snapshots, peers);
     RatisStateMachine machine = new RatisStateMachine(listener, snapshots, fetcher, core, faults);
@@ -152,12 +149,14 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             .setProperties(properties)
             .setParameters(
                 RaftPortFilter.parameters(
-                    peers.trust(), maxConnections, this::isFollower, this::onAppendStreamClosed))
+                    self,
+                    peers.trust(),
+                    maxConnections,
+                    this::isFollower,
+                    this::onAppendStreamClosed))
             .setStateMachine(machine)
             .build();
-    // Register the address overrides first, because Ratis keeps the first address that it sees for
-    // each id (Ratis pitfall 24).
-    server.getServerRpc().addRaftPeers(RaftPeers.withAddressOverrides(config));
+    RaftAddressOverrides.install(server, config.raftAddressOverrides());
     RaftServer.Division division = server.getDivision(group);
     RoundProposer proposer =
         new RoundProposer(
@@ -174,7 +173,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
         new RatisMonitor(
             this,
             config,
-            groupName,
+            directory.marker(),
             server,
             division,
             () -> machine.work() + completedClientTasks.getAsLong(),
@@ -184,7 +183,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             core,
             faults);
     RemovalDetector removalDetector =
-        new RemovalDetector(config, groupName, peers, this::status, faults);
+        new RemovalDetector(config, directory.marker(), peers, this::status, faults);
     FastElection fastElection = new FastElection(config, server, division, peers);
     running =
         new Running(
@@ -271,41 +270,46 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   @Override
   public void stepDown(String reason) {
     LOG.info("stepping down as leader: {}", reason);
-    transfer(null);
+    transferInBackground(null);
   }
 
   @Override
   public void transferLeadership(String reason) {
-    Optional<String> next =
-        status().peers().stream()
-            .filter(LogStatus.PeerStatus::voter)
-            .max(
-                Comparator.comparingLong(LogStatus.PeerStatus::matchIndex)
-                    .thenComparing(
-                        Comparator.comparingLong(LogStatus.PeerStatus::silentMillis).reversed())
-                    .thenComparing(LogStatus.PeerStatus::id))
-            .map(LogStatus.PeerStatus::id);
-    if (next.isPresent()) {
-      LOG.info("transferring leadership to {}: {}", next.get(), reason);
-      transfer(RaftPeerId.valueOf(next.get()));
-    }
+    successors().stream()
+        .findFirst()
+        .flatMap(next -> RaftPeers.find(voters(), next.id()))
+        .ifPresent(
+            next -> {
+              LOG.info("transferring leadership to {}: {}", RaftPeers.name(next.getId()), reason);
+              transferInBackground(next.getId());
+            });
   }
 
-  private void transfer(@Nullable RaftPeerId next) {
+  /** Returns the other voters, with the best successor of this leader first. */
+  List<LogStatus.PeerStatus> successors() {
+    return SuccessorRanking.bestFirst(
+        status().peers(), config.elections(), peers::avoidsLeadership);
+  }
+
+  private void transferInBackground(@Nullable RaftPeerId next) {
     transfers.execute(
         () -> {
-          var unused =
-              callRatis(
-                  (server, group) ->
-                      server.transferLeadershipAsync(
-                          new TransferLeadershipRequest(
-                              client,
-                              self,
-                              group,
-                              callIds.incrementAndGet(),
-                              next,
-                              config.elections().maxMillis())));
+          var unused = transfer(next);
         });
+  }
+
+  /** Transfers leadership, or steps down if {@code next} is null. May block on Ratis's lock. */
+  CompletableFuture<RaftClientReply> transfer(@Nullable RaftPeerId next) {
+    return callRatis(
+        (server, group) ->
+            server.transferLeadershipAsync(
+                new TransferLeadershipRequest(
+                    client,
+                    server.getId(),
+                    group,
+                    callIds.incrementAndGet(),
+                    next,
+                    config.elections().maxMillis())));
   }
 
   /**
@@ -317,7 +321,12 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
         (server, group) ->
             server.snapshotManagementAsync(
                 SnapshotManagementRequest.newCreate(
-                    client, self, group, callIds.incrementAndGet(), SNAPSHOT_TIMEOUT_MILLIS, 1)));
+                    client,
+                    server.getId(),
+                    group,
+                    callIds.incrementAndGet(),
+                    SNAPSHOT_TIMEOUT_MILLIS,
+                    1)));
   }
 
   /**
@@ -337,7 +346,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
         (server, group) ->
             server.setConfigurationAsync(
                 new SetConfigurationRequest(
-                    client, self, group, callIds.incrementAndGet(), arguments)));
+                    client, server.getId(), group, callIds.incrementAndGet(), arguments)));
   }
 
   /** Returns the current voters according to this coordinator. */

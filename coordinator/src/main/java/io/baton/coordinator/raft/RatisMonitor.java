@@ -1,5 +1,6 @@
 package io.baton.coordinator.raft;
 
+import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.service.LogListener;
 import java.io.IOException;
@@ -55,7 +56,7 @@ final class RatisMonitor implements AutoCloseable {
   RatisMonitor(
       RatisLog log,
       RaftConfig config,
-      String group,
+      DirectoryMarker marker,
       RaftServer server,
       RaftServer.Division division,
       LongSupplier work,
@@ -73,7 +74,7 @@ final class RatisMonitor implements AutoCloseable {
     this.coreWatchdog =
         new CoreThreadWatchdog(
             core, work, config.elections().maxMillis() / TICK_MILLIS, () -> onCoreThreadStuck(log));
-    this.voteFile = new VoteFile(config, group);
+    this.voteFile = new VoteFile(config, marker);
     this.commitIndexFile = commitIndexFile;
     this.snapshotScheduler = snapshotScheduler;
   }
@@ -164,7 +165,7 @@ final class RatisMonitor implements AutoCloseable {
     reconnector.reconnect(
         division.getRaftConf().getAllPeers().stream()
             .map(peer -> peer.getId().toString())
-            .filter(peer -> !peer.equals(config.self()))
+            .filter(peer -> !peer.equals(division.getId().toString()))
             .toList());
   }
 

@@ -221,7 +221,7 @@ final class RatisStateMachine extends BaseStateMachine {
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
     long term = division().getInfo().getCurrentTerm();
-    core.execute(() -> listener.leaderChanged(term, leader.toString()));
+    core.execute(() -> listener.leaderChanged(term, RaftPeers.name(leader)));
   }
 
   // ------------------------------------------------------------------ failures
@@ -238,7 +238,7 @@ final class RatisStateMachine extends BaseStateMachine {
     if (!closing) {
       throw faults.fatal(
           "raft: Ratis shut down unexpectedly; this coordinator may have been removed from the"
-              + " cluster",
+              + " cluster, or its data directory has been replaced by a newer one",
           null);
     }
   }

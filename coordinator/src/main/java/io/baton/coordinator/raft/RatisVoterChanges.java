@@ -1,7 +1,8 @@
 package io.baton.coordinator.raft;
 
+import static io.baton.coordinator.raft.MembershipSteps.rejection;
+
 import io.baton.coordinator.disk.DataDirectory;
-import io.baton.coordinator.service.LogStatus;
 import io.baton.coordinator.service.VoterChanges;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
@@ -9,35 +10,28 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.CoordinatorInfo;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.internal.v1.Description;
-import io.baton.internal.v1.Phase;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds and removes coordinators, one change at a time, on a dedicated thread that waits for each
- * step. An id is registered in the log with one directory before it becomes a voter, and is retired
- * after it stops being one. Only the registered directory can therefore ever vote under that id.
- * Every step is idempotent, so an interrupted change can be completed by repeating the request.
+ * Changes the voters and the leader, one change at a time, on a dedicated thread that waits for
+ * each step. A new id is registered with one directory before it becomes a voter, and is retired
+ * after it stops being one. Every step is idempotent, so an interrupted change can be completed by
+ * repeating the request.
  */
 public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RatisVoterChanges.class);
-  private static final int STEP_TIMEOUT_SECONDS = 60;
   private static final int MAX_QUEUED_CHANGES = 4;
 
   /** Submits commands to the log. The future fails if the command was not accepted. */
@@ -48,10 +42,10 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
   }
 
   private final RaftConfig config;
-  private final DataDirectory directory;
   private final RatisLog log;
   private final PeerClients peers;
-  private final CommandProposer proposer;
+  private final MembershipSteps steps;
+  private final VoterRejoin rejoins;
   private final ExecutorService thread =
       new ThreadPoolExecutor(
           1,
@@ -67,12 +61,13 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
       DataDirectory directory,
       RatisLog log,
       PeerClients peers,
+      CoordinatorRegistry registry,
       CommandProposer proposer) {
     this.config = config;
-    this.directory = directory;
     this.log = log;
     this.peers = peers;
-    this.proposer = proposer;
+    this.steps = new MembershipSteps(config, directory, log, peers, proposer);
+    this.rejoins = new VoterRejoin(config, log, registry, steps);
   }
 
   @Override
@@ -84,6 +79,27 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
   @Override
   public CompletableFuture<Void> remove(String id, boolean allowShrink, Actor actor) {
     return change(() -> removeNow(id, allowShrink, actor));
+  }
+
+  @Override
+  public CompletableFuture<Void> rejoin(String id, Actor actor) {
+    return change(() -> rejoins.rejoin(id, actor));
+  }
+
+  /**
+   * Completes the rejoins whose leader failed between the change of voters and the registration.
+   */
+  CompletableFuture<Void> registerRejoinedVoters() {
+    return change(rejoins::registerVoters);
+  }
+
+  @Override
+  public CompletableFuture<Void> transferLeadership(String id, Actor actor) {
+    return change(
+        () -> {
+          steps.requireLeadership();
+          new LeadershipTransfer(config, log, peers).run(id, actor);
+        });
   }
 
   @Override
@@ -99,36 +115,35 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
 
   private void addNow(CoordinatorInfo requested, int level, boolean accessEnforced, Actor actor)
       throws MembershipException {
-    requireLeadership();
-    String directoryId = validateAndGetDirectoryId(requested, level, accessEnforced);
-    CoordinatorInfo registered =
-        new CoordinatorInfo(
-            requested.id(),
-            directoryId,
-            requested.apiAddress(),
-            requested.raftAddress(),
-            requested.httpAddress(),
-            false);
-    propose(new ClusterCommand.RegisterCoordinator(registered), actor);
-    admit(registered);
+    steps.requireLeadership();
+    Description joiner = steps.describeJoiner(requested, level, accessEnforced);
+    if (joiner.getGeneration() != 0) {
+      throw rejection(
+          Code.ALREADY_EXISTS,
+          "id",
+          "coordinator " + requested.id() + " already exists; use baton coordinator rejoin");
+    }
+    CoordinatorInfo registered = requested.withDirectory(joiner.getDirectory(), 0);
+    steps.propose(new ClusterCommand.RegisterCoordinator(registered), actor);
+    steps.admit(registered);
     List<RaftPeer> current = log.voters();
-    if (!contains(current, requested.id())) {
+    if (RaftPeers.find(current, requested.id()).isEmpty()) {
       List<RaftPeer> next = new ArrayList<>(current);
       next.add(RaftPeers.peer(registered));
-      changeVoters(current, next);
+      steps.changeVoters(current, next);
     }
-    LOG.info("coordinator={} added directory={}", requested.id(), directoryId);
+    LOG.info("coordinator={} added directory={}", requested.id(), registered.directory());
   }
 
   private void removeNow(String id, boolean allowShrink, Actor actor) throws MembershipException {
-    requireLeadership();
+    steps.requireLeadership();
     List<RaftPeer> current = log.voters();
-    if (contains(current, id)) {
+    if (RaftPeers.find(current, id).isPresent()) {
       requireSafeRemoval(id, current.size(), allowShrink);
-      changeVoters(
-          current, current.stream().filter(p -> !p.getId().toString().equals(id)).toList());
+      steps.changeVoters(
+          current, current.stream().filter(p -> !RaftPeers.name(p.getId()).equals(id)).toList());
     }
-    propose(new ClusterCommand.RetireCoordinator(id), actor);
+    steps.propose(new ClusterCommand.RetireCoordinator(id), actor);
     LOG.info("coordinator={} removed", id);
   }
 
@@ -152,137 +167,6 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
           "id",
           id + " was the leader and is transferring leadership; retry in a moment");
     }
-  }
-
-  private String validateAndGetDirectoryId(
-      CoordinatorInfo requested, int level, boolean accessEnforced) throws MembershipException {
-    Description description;
-    try {
-      description = peers.at(requested.id(), requested.apiAddress()).describe(requested.id());
-    } catch (IOException e) {
-      throw rejection(
-          Code.PRECONDITION,
-          "api_address",
-          "no coordinator responds at %s (%s); start it first, with an empty data directory"
-              .formatted(requested.apiAddress(), e.getMessage()));
-    }
-    if (!description.getClusterName().equals(config.clusterName())
-        || !description.getCoordinator().equals(requested.id())) {
-      throw rejection(
-          Code.PRECONDITION,
-          "api_address",
-          "%s is served by coordinator %s of cluster %s"
-              .formatted(
-                  requested.apiAddress(),
-                  description.getCoordinator(),
-                  description.getClusterName()));
-    }
-    if ((description.getPhase() != Phase.PHASE_EMPTY || !description.getBackup().isEmpty())
-        && !description.getGroup().equals(directory.marker().group())) {
-      throw rejection(
-          Code.PRECONDITION, "api_address", requested.id() + " " + PeerService.ANOTHER_CLUSTER);
-    }
-    if (BootstrapPolicy.level(description) < level) {
-      throw rejection(
-          Code.PRECONDITION,
-          "id",
-          "%s supports only feature level %d, but the cluster is at level %d; run it with Baton %s or later"
-              .formatted(
-                  requested.id(),
-                  BootstrapPolicy.level(description),
-                  level,
-                  FeatureLevel.version(level)));
-    }
-    if (accessEnforced && !description.getRequiresTls()) {
-      throw rejection(
-          Code.PRECONDITION,
-          "id",
-          requested.id()
-              + " accepts plaintext connections, but access control is enabled; start it with"
-              + " tls.mode set to require");
-    }
-    requireAdvertised("api_address", requested.apiAddress(), description.getApiAddress());
-    requireAdvertised("raft_address", requested.raftAddress(), description.getRaftAddress());
-    return description.getDirectory();
-  }
-
-  /**
-   * Checks that the requested address is the one that the coordinator advertises. Ratis does not
-   * verify which server responds at an address, so one disk could otherwise count as two voters.
-   */
-  private static void requireAdvertised(String field, String requested, String advertised)
-      throws MembershipException {
-    if (!requested.equals(advertised)) {
-      throw rejection(
-          Code.PRECONDITION,
-          field,
-          "is %s, but the coordinator advertises %s".formatted(requested, advertised));
-    }
-  }
-
-  private void admit(CoordinatorInfo registered) throws MembershipException {
-    try {
-      peers
-          .at(registered.id(), registered.apiAddress())
-          .admit(registered.id(), registered.directory(), directory.marker().group());
-    } catch (IOException e) {
-      throw rejection(
-          Code.PRECONDITION,
-          "api_address",
-          "coordinator %s is registered but did not accept its admission (%s); retry the request"
-              .formatted(registered.id(), e.getMessage()));
-    }
-  }
-
-  private void changeVoters(List<RaftPeer> current, List<RaftPeer> next)
-      throws MembershipException {
-    RaftClientReply reply = await(log.changeVoters(current, next));
-    if (!reply.isSuccess()) {
-      throw rejection(Code.CONFLICT, "", "failed to change the voters: " + reply.getException());
-    }
-  }
-
-  private void propose(Command command, Actor actor) throws MembershipException {
-    if (await(proposer.propose(command, actor)) instanceof Outcome.Rejected rejected) {
-      throw new MembershipException(rejected);
-    }
-  }
-
-  private void requireLeadership() throws MembershipException {
-    LogStatus status = log.status();
-    if (status.role() != LogStatus.RaftRole.LEADER) {
-      throw rejection(
-          Code.PRECONDITION,
-          "",
-          "only the leader can add or remove coordinators; the leader is " + status.leaderId());
-    }
-  }
-
-  private static boolean contains(List<RaftPeer> voters, String id) {
-    return voters.stream().anyMatch(p -> p.getId().toString().equals(id));
-  }
-
-  private static <T> T await(CompletableFuture<T> step) throws MembershipException {
-    try {
-      return step.get(STEP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      throw rejection(
-          Code.CONFLICT, "", "the change may or may not have been applied: " + e.getCause());
-    } catch (TimeoutException e) {
-      throw rejection(
-          Code.CONFLICT,
-          "",
-          "the change may or may not have been applied: timed out after "
-              + STEP_TIMEOUT_SECONDS
-              + " s");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw rejection(Code.CONFLICT, "", "this coordinator is shutting down");
-    }
-  }
-
-  private static MembershipException rejection(Code code, String field, String message) {
-    return new MembershipException(new Outcome.Rejected(code, field, message));
   }
 
   /** One membership change. */

@@ -45,7 +45,7 @@ final class SnapshotFetcher implements RatisStateMachine.SnapshotSource, AutoClo
   }
 
   private Position fetchNow(RaftPeerProto leader, long minIndex) throws IOException {
-    String id = leader.getId().toStringUtf8();
+    String id = VoterId.parse(leader.getId().toStringUtf8()).name();
     Position position = peers.at(id, leader.getClientAddress()).fetchSnapshot(group, snapshots);
     if (position.index() < minIndex) {
       throw new IOException(

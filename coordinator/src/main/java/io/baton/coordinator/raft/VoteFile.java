@@ -1,6 +1,7 @@
 package io.baton.coordinator.raft;
 
 import io.baton.coordinator.disk.DataDirectory;
+import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.disk.UnusableDirectoryException;
 import io.baton.tls.Directories;
@@ -38,10 +39,10 @@ final class VoteFile {
   private final String self;
   private byte[] lastCopied = {};
 
-  VoteFile(RaftConfig config, String group) {
-    this.original = config.groupDirectory(group).resolve("current").resolve("raft-meta");
+  VoteFile(RaftConfig config, DirectoryMarker marker) {
+    this.original = config.groupDirectory(marker.group()).resolve("current").resolve("raft-meta");
     this.copy = config.directory().resolve("raft-meta.copy");
-    this.self = config.self();
+    this.self = VoterId.of(marker).toString();
   }
 
   /**

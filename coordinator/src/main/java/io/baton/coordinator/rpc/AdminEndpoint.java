@@ -65,6 +65,8 @@ import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.PauseResponse;
 import io.baton.proto.v1.RaiseLevelRequest;
 import io.baton.proto.v1.RaiseLevelResponse;
+import io.baton.proto.v1.RejoinCoordinatorRequest;
+import io.baton.proto.v1.RejoinCoordinatorResponse;
 import io.baton.proto.v1.ReleaseLockRequest;
 import io.baton.proto.v1.ReleaseLockResponse;
 import io.baton.proto.v1.RemoveCoordinatorRequest;
@@ -73,6 +75,8 @@ import io.baton.proto.v1.RevokeRequest;
 import io.baton.proto.v1.RevokeResponse;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
+import io.baton.proto.v1.TransferLeadershipRequest;
+import io.baton.proto.v1.TransferLeadershipResponse;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.UpdateGroupResponse;
 import io.grpc.stub.StreamObserver;
@@ -147,6 +151,18 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   public void removeCoordinator(
       RemoveCoordinatorRequest request, StreamObserver<RemoveCoordinatorResponse> out) {
     parse(out, () -> coordinators.remove(request, out));
+  }
+
+  @Override
+  public void rejoinCoordinator(
+      RejoinCoordinatorRequest request, StreamObserver<RejoinCoordinatorResponse> out) {
+    parse(out, () -> coordinators.rejoin(request, out));
+  }
+
+  @Override
+  public void transferLeadership(
+      TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> out) {
+    parse(out, () -> coordinators.transfer(request, out));
   }
 
   @Override

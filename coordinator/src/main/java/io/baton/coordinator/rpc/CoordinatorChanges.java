@@ -11,11 +11,14 @@ import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.AddCoordinatorResponse;
+import io.baton.proto.v1.RejoinCoordinatorRequest;
+import io.baton.proto.v1.RejoinCoordinatorResponse;
 import io.baton.proto.v1.RemoveCoordinatorRequest;
 import io.baton.proto.v1.RemoveCoordinatorResponse;
+import io.baton.proto.v1.TransferLeadershipRequest;
+import io.baton.proto.v1.TransferLeadershipResponse;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -23,8 +26,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles requests to add and remove coordinators. Each request begins with a linearizable read,
- * which fails unless this coordinator is the leader.
+ * Handles requests to change the coordinators or their leader. Each request begins with a
+ * linearizable read, which fails unless this coordinator is the leader.
  */
 final class CoordinatorChanges {
   private final CoordinatorApi api;
@@ -48,6 +51,7 @@ final class CoordinatorChanges {
         requirements ->
             voterChanges.add(
                 coordinator, requirements.level(), requirements.accessEnforced(), actor),
+        cluster::coordinators,
         all ->
             UnaryResponse.send(
                 out, AddCoordinatorResponse.newBuilder().addAllCoordinators(all).build()));
@@ -59,9 +63,34 @@ final class CoordinatorChanges {
     change(
         out,
         requirements -> voterChanges.remove(id, request.getAllowShrink(), actor),
+        cluster::coordinators,
         all ->
             UnaryResponse.send(
                 out, RemoveCoordinatorResponse.newBuilder().addAllCoordinators(all).build()));
+  }
+
+  void rejoin(RejoinCoordinatorRequest request, StreamObserver<RejoinCoordinatorResponse> out) {
+    String id = FieldValidation.name("id", request.getId());
+    Actor actor = RequestCodec.actor(request.getActor());
+    change(
+        out,
+        requirements -> voterChanges.rejoin(id, actor),
+        cluster::coordinators,
+        all ->
+            UnaryResponse.send(
+                out, RejoinCoordinatorResponse.newBuilder().addAllCoordinators(all).build()));
+  }
+
+  void transfer(TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> out) {
+    String id = request.getTo().isEmpty() ? "" : FieldValidation.name("to", request.getTo());
+    Actor actor = RequestCodec.actor(request.getActor());
+    change(
+        out,
+        requirements -> voterChanges.transferLeadership(id, actor),
+        view -> view.log().leaderId(),
+        leader ->
+            UnaryResponse.send(
+                out, TransferLeadershipResponse.newBuilder().setLeaderId(leader).build()));
   }
 
   /**
@@ -78,16 +107,17 @@ final class CoordinatorChanges {
     }
   }
 
-  private void change(
+  private <T> void change(
       StreamObserver<?> out,
       Function<Requirements, CompletableFuture<Void>> change,
-      Consumer<List<io.baton.proto.v1.Coordinator>> onSuccess) {
+      Function<StateView, T> result,
+      Consumer<T> onSuccess) {
     Consumer<Requirements> onLeader =
         requirements -> {
           CompletableFuture<Void> unused =
               change
                   .apply(requirements)
-                  .whenCompleteAsync((nothing, e) -> respond(out, e, onSuccess), core);
+                  .whenCompleteAsync((nothing, e) -> respond(out, e, result, onSuccess), core);
         };
     boolean queued =
         core.offer(() -> api.read(true, Requirements::of, UnaryResponse.then(out, onLeader)));
@@ -96,12 +126,13 @@ final class CoordinatorChanges {
     }
   }
 
-  private void respond(
+  private <T> void respond(
       StreamObserver<?> out,
       @Nullable Throwable failure,
-      Consumer<List<io.baton.proto.v1.Coordinator>> onSuccess) {
+      Function<StateView, T> result,
+      Consumer<T> onSuccess) {
     if (failure == null) {
-      api.read(false, cluster::coordinators, UnaryResponse.then(out, onSuccess));
+      api.read(false, result, UnaryResponse.then(out, onSuccess));
     } else {
       out.onError(error(failure));
     }

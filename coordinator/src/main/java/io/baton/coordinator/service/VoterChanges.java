@@ -32,6 +32,15 @@ public interface VoterChanges {
   CompletableFuture<Void> remove(String id, boolean allowShrink, Actor actor);
 
   /**
+   * Replaces a voter's lost data directory with the empty one that is waiting at its address. Does
+   * nothing if the voter has its registered directory.
+   */
+  CompletableFuture<Void> rejoin(String id, Actor actor);
+
+  /** Transfers leadership to the given voter, or to the best one if {@code id} is empty. */
+  CompletableFuture<Void> transferLeadership(String id, Actor actor);
+
+  /**
    * Returns the highest feature level that each coordinator supports, by id. The level is 0 for a
    * coordinator that does not respond.
    */

@@ -36,11 +36,15 @@ public sealed interface ClusterEvent extends Event {
   record CoordinatorRegistered(CoordinatorInfo coordinator) implements ClusterEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
-      return HistoryEventBuilder.of(HistoryEvent.Type.COORDINATOR_REGISTERED)
-          .cause(ChangeCause.REQUESTED)
-          .detail("coordinator", coordinator.id())
-          .detail("address", coordinator.apiAddress())
-          .detail("directory", coordinator.directory());
+      HistoryEventBuilder event =
+          HistoryEventBuilder.of(HistoryEvent.Type.COORDINATOR_REGISTERED)
+              .cause(ChangeCause.REQUESTED)
+              .detail("coordinator", coordinator.id())
+              .detail("address", coordinator.apiAddress())
+              .detail("directory", coordinator.directory());
+      return coordinator.generation() == 0
+          ? event
+          : event.detail("generation", Integer.toString(coordinator.generation()));
     }
 
     @Override

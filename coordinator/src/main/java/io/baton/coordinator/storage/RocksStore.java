@@ -236,8 +236,8 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
   private String unreadableMessage(Position position) {
     return "cannot read snapshot "
         + snapshots.path(position)
-        + ". Unless the cause is a lack of file descriptors or disk space, remove this coordinator"
-        + " from the cluster and add it again with a new id and an empty data directory";
+        + ". Unless the cause is a lack of file descriptors or disk space, empty the data"
+        + " directory, start the server again, and run 'baton coordinator rejoin'";
   }
 
   @Override

@@ -47,6 +47,18 @@ class DataDirectoryTest {
   }
 
   @Test
+  void aRejoinedDirectoryKeepsItsGenerationInAFormatThatOlderReleasesRefuse() throws IOException {
+    try (DataDirectory directory = open("c", "n1")) {
+      assertThat(path.resolve("d/baton.marker")).content().startsWith("format=1");
+      directory.joinGroup(GROUP, 4);
+      directory.markFormatted();
+    }
+
+    assertThat(reopen().generation()).isEqualTo(4);
+    assertThat(path.resolve("d/baton.marker")).content().startsWith("format=2");
+  }
+
+  @Test
   void phasesCannotBeSkippedOrReversed() throws IOException {
     try (DataDirectory directory = open("c", "n1")) {
       assertThatThrownBy(directory::markFormatted).isInstanceOf(IllegalStateException.class);

@@ -49,29 +49,31 @@ class BootstrapPolicyTest {
   }
 
   @Test
-  void refusesAFounderWhoseDirectoryHasChanged() {
+  void aFounderWhoseDirectoryHasChangedWaitsToRejoin() {
     assertThat(decide(founder("b", Map.of("a", "lost", "b", "dir-b", "c", "dir-c")), empty("c")))
         .isInstanceOfSatisfying(
-            Decision.Refuse.class,
-            refuse -> assertThat(refuse.reason()).contains("coordinator a lost its disk"));
+            Decision.Wait.class,
+            wait -> assertThat(wait.waitingFor()).contains("coordinator a lost its disk"));
   }
 
   @Test
-  void refusesIfAnyPeerObjects() {
+  void waitsIfAnyPeerKnowsAnotherDirectory() {
     assertThat(
             decide(
                 founder("b", FOUNDERS),
                 founder("c", Map.of("a", "lost", "b", "dir-b", "c", "dir-c"))))
-        .isInstanceOf(Decision.Refuse.class);
+        .asString()
+        .contains("baton coordinator rejoin a");
   }
 
   @Test
-  void refusesAChangedDirectoryEvenIfOtherPeersAreUnreachable() {
+  void waitsToRejoinEvenIfOtherPeersAreUnreachable() {
     BootstrapPolicy policy = policy("dir-a");
     Description registered = founder("b", Map.of()).setRegisteredDirectory("lost").build();
 
     assertThat(policy.decide(Map.of("b", Optional.of(registered), "c", Optional.empty())))
-        .isInstanceOf(Decision.Refuse.class);
+        .asString()
+        .contains("baton coordinator rejoin a");
   }
 
   @Test
@@ -154,7 +156,7 @@ class BootstrapPolicyTest {
 
   private static DirectoryMarker marker(String id, String directory) {
     return new DirectoryMarker(
-        "test", id, directory, DirectoryMarker.Phase.EMPTY, "", new TreeMap<>());
+        "test", id, directory, DirectoryMarker.Phase.EMPTY, "", new TreeMap<>(), 0);
   }
 
   private static RaftConfig config(List<String> ids) {
@@ -168,6 +170,7 @@ class BootstrapPolicyTest {
         Map.of(),
         Path.of("unused"),
         RaftConfig.Elections.DEFAULT,
-        RaftConfig.Retention.DEFAULT);
+        RaftConfig.Retention.DEFAULT,
+        RaftConfig.Preferences.DEFAULT);
   }
 }

@@ -53,9 +53,9 @@ class FastElectionTest {
    */
   @Test
   void onlyAMajorityOfAllVotersCanDeclareALeaderDead() {
-    LogEnd own = new LogEnd("n1", 2, 8);
-    LogEnd second = new LogEnd("n2", 2, 8);
-    LogEnd third = new LogEnd("n3", 2, 8);
+    LogEnd own = new LogEnd("n1", 2, 8, false);
+    LogEnd second = new LogEnd("n2", 2, 8, false);
+    LogEnd third = new LogEnd("n3", 2, 8, false);
 
     assertThat(own.isMajorityWith(List.of(), 2)).isFalse();
     assertThat(own.isMajorityWith(List.of(), 3)).isFalse();
@@ -66,10 +66,10 @@ class FastElectionTest {
 
   @Test
   void ranksCandidatesByNewestLogThenById() {
-    LogEnd newerTerm = new LogEnd("n5", 3, 7);
-    LogEnd longer = new LogEnd("n4", 2, 9);
-    LogEnd first = new LogEnd("n1", 2, 8);
-    LogEnd second = new LogEnd("n2", 2, 8);
+    LogEnd newerTerm = new LogEnd("n5", 3, 7, false);
+    LogEnd longer = new LogEnd("n4", 2, 9, false);
+    LogEnd first = new LogEnd("n1", 2, 8, false);
+    LogEnd second = new LogEnd("n2", 2, 8, false);
 
     assertThat(newerTerm.rankAmong(List.of(longer, first, second))).isZero();
     assertThat(longer.rankAmong(List.of(newerTerm, first, second))).isEqualTo(1);

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +38,7 @@ class MembershipTest {
 
   @Test
   void anAddedCoordinatorCatchesUpFromASnapshotAndVotes() throws Exception {
-    bootstrapAndRegister("n1", "n2", "n3");
+    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
     cluster.createGroups("g-", 400);
     cluster.awaitPurgedLogs();
     TestNode joiner = startJoiner("n4");
@@ -58,7 +57,7 @@ class MembershipTest {
 
   @Test
   void aRemovedCoordinatorHaltsAndTheOthersContinue() throws Exception {
-    bootstrapAndRegister("n1", "n2", "n3");
+    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
     TestNode removed = cluster.follower();
     String id = removed.config.self();
 
@@ -89,7 +88,7 @@ class MembershipTest {
 
   @Test
   void theLeaderTransfersLeadershipBeforeItIsRemoved() throws Exception {
-    bootstrapAndRegister("n1", "n2", "n3");
+    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
     TestNode first = cluster.leader();
 
     assertThatThrownBy(() -> remove(first.config.self(), true))
@@ -99,18 +98,19 @@ class MembershipTest {
   }
 
   @Test
-  void aWipedCoordinatorIsRefusedAndRejoinsWithANewId() throws Exception {
-    bootstrapAndRegister("n1", "n2", "n3");
+  void aWipedCoordinatorNeedsANewIdBelowLevelThree() throws Exception {
+    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
     String lost = cluster.follower().config.self();
     cluster.stop(lost);
     cluster.wipe(lost);
 
     TestNode wiped = cluster.start(lost);
 
-    await().atMost(TestCluster.TIMEOUT).until(() -> wiped.startupFailure() != null);
-    assertThat(wiped.startupFailure())
-        .hasMessageContaining("coordinator " + lost + " lost its disk: ")
-        .hasMessageContaining("with a new id");
+    assertThatThrownBy(
+            () ->
+                cluster.leader().voterChanges.rejoin(lost, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
+        .hasMessageContaining("requires feature level 3");
+    assertThat(wiped.isStarted()).isFalse();
     assertThat(Files.exists(cluster.directory(lost).resolve("raft"))).isFalse();
     cluster.stop(lost);
     remove(lost, true);
@@ -121,8 +121,8 @@ class MembershipTest {
   }
 
   @Test
-  void aWipedCoordinatorIsNeverAdmittedUnderItsOldId() throws Exception {
-    bootstrapAndRegister("n1", "n2", "n3");
+  void aWipedCoordinatorCannotBeAddedUnderItsOldId() throws Exception {
+    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
     TestNode leader = cluster.leader();
     RaftConfig config = cluster.follower().config;
     String lost = config.self();
@@ -137,7 +137,7 @@ class MembershipTest {
 
   @Test
   void aCoordinatorThatBootstrappedItsOwnClusterIsNotAdded() throws Exception {
-    bootstrapAndRegister("n1", "n2", "n3");
+    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
     TestNode leader = cluster.leader();
     RaftConfig.Addresses alone = TestCluster.newPeer("n4");
     TestNode founder = cluster.start(cluster.config("n4", List.of(alone)));
@@ -153,6 +153,7 @@ class MembershipTest {
                     .admit(
                         "n4",
                         founder.directory.marker().directory(),
+                        0,
                         leader.directory.marker().group()))
         .hasMessageContaining("belongs to another cluster");
 
@@ -167,10 +168,10 @@ class MembershipTest {
    */
   @Test
   void aCoordinatorIsNotAddedWithTheAddressOfAnother() throws Exception {
-    bootstrapAndRegister("n1", "n2", "n3");
+    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
     TestNode leader = cluster.leader();
     TestNode joiner = startJoiner("n4");
-    CoordinatorInfo advertised = coordinator(joiner.config.ownAddresses());
+    CoordinatorInfo advertised = TestCluster.coordinator(joiner.config.ownAddresses());
     CoordinatorInfo withWrongAddress =
         new CoordinatorInfo(
             "n4",
@@ -195,9 +196,9 @@ class MembershipTest {
 
   @Test
   void aPlaintextCoordinatorIsNotAddedWhileAccessControlIsEnabled() throws Exception {
-    bootstrapAndRegister("n1");
+    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1");
     TestNode leader = cluster.leader();
-    CoordinatorInfo plaintext = coordinator(startJoiner("n2").config.ownAddresses());
+    CoordinatorInfo plaintext = TestCluster.coordinator(startJoiner("n2").config.ownAddresses());
 
     assertThatThrownBy(
             () ->
@@ -209,7 +210,7 @@ class MembershipTest {
 
   @Test
   void addingAnExistingCoordinatorChangesNothing() throws Exception {
-    bootstrapAndRegister("n1", "n2", "n3");
+    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
     TestNode founder = cluster.follower();
 
     add(founder.config.self(), founder.config);
@@ -223,7 +224,7 @@ class MembershipTest {
    */
   @Test
   void aWipedCoordinatorThatListsOnlyItselfHasNoVoteInTheOldCluster() throws Exception {
-    bootstrapAndRegister("n1", "n2", "n3");
+    cluster.bootstrapAndRegister(FeatureLevel.FIRST, "n1", "n2", "n3");
     RaftConfig.Addresses lost = cluster.follower().config.ownAddresses();
     String group = cluster.leader().directory.marker().group();
     cluster.stop(lost.id());
@@ -258,27 +259,6 @@ class MembershipTest {
     cluster.leader();
   }
 
-  private void bootstrapAndRegister(String... ids) throws Exception {
-    cluster.bootstrap(ids);
-    TestNode leader = cluster.leader();
-    cluster.apply(
-        BootstrapPolicy.commands(
-                FeatureLevel.FIRST,
-                0,
-                leader.directory.marker(),
-                "cluster-id",
-                60_000,
-                5_000,
-                cluster.listed().stream().map(MembershipTest::coordinator).toList())
-            .get(0));
-    assertThat(new TreeMap<>(leader.callOnCore(() -> leader.replica.state.coordinators())))
-        .containsOnlyKeys(ids);
-  }
-
-  private static CoordinatorInfo coordinator(RaftConfig.Addresses peer) {
-    return new CoordinatorInfo(peer.id(), "", peer.apiAddress(), peer.raftAddress(), "", false);
-  }
-
   private TestNode startJoiner(String id) throws Exception {
     List<RaftConfig.Addresses> listed = new ArrayList<>(cluster.listed());
     listed.add(TestCluster.newPeer(id));
@@ -293,7 +273,7 @@ class MembershipTest {
     CoordinatorInfo requested =
         config.coordinators().stream()
             .filter(p -> p.id().equals(id))
-            .map(MembershipTest::coordinator)
+            .map(TestCluster::coordinator)
             .findFirst()
             .orElseThrow();
     leader

@@ -92,6 +92,7 @@ class SnapshotPolicyTest {
         Map.of(),
         Path.of(""),
         RaftConfig.Elections.DEFAULT,
-        retention);
+        retention,
+        RaftConfig.Preferences.DEFAULT);
   }
 }

@@ -8,6 +8,7 @@ import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -38,6 +39,9 @@ final class TestCluster {
   private final RaftConfig.Retention retention;
   private final List<RaftConfig.Addresses> listed = new ArrayList<>();
   final SortedMap<String, TestNode> nodes = new TreeMap<>();
+
+  /** The settings with which each coordinator starts next, if they are not the defaults. */
+  final Map<String, RaftConfig.Preferences> preferences = new TreeMap<>();
 
   TestCluster(Path root, RaftConfig.Retention retention) {
     this.root = root;
@@ -90,7 +94,8 @@ final class TestCluster {
         Map.of(),
         root.resolve(id),
         new RaftConfig.Elections(500, 1_000),
-        retention);
+        retention,
+        preferences.getOrDefault(id, RaftConfig.Preferences.DEFAULT));
   }
 
   Path directory(String id) {
@@ -101,6 +106,20 @@ final class TestCluster {
   void bootstrap(String... ids) throws IOException {
     configure(ids);
     startAll();
+  }
+
+  /** Bootstraps the coordinators, and registers them in the state at the given feature level. */
+  void bootstrapAndRegister(int level, String... ids) throws IOException {
+    bootstrap(ids);
+    List<CoordinatorInfo> configured = listed.stream().map(TestCluster::coordinator).toList();
+    BootstrapPolicy.commands(
+            level, 1, leader().directory.marker(), "cluster-id", 60_000, 5_000, configured)
+        .forEach(this::apply);
+    awaitEqualStates();
+  }
+
+  static CoordinatorInfo coordinator(RaftConfig.Addresses peer) {
+    return new CoordinatorInfo(peer.id(), "", peer.apiAddress(), peer.raftAddress(), "", false);
   }
 
   void configure(String... ids) throws IOException {
@@ -133,7 +152,8 @@ final class TestCluster {
             defaults.apiAddressOverrides(),
             defaults.directory(),
             new RaftConfig.Elections(3_600_000, 7_200_000),
-            defaults.retention()));
+            defaults.retention(),
+            RaftConfig.Preferences.DEFAULT));
   }
 
   TestNode start(RaftConfig config) throws IOException {

@@ -48,6 +48,7 @@ final class TestNode {
   final RatisLog log;
   final AtomicLong syncedNanos = new AtomicLong();
   final Replica replica;
+  final CoordinatorRegistry registry;
   final RatisVoterChanges voterChanges;
   private final UUID proposer = UUID.randomUUID();
   private final AtomicLong rounds = new AtomicLong();
@@ -56,6 +57,7 @@ final class TestNode {
   final PeerClients peers;
   private final PeerService service;
   private final Server server;
+  private final List<Runnable> onClose = new CopyOnWriteArrayList<>();
   private @Nullable Thread startupThread;
   private volatile @Nullable Exception startupFailure;
   private volatile boolean isStarted;
@@ -72,21 +74,24 @@ final class TestNode {
     replica = new Replica(store);
     peers = new PeerClients(config, TrustSettings.NONE);
     service = new PeerService(config, directory, store, TrustSettings.NONE);
-    service.setRegistry(
+    registry =
         id ->
             CompletableFuture.supplyAsync(
                 () ->
                     new CoordinatorRegistry.Entry(
                         0,
                         replica.state.cluster().id(),
+                        replica.state.cluster().featureLevel(),
+                        false,
                         Optional.ofNullable(replica.state.coordinators().get(id))),
-                core));
+                core);
+    service.setRegistry(registry);
     log =
         new RatisLog(
             config, directory, store, peers, ClientLimits.DEFAULT.connections(), core, handler);
     log.onSync(syncedNanos::addAndGet);
     service.setPeerDownCheck(log::checkPeerDown);
-    voterChanges = new RatisVoterChanges(config, directory, log, peers, this::propose);
+    voterChanges = new RatisVoterChanges(config, directory, log, peers, registry, this::propose);
     server =
         Grpc.newServerBuilderForPort(apiPort(), InsecureServerCredentials.create())
             .addService(service)
@@ -111,6 +116,10 @@ final class TestNode {
                   try {
                     new ClusterBootstrapper(config, directory, service, peers).await();
                     log.start(replica, () -> replica.state.unorderedEntities(), () -> 0);
+                    onClose.add(
+                        new PeerPoller(log, peers, voterChanges, (id, cluster, revision) -> {})
+                            ::close);
+                    onClose.add(new LeadershipAvoidance(config, log, peers)::close);
                     isStarted = true;
                   } catch (IOException | RuntimeException | InterruptedException e) {
                     LOG.info("{} failed to start", config.self(), e);
@@ -181,6 +190,7 @@ final class TestNode {
       waiting.join(30_000);
     }
     server.shutdownNow().awaitTermination();
+    onClose.forEach(Runnable::run);
     voterChanges.close();
     log.close();
     peers.close();

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
+import io.baton.coordinator.disk.DirectoryMarker;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,10 +43,15 @@ final class VoteFileTest {
             Map.of(),
             directory,
             RaftConfig.Elections.DEFAULT,
-            RaftConfig.Retention.DEFAULT);
+            RaftConfig.Retention.DEFAULT,
+            RaftConfig.Preferences.DEFAULT);
     Path current = Files.createDirectories(config.groupDirectory(GROUP).resolve("current"));
     Files.writeString(current.resolve("raft-meta"), "term=3\n");
-    new VoteFile(config, GROUP).copy();
+    new VoteFile(
+            config,
+            new DirectoryMarker(
+                "test", "a", "dir-a", DirectoryMarker.Phase.MEMBER, GROUP, new TreeMap<>(), 0))
+        .copy();
     return directory.resolve("raft-meta.copy");
   }
 }

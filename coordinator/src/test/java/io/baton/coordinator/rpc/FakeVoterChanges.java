@@ -35,6 +35,16 @@ public final class FakeVoterChanges implements VoterChanges {
   }
 
   @Override
+  public CompletableFuture<Void> rejoin(String id, Actor actor) {
+    return result();
+  }
+
+  @Override
+  public CompletableFuture<Void> transferLeadership(String id, Actor actor) {
+    return result();
+  }
+
+  @Override
   public CompletableFuture<SortedMap<String, Integer>> supportedLevels(
       List<CoordinatorInfo> coordinators) {
     return CompletableFuture.completedFuture(levels);

@@ -11,6 +11,7 @@ import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -92,11 +93,23 @@ final class CoordinatorsTest {
   }
 
   @Test
-  void anIdIsNeverGivenToAnotherDirectory() {
+  void anotherDirectoryOfTheSameGenerationIsRejected() {
     cluster.assertRejected(
         Code.ALREADY_EXISTS,
         "id",
         new ClusterCommand.RegisterCoordinator(coordinator("n1", "dir-9")));
+  }
+
+  @Test
+  void aRejoinedDirectoryReplacesTheOldOnePermanently() {
+    var rejoin = new ClusterCommand.RegisterCoordinator(N1.withDirectory("dir-9", 1));
+    assertThat(rejoin.neededLevel()).isEqualTo(FeatureLevel.THIRD);
+    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
+
+    cluster.accept(rejoin);
+
+    assertThat(cluster.events().get(0).details()).containsEntry("generation", "1");
+    cluster.assertRejected(Code.ALREADY_EXISTS, "id", new ClusterCommand.RegisterCoordinator(N1));
   }
 
   @Test

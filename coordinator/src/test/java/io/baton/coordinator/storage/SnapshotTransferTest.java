@@ -159,7 +159,7 @@ final class SnapshotTransferTest extends StoreOnDisk {
     assertThatThrownBy(action)
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("7_3")
-        .hasMessageContaining("new id");
+        .hasMessageContaining("baton coordinator rejoin");
   }
 
   /** Flips a bit in place, so that readers that already have the file open see the change. */

@@ -11,8 +11,10 @@ import io.baton.cli.command.cluster.ClusterCommands;
 import io.baton.cli.command.cluster.CoordinatorAddCommand;
 import io.baton.cli.command.cluster.CoordinatorCommands;
 import io.baton.cli.command.cluster.CoordinatorListCommand;
+import io.baton.cli.command.cluster.CoordinatorRejoinCommand;
 import io.baton.cli.command.cluster.CoordinatorRemoveCommand;
 import io.baton.cli.command.cluster.CoordinatorReplaceCommand;
+import io.baton.cli.command.cluster.CoordinatorTransferCommand;
 import io.baton.cli.command.cluster.LogLevelCommand;
 import io.baton.cli.command.cluster.RaiseLevelCommand;
 import io.baton.cli.command.cluster.RecoverCommand;
@@ -300,7 +302,9 @@ public final class BatonCommand implements Runnable {
         .addSubcommand("list", new CoordinatorListCommand(context))
         .addSubcommand("add", new CoordinatorAddCommand(context))
         .addSubcommand("replace", new CoordinatorReplaceCommand(context))
-        .addSubcommand("remove", new CoordinatorRemoveCommand(context));
+        .addSubcommand("remove", new CoordinatorRemoveCommand(context))
+        .addSubcommand("rejoin", new CoordinatorRejoinCommand(context))
+        .addSubcommand("transfer", new CoordinatorTransferCommand(context));
   }
 
   private static CommandLine cluster(CliContext context) {

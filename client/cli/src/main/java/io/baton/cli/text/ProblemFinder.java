@@ -91,8 +91,8 @@ final class ProblemFinder {
         ? prefix
             + ", but the leader has contact with it. Try: check the network path from this machine"
         : prefix
-            + ". Try: restart it; if its disk is lost, add a new coordinator, then: baton"
-            + " coordinator remove "
+            + ". Try: restart it; if its disk is lost, start it with an empty data directory,"
+            + " then: baton coordinator rejoin "
             + coordinator.getId();
   }
 

@@ -19,11 +19,15 @@ import io.baton.proto.v1.LoggingServiceGrpc;
 import io.baton.proto.v1.LoggingServiceGrpc.LoggingServiceBlockingStub;
 import io.baton.proto.v1.RaiseLevelRequest;
 import io.baton.proto.v1.RaiseLevelResponse;
+import io.baton.proto.v1.RejoinCoordinatorRequest;
+import io.baton.proto.v1.RejoinCoordinatorResponse;
 import io.baton.proto.v1.RemoveCoordinatorRequest;
 import io.baton.proto.v1.RemoveCoordinatorResponse;
 import io.baton.proto.v1.SaveBackupRequest;
 import io.baton.proto.v1.SaveBackupResponse;
 import io.baton.proto.v1.SetLogLevelsRequest;
+import io.baton.proto.v1.TransferLeadershipRequest;
+import io.baton.proto.v1.TransferLeadershipResponse;
 import io.baton.tls.PrivateFile;
 import io.grpc.Context;
 import java.io.IOException;
@@ -72,6 +76,20 @@ final class ClusterAdminClient implements ClusterAdmin {
     RemoveCoordinatorRequest.Builder complete =
         request.toBuilder().setActor(withActorName.apply(request.getActor()));
     return clients.get().sendWithoutRetry(stub -> stub.removeCoordinator(complete.build()));
+  }
+
+  @Override
+  public RejoinCoordinatorResponse rejoinCoordinator(RejoinCoordinatorRequest request) {
+    RejoinCoordinatorRequest.Builder complete =
+        request.toBuilder().setActor(withActorName.apply(request.getActor()));
+    return clients.get().sendWithoutRetry(stub -> stub.rejoinCoordinator(complete.build()));
+  }
+
+  @Override
+  public TransferLeadershipResponse transferLeadership(TransferLeadershipRequest request) {
+    TransferLeadershipRequest.Builder complete =
+        request.toBuilder().setActor(withActorName.apply(request.getActor()));
+    return clients.get().sendWithoutRetry(stub -> stub.transferLeadership(complete.build()));
   }
 
   @Override

@@ -24,7 +24,11 @@ public final class EventText {
     return switch (event.type()) {
       case CLUSTER_FOUNDED -> "The cluster was bootstrapped.";
       case COORDINATOR_REGISTERED ->
-          "Coordinator " + detail(event, "coordinator") + " was registered" + ".";
+          "Coordinator "
+              + detail(event, "coordinator")
+              + (event.details().containsKey("generation")
+                  ? " rejoined with a new data directory."
+                  : " was registered.");
       case COORDINATOR_RETIRED ->
           "Coordinator " + detail(event, "coordinator") + " was removed" + ".";
       case LEADER_SUSPECTED_ITSELF ->

@@ -54,8 +54,16 @@ public sealed interface ClusterCommand extends Command {
     }
   }
 
-  /** Registers a coordinator and its data directory before it becomes a voter. */
+  /**
+   * Registers a coordinator and its data directory before it becomes a voter. With a higher
+   * generation, records that a new directory has replaced the previous one among the voters.
+   */
   record RegisterCoordinator(CoordinatorInfo coordinator) implements ClusterCommand {
+    @Override
+    public int neededLevel() {
+      return coordinator.generation() == 0 ? FeatureLevel.FIRST : FeatureLevel.THIRD;
+    }
+
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.registerCoordinator(this);

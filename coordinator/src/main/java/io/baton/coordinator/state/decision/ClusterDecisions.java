@@ -95,7 +95,9 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
     if (known == null) {
       return Decision.accept(new ClusterEvent.CoordinatorRegistered(wanted));
     }
-    if (known.retired() || !known.directory().equals(wanted.directory())) {
+    boolean sameVoter =
+        known.directory().equals(wanted.directory()) && known.generation() == wanted.generation();
+    if (known.retired() || (!sameVoter && wanted.generation() <= known.generation())) {
       return Decision.reject(
           Code.ALREADY_EXISTS,
           "id",

@@ -18,7 +18,8 @@ public final class DiskTargets {
                 "d1",
                 DirectoryMarker.Phase.MEMBER,
                 "g",
-                new TreeMap<>(Map.of("n1", "d1")))
+                new TreeMap<>(Map.of("n1", "d1")),
+                0)
             .encode();
     return List.of(
         FuzzTarget.ofBytes("Marker", m -> m.bytes(marker), DirectoryMarker::decode)

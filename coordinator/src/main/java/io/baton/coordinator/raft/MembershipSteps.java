@@ -1,0 +1,158 @@
+package io.baton.coordinator.raft;
+
+import io.baton.coordinator.disk.DataDirectory;
+import io.baton.coordinator.raft.RatisVoterChanges.CommandProposer;
+import io.baton.coordinator.service.LogStatus;
+import io.baton.coordinator.service.VoterChanges.MembershipException;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.internal.v1.Description;
+import io.baton.internal.v1.Phase;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftPeer;
+
+/** The steps of which membership changes consist. Each one blocks, and is safe to repeat. */
+record MembershipSteps(
+    RaftConfig config,
+    DataDirectory directory,
+    RatisLog log,
+    PeerClients peers,
+    CommandProposer proposer) {
+  private static final int STEP_TIMEOUT_SECONDS = 60;
+
+  /**
+   * Returns the description of a coordinator that is about to join, if it meets the requirements.
+   */
+  Description describeJoiner(CoordinatorInfo requested, int level, boolean accessEnforced)
+      throws MembershipException {
+    Description description;
+    try {
+      description = peers.at(requested.id(), requested.apiAddress()).describe(requested.id());
+    } catch (IOException e) {
+      throw rejection(
+          Code.PRECONDITION,
+          "api_address",
+          "no coordinator responds at %s (%s); start it first, with an empty data directory"
+              .formatted(requested.apiAddress(), e.getMessage()));
+    }
+    if (!description.getClusterName().equals(config.clusterName())
+        || !description.getCoordinator().equals(requested.id())) {
+      throw rejection(
+          Code.PRECONDITION,
+          "api_address",
+          "%s is served by coordinator %s of cluster %s"
+              .formatted(
+                  requested.apiAddress(),
+                  description.getCoordinator(),
+                  description.getClusterName()));
+    }
+    if ((description.getPhase() != Phase.PHASE_EMPTY || !description.getBackup().isEmpty())
+        && !description.getGroup().equals(directory.marker().group())) {
+      throw rejection(
+          Code.PRECONDITION, "api_address", requested.id() + " " + PeerService.ANOTHER_CLUSTER);
+    }
+    if (BootstrapPolicy.level(description) < level) {
+      throw rejection(
+          Code.PRECONDITION,
+          "id",
+          "%s supports only feature level %d, but the cluster is at level %d; run it with Baton %s or later"
+              .formatted(
+                  requested.id(),
+                  BootstrapPolicy.level(description),
+                  level,
+                  FeatureLevel.version(level)));
+    }
+    if (accessEnforced && !description.getRequiresTls()) {
+      throw rejection(
+          Code.PRECONDITION,
+          "id",
+          requested.id()
+              + " accepts plaintext connections, but access control is enabled; start it with"
+              + " tls.mode set to require");
+    }
+    requireAdvertised("api_address", requested.apiAddress(), description.getApiAddress());
+    requireAdvertised("raft_address", requested.raftAddress(), description.getRaftAddress());
+    return description;
+  }
+
+  /** Checks that the requested address is the one that the coordinator advertises. */
+  private static void requireAdvertised(String field, String requested, String advertised)
+      throws MembershipException {
+    if (!requested.equals(advertised)) {
+      throw rejection(
+          Code.PRECONDITION,
+          field,
+          "is %s, but the coordinator advertises %s".formatted(requested, advertised));
+    }
+  }
+
+  void admit(CoordinatorInfo joiner) throws MembershipException {
+    try {
+      peers
+          .at(joiner.id(), joiner.apiAddress())
+          .admit(joiner.id(), joiner.directory(), joiner.generation(), directory.marker().group());
+    } catch (IOException e) {
+      throw rejection(
+          Code.PRECONDITION,
+          "api_address",
+          "coordinator %s did not accept its admission (%s); retry the request"
+              .formatted(joiner.id(), e.getMessage()));
+    }
+  }
+
+  void changeVoters(List<RaftPeer> current, List<RaftPeer> next) throws MembershipException {
+    RaftClientReply reply = await(log.changeVoters(current, next));
+    if (!reply.isSuccess()) {
+      throw rejection(Code.CONFLICT, "", "failed to change the voters: " + reply.getException());
+    }
+  }
+
+  void propose(Command command, Actor actor) throws MembershipException {
+    if (await(proposer.propose(command, actor)) instanceof Outcome.Rejected rejected) {
+      throw new MembershipException(rejected);
+    }
+  }
+
+  void requireLeadership() throws MembershipException {
+    LogStatus status = log.status();
+    if (status.role() != LogStatus.RaftRole.LEADER) {
+      throw rejection(
+          Code.PRECONDITION,
+          "",
+          "only the leader can change the coordinators; the leader is " + status.leaderId());
+    }
+  }
+
+  static <T> T await(CompletableFuture<T> step) throws MembershipException {
+    try {
+      return step.get(STEP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    } catch (ExecutionException e) {
+      throw rejection(
+          Code.CONFLICT, "", "the change may or may not have been applied: " + e.getCause());
+    } catch (TimeoutException e) {
+      throw rejection(
+          Code.CONFLICT,
+          "",
+          "the change may or may not have been applied: timed out after "
+              + STEP_TIMEOUT_SECONDS
+              + " s");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw rejection(Code.CONFLICT, "", "this coordinator is shutting down");
+    }
+  }
+
+  static MembershipException rejection(Code code, String field, String message) {
+    return new MembershipException(new Outcome.Rejected(code, field, message));
+  }
+}

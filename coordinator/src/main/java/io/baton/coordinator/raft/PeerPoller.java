@@ -1,0 +1,64 @@
+package io.baton.coordinator.raft;
+
+import io.baton.internal.v1.Description;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.protocol.RaftPeer;
+
+/**
+ * Polls the other coordinators while this coordinator is the leader, to find those that want to
+ * rejoin, and to compare their applied revisions. No peer can be ahead of the leader, unless a
+ * majority of the data directories were rolled back to older copies.
+ */
+public final class PeerPoller implements AutoCloseable {
+  private static final long POLL_INTERVAL_SECONDS = 2;
+
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-revisions"));
+
+  /** Receives the responses. Implementations must not block. */
+  public interface Listener {
+    /** Called with the revision that a peer has applied. */
+    void onPeerRevision(String coordinator, String clusterId, long revision);
+  }
+
+  /** Starts polling. The Raft log must already be started. */
+  public PeerPoller(RatisLog log, PeerClients peers, RatisVoterChanges changes, Listener listener) {
+    AutomaticRejoin rejoin = new AutomaticRejoin(changes);
+    var unused =
+        thread.scheduleWithFixedDelay(
+            () -> poll(log, peers, rejoin, listener),
+            POLL_INTERVAL_SECONDS,
+            POLL_INTERVAL_SECONDS,
+            TimeUnit.SECONDS);
+  }
+
+  private static void poll(
+      RatisLog log, PeerClients peers, AutomaticRejoin rejoin, Listener listener) {
+    if (!log.division().getInfo().isLeader()) {
+      return;
+    }
+    Map<VoterId, Description> responses = new HashMap<>();
+    for (RaftPeer peer : log.voters()) {
+      if (!peer.getId().equals(log.division().getId())) {
+        VoterId voter = RaftPeers.voterId(peer);
+        peers
+            .describe(voter.name(), peer.getClientAddress())
+            .ifPresent(response -> responses.put(voter, response));
+      }
+    }
+    for (Description response : responses.values()) {
+      listener.onPeerRevision(
+          response.getCoordinator(), response.getClusterId(), response.getRevision());
+    }
+    rejoin.onPoll(responses);
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

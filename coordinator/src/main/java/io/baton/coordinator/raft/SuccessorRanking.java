@@ -1,0 +1,30 @@
+package io.baton.coordinator.raft;
+
+import io.baton.coordinator.service.LogStatus.PeerStatus;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Ranks the voters to which a leader can transfer its leadership. */
+final class SuccessorRanking {
+  private SuccessorRanking() {}
+
+  /** Prefers voters that respond, then those that are willing to lead, then the longest log. */
+  static List<PeerStatus> bestFirst(
+      List<PeerStatus> peers, RaftConfig.Elections elections, Predicate<String> avoidsLeadership) {
+    return peers.stream()
+        .filter(PeerStatus::voter)
+        .sorted(
+            Comparator.comparing((PeerStatus peer) -> !isResponding(peer, elections))
+                .thenComparing(peer -> avoidsLeadership.test(peer.id()))
+                .thenComparing(PeerStatus::matchIndex, Comparator.reverseOrder())
+                .thenComparingLong(PeerStatus::silentMillis)
+                .thenComparing(PeerStatus::id))
+        .toList();
+  }
+
+  /** Returns whether the voter has accepted this leader's entries, and has responded recently. */
+  static boolean isResponding(PeerStatus peer, RaftConfig.Elections elections) {
+    return peer.matchIndex() >= 0 && peer.silentMillis() <= elections.maxMillis();
+  }
+}

@@ -1,0 +1,23 @@
+package io.baton.coordinator.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.service.LogStatus.PeerStatus;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SuccessorRankingTest {
+  @Test
+  void aWitnessRanksBelowALaggingVoterButAboveASilentOne() {
+    List<PeerStatus> peers =
+        List.of(
+            new PeerStatus("silent", "", true, 100, 5_000),
+            new PeerStatus("witness", "", true, 100, 1),
+            new PeerStatus("lagging", "", true, 90, 1),
+            new PeerStatus("current", "", true, 100, 9));
+
+    assertThat(SuccessorRanking.bestFirst(peers, RaftConfig.Elections.DEFAULT, "witness"::equals))
+        .extracting(PeerStatus::id)
+        .containsExactly("current", "lagging", "witness", "silent");
+  }
+}
