@@ -24,7 +24,8 @@ public final class HaproxyBalancer implements AutoCloseable {
     this.backend = backend;
     this.socket = new HaproxySocket(socketAddress);
     this.commands = new HaproxyCommands(backend);
-    this.updater = new BalancerUpdater(endpoints, group, "HAProxy", this::update);
+    this.updater =
+        new BalancerUpdater(endpoints, group, "HAProxy", (view, clusterId) -> update(view));
   }
 
   private String update(GroupSnapshot group) throws IOException {

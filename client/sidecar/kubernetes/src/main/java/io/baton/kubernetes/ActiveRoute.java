@@ -1,23 +1,21 @@
 package io.baton.kubernetes;
 
-import io.baton.agent.ActiveMember;
-import java.util.Optional;
+import java.util.List;
 
-/** A Kubernetes resource that routes traffic to the active member. */
+/** The Kubernetes objects that route traffic to the active member. */
 interface ActiveRoute {
   /**
-   * The annotation that records the revision of the group view from which an object was written.
-   */
-  String REVISION = "baton.io/revision";
-
-  /**
-   * Routes traffic to the given member, or nowhere if it is empty. The call is idempotent, and
-   * several processes may make it concurrently: changes made from a newer revision are not
-   * overwritten.
+   * Routes traffic to the target's active member, or nowhere if there is none. The call is
+   * idempotent, and several processes may make it concurrently.
    *
-   * @param revision the revision of the group view
+   * @param guard decides whether the target may replace what the objects hold
+   * @return warnings about conditions that did not prevent the update
+   * @throws RouteException if the objects cannot or must not be updated
    * @throws io.fabric8.kubernetes.client.KubernetesClientException if the Kubernetes API rejects a
    *     request or is unreachable
    */
-  void routeTo(Optional<ActiveMember> active, long revision);
+  List<String> routeTo(RouteTarget target, RevisionGuard guard);
+
+  /** Describes the RBAC permissions that this route needs, for error messages. */
+  String requiredPermissions();
 }

@@ -1,12 +1,10 @@
 package io.baton.kubernetes;
 
-import io.baton.agent.ActiveMember;
+import static io.baton.kubernetes.SliceContents.lacksOwner;
+import static io.baton.kubernetes.SliceContents.withOwner;
+
+import io.baton.kubernetes.RouteStatus.Result;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.ServicePort;
-import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointBuilder;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPortBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -22,183 +20,188 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Manages the EndpointSlices of a Service that has no selector, with one slice per address type.
- * One slice holds the address that the active member advertises. All slices are empty while no
- * member is active.
+ * One slice holds the address that the active member advertises. All slices are empty while there
+ * is no usable address, so that a former active member receives no traffic. Not thread-safe.
  */
 final class EndpointSliceRoute implements ActiveRoute {
   private static final String SERVICE = "kubernetes.io/service-name";
   private static final String MANAGER = "endpointslice.kubernetes.io/managed-by";
-  private static final int MAX_ATTEMPTS = 10;
+  private static final String STAMP = "baton.io/route";
+  private static final int UNPROCESSABLE = 422;
 
   private final KubernetesClient client;
   private final String namespace;
-  private final String service;
+  private final String serviceName;
+  private boolean mayChangeOwners = true;
 
-  EndpointSliceRoute(KubernetesClient client, String namespace, String service) {
+  EndpointSliceRoute(KubernetesClient client, String namespace, String serviceName) {
     this.client = client;
     this.namespace = namespace;
-    this.service = service;
+    this.serviceName = serviceName;
   }
 
   @Override
-  public void routeTo(Optional<ActiveMember> active, long revision) {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        write(active, revision);
-        return;
-      } catch (KubernetesClientException e) {
-        // Another writer changed the slice between our read and our write, so read it again.
-        boolean conflict =
-            e.getCode() == HttpURLConnection.HTTP_CONFLICT
-                || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
-        if (!conflict || attempt == MAX_ATTEMPTS) {
-          throw e;
-        }
-      }
-    }
+  public String requiredPermissions() {
+    return "get on services, and list, create and update on endpointslices";
   }
 
-  private void write(Optional<ActiveMember> active, long revision) {
-    List<EndpointSlice> slices =
-        client
-            .discovery()
-            .v1()
-            .endpointSlices()
-            .inNamespace(namespace)
-            .withLabels(Map.of(SERVICE, service, MANAGER, "baton"))
-            .list()
-            .getItems();
-    if (slices.stream().anyMatch(slice -> revisionOf(slice) > revision)) {
+  @Override
+  public List<String> routeTo(RouteTarget target, RevisionGuard guard) {
+    List<String> warnings = new ArrayList<>();
+    List<EndpointSlice> slices = ownSlices(target.stamp(), warnings);
+    RouteStamp stamp =
+        guard.admit(
+            target.stamp(),
+            slices.stream().map(slice -> RouteStamp.read(slice, STAMP)).toList(),
+            "the EndpointSlice of " + subject());
+    Service service = client.services().inNamespace(namespace).withName(serviceName).get();
+    Optional<String> obstacle = findObstacle(service, target);
+    Optional<InetSocketAddress> address =
+        obstacle.isPresent() ? Optional.empty() : target.active().flatMap(SliceContents::addressOf);
+    String name = address.map(this::sliceName).orElse("");
+    EndpointSlice current = null;
+    for (EndpointSlice slice : slices) {
+      if (slice.getMetadata().getName().equals(name)) {
+        current = slice;
+      } else {
+        clear(slice, service, stamp);
+      }
+    }
+    if (obstacle.isPresent()) {
+      throw new RouteException(Result.FAILED, obstacle.get());
+    }
+    if (address.isPresent()) {
+      fill(current, address.get(), service, stamp);
+    }
+    if (!mayChangeOwners && slices.stream().anyMatch(slice -> lacksOwner(slice, service))) {
+      warnings.add(
+          "the API server does not allow adding an owner to the EndpointSlice of "
+              + subject()
+              + "; delete the slice to have it recreated with one");
+    }
+    return warnings;
+  }
+
+  /** Returns the slices that Baton manages, and adds a warning for any other that has endpoints. */
+  private List<EndpointSlice> ownSlices(RouteStamp view, List<String> warnings) {
+    List<EndpointSlice> own = new ArrayList<>();
+    var slices = client.discovery().v1().endpointSlices().inNamespace(namespace);
+    for (EndpointSlice slice : slices.withLabel(SERVICE, serviceName).list().getItems()) {
+      String name = slice.getMetadata().getName();
+      RouteStamp stamp = RouteStamp.read(slice, STAMP);
+      if (stamp.hasAnotherOwnerThan(view)) {
+        throw new RouteException(
+            Result.CONFLICT,
+            "%s is routed for group and slot %s; use another Service, or stop that 'baton lb kubernetes' and delete EndpointSlice %s"
+                .formatted(subject(), stamp.owner(), name));
+      } else if ("baton".equals(slice.getMetadata().getLabels().get(MANAGER))) {
+        own.add(slice);
+      } else if (!SliceContents.endpointsOf(slice).isEmpty()) {
+        warnings.add(
+            subject() + " also routes to EndpointSlice " + name + ", which Baton does not manage");
+      }
+    }
+    return own;
+  }
+
+  private Optional<String> findObstacle(@Nullable Service service, RouteTarget target) {
+    if (service == null) {
+      return Optional.of(subject() + " does not exist");
+    }
+    Map<String, String> selector = service.getSpec().getSelector();
+    if (selector != null && !selector.isEmpty()) {
+      return Optional.of(
+          subject()
+              + " has a selector, so Kubernetes routes it to all matching pods: remove the selector");
+    }
+    return target
+        .active()
+        .filter(active -> SliceContents.addressOf(active).isEmpty())
+        .map(
+            active ->
+                "active member %s advertises '%s', but must advertise its pod's IP address and a port"
+                    .formatted(active.member(), active.address()));
+  }
+
+  private void clear(EndpointSlice slice, @Nullable Service service, RouteStamp stamp) {
+    update(slice, slice.edit().withEndpoints(List.of()).build(), service, stamp);
+  }
+
+  private void fill(
+      @Nullable EndpointSlice slice, InetSocketAddress address, Service service, RouteStamp stamp) {
+    EndpointSlice desired =
+        (slice == null ? newSlice(address) : slice.edit())
+            .withEndpoints(SliceContents.endpoint(address))
+            .withPorts(SliceContents.ports(service, address))
+            .build();
+    if (slice == null) {
+      var unused = client.resource(withOwner(withStamp(desired, stamp), service)).create();
       return;
     }
-    InetSocketAddress address = active.map(EndpointSliceRoute::addressOf).orElse(null);
-    String type = address == null ? "" : typeOf(address);
-    EndpointSlice matchingSlice = null;
-    for (EndpointSlice slice : slices) {
-      if (slice.getAddressType().equals(type)) {
-        matchingSlice = slice;
-      } else if (!slice.getEndpoints().isEmpty()) {
-        update(new EndpointSliceBuilder(slice).withEndpoints(List.of()), revision);
+    try {
+      update(slice, desired, service, stamp);
+    } catch (KubernetesClientException e) {
+      // The API server rejects some addresses, such as those of the loopback interface.
+      if (e.getCode() == UNPROCESSABLE) {
+        clear(slice, service, stamp);
       }
-    }
-    if (address != null) {
-      createOrUpdate(matchingSlice, address, type, revision);
+      throw e;
     }
   }
 
-  private void createOrUpdate(
-      @Nullable EndpointSlice matchingSlice,
-      InetSocketAddress address,
-      String type,
-      long revision) {
-    EndpointSlice desired = slice(matchingSlice, address, type);
-    if (matchingSlice == null) {
-      EndpointSlice unused = client.resource(withRevision(desired, revision)).create();
-    } else if (!desired.equals(matchingSlice)) {
-      update(new EndpointSliceBuilder(desired), revision);
-    }
-  }
-
-  private void update(EndpointSliceBuilder slice, long revision) {
-    EndpointSlice unused = client.resource(withRevision(slice.build(), revision)).update();
-  }
-
-  private static EndpointSlice withRevision(EndpointSlice slice, long revision) {
-    return new EndpointSliceBuilder(slice)
-        .editMetadata()
-        .addToAnnotations(REVISION, Long.toString(revision))
-        .endMetadata()
-        .build();
-  }
-
-  private static long revisionOf(EndpointSlice slice) {
-    Map<String, String> annotations = slice.getMetadata().getAnnotations();
-    return annotations == null ? 0 : Long.parseLong(annotations.getOrDefault(REVISION, "0"));
-  }
-
-  /**
-   * Returns the member's advertised address. An EndpointSlice accepts only IP addresses, not host
-   * names.
-   */
-  private static InetSocketAddress addressOf(ActiveMember active) {
-    return active
-        .socketAddress()
-        .filter(address -> address.getHostString().matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*"))
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "active member "
-                        + active.member()
-                        + " advertises '"
-                        + active.address()
-                        + "', but must advertise its pod's IP address and a port"));
-  }
-
-  private static String typeOf(InetSocketAddress address) {
-    return address.getHostString().contains(":") ? "IPv6" : "IPv4";
-  }
-
-  private EndpointSlice slice(
-      @Nullable EndpointSlice existing, InetSocketAddress address, String type) {
-    EndpointSliceBuilder slice =
-        existing == null ? new EndpointSliceBuilder() : new EndpointSliceBuilder(existing);
-    return slice
-        .editOrNewMetadata()
+  private EndpointSliceBuilder newSlice(InetSocketAddress address) {
+    return new EndpointSliceBuilder()
+        .withNewMetadata()
         .withNamespace(namespace)
-        .withName(service + "-baton-" + type.toLowerCase(Locale.ROOT))
-        .addToLabels(SERVICE, service)
+        .withName(sliceName(address))
+        .addToLabels(SERVICE, serviceName)
         .addToLabels(MANAGER, "baton")
         .endMetadata()
-        .withAddressType(type)
-        .withEndpoints(List.of(endpoint(address)))
-        .withPorts(ports(service(), address))
-        .build();
+        .withAddressType(SliceContents.typeOf(address));
   }
 
-  private Service service() {
-    Service found = client.services().inNamespace(namespace).withName(service).get();
-    if (found == null) {
-      throw new IllegalStateException("Service " + namespace + "/" + service + " does not exist");
+  /** Writes a slice unless it is up to date. Fails if it has changed since it was read. */
+  private void update(
+      EndpointSlice found, EndpointSlice desired, @Nullable Service service, RouteStamp stamp) {
+    EndpointSlice stamped = withStamp(desired, stamp);
+    if (service != null && mayChangeOwners && lacksOwner(found, service)) {
+      adopt(stamped, service);
+    } else if (!SliceContents.isSameRouting(desired, found)
+        || !stamp.isSameLease(RouteStamp.read(found, STAMP))) {
+      var unused = client.resource(stamped).update();
     }
-    Map<String, String> selector = found.getSpec().getSelector();
-    if (selector != null && !selector.isEmpty()) {
-      throw new IllegalStateException(
-          "Service "
-              + service
-              + " has a selector, so Kubernetes routes it to all matching pods: remove the"
-              + " selector");
-    }
-    return found;
-  }
-
-  private static Endpoint endpoint(InetSocketAddress address) {
-    return new EndpointBuilder()
-        .withAddresses(address.getHostString())
-        .withNewConditions()
-        .withReady(true)
-        .endConditions()
-        .build();
   }
 
   /**
-   * Returns the ports of the slice. The first is the port that the member advertises; the others
-   * come from the Service.
+   * Writes a slice, and adds its owner if that is allowed. With the admission plugin
+   * OwnerReferencesPermissionEnforcement, it requires the permission to delete the slice.
    */
-  private static List<EndpointPort> ports(Service target, InetSocketAddress address) {
-    List<EndpointPort> ports = new ArrayList<>();
-    for (ServicePort port : target.getSpec().getPorts()) {
-      ports.add(
-          new EndpointPortBuilder()
-              .withName(port.getName() == null ? "" : port.getName())
-              .withProtocol(port.getProtocol() == null ? "TCP" : port.getProtocol())
-              .withPort(ports.isEmpty() ? address.getPort() : numberOf(port))
-              .build());
+  private void adopt(EndpointSlice slice, Service service) {
+    try {
+      var unused = client.resource(withOwner(slice, service)).update();
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      var unused = client.resource(slice).update();
+      mayChangeOwners = false;
     }
-    return ports;
   }
 
-  private static int numberOf(ServicePort port) {
-    Integer number = port.getTargetPort() == null ? null : port.getTargetPort().getIntVal();
-    return number == null ? port.getPort() : number;
+  private static EndpointSlice withStamp(EndpointSlice slice, RouteStamp stamp) {
+    return slice
+        .edit()
+        .editMetadata()
+        .addToAnnotations(stamp.toAnnotations(STAMP))
+        .endMetadata()
+        .build();
+  }
+
+  private String sliceName(InetSocketAddress address) {
+    return serviceName + "-baton-" + SliceContents.typeOf(address).toLowerCase(Locale.ROOT);
+  }
+
+  private String subject() {
+    return "Service " + namespace + "/" + serviceName;
   }
 }

@@ -1,11 +1,20 @@
 package io.baton.kubernetes;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.baton.agent.watch.GroupSnapshot;
 import io.baton.balancers.BalancerUpdater;
+import io.baton.kubernetes.RouteStatus.Result;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a Kubernetes Service or a pod label pointed at the active member of a group. Two instances
@@ -13,15 +22,14 @@ import java.util.Optional;
  */
 public final class KubernetesRouter implements AutoCloseable {
   private final KubernetesClient client;
-  private final ActiveRoute route;
-  private final int slot;
+  private final RouteReconciler reconciler;
   private final BalancerUpdater updater;
+  private @Nullable RouterPort port;
 
-  private KubernetesRouter(
+  KubernetesRouter(
       KubernetesClient client, ActiveRoute route, List<String> endpoints, String group, int slot) {
     this.client = client;
-    this.route = route;
-    this.slot = slot;
+    this.reconciler = new RouteReconciler(route, slot, System::nanoTime);
     this.updater = new BalancerUpdater(endpoints, group, "Kubernetes", this::update);
   }
 
@@ -34,10 +42,11 @@ public final class KubernetesRouter implements AutoCloseable {
    */
   public static KubernetesRouter service(
       List<String> endpoints, String group, int slot, String namespace, String service) {
-    KubernetesClient client = new KubernetesClientBuilder().build();
+    requireName("Service name", service);
+    KubernetesClient client = connect(namespace);
     return new KubernetesRouter(
         client,
-        new EndpointSliceRoute(client, namespace(client, namespace), service),
+        new EndpointSliceRoute(client, client.getNamespace(), service),
         endpoints,
         group,
         slot);
@@ -51,28 +60,61 @@ public final class KubernetesRouter implements AutoCloseable {
    */
   public static KubernetesRouter label(
       List<String> endpoints, String group, int slot, String namespace, String label) {
-    KubernetesClient client = new KubernetesClientBuilder().build();
-    int equals = label.indexOf('=');
+    PodLabel parsed = PodLabel.parse(label);
+    KubernetesClient client = connect(namespace);
     return new KubernetesRouter(
-        client,
-        new PodLabelRoute(
-            client,
-            namespace(client, namespace),
-            label.substring(0, Math.max(0, equals)),
-            label.substring(equals + 1)),
-        endpoints,
-        group,
-        slot);
+        client, new PodLabelRoute(client, client.getNamespace(), parsed), endpoints, group, slot);
   }
 
-  private static String namespace(KubernetesClient client, String requested) {
-    String clientNamespace = client.getNamespace();
-    return !requested.isEmpty() ? requested : clientNamespace == null ? "default" : clientNamespace;
+  private static void requireName(String kind, String name) {
+    if (!name.matches("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")) {
+      throw new IllegalArgumentException(
+          "'"
+              + name
+              + "' is not a valid "
+              + kind
+              + "; use up to 63 lower-case letters, digits and hyphens");
+    }
   }
 
-  private String update(GroupSnapshot group) {
-    route.routeTo(group.ownerOf(slot), group.revision());
-    return "";
+  private static KubernetesClient connect(String namespace) {
+    if (!namespace.isEmpty()) {
+      requireName("namespace", namespace);
+    }
+    try {
+      Config config = new ConfigBuilder().build();
+      config.setNamespace(
+          namespace.isEmpty() ? requireNonNullElse(config.getNamespace(), "default") : namespace);
+      // The client's own retries would hide a failure, and keep sending an outdated view.
+      config.setRequestRetryBackoffLimit(1);
+      return new KubernetesClientBuilder().withConfig(config).build();
+    } catch (RuntimeException e) {
+      throw new IllegalArgumentException(
+          "cannot load the Kubernetes configuration: "
+              + requireNonNullElse(e.getCause(), e).getMessage(),
+          e);
+    }
+  }
+
+  private String update(GroupSnapshot group, String clusterId) throws IOException {
+    RouteStatus status = reconciler.update(group, clusterId);
+    if (status.result() != Result.OK) {
+      throw new IOException(status.message());
+    }
+    return status.hasWarnings() ? "warning: " + status.message() : "";
+  }
+
+  /**
+   * Serves {@code /live}, {@code /ready} and {@code /metrics} until the router is closed. Call this
+   * at most once.
+   *
+   * @param log receives the errors of the metrics page
+   * @return the port number
+   * @throws IOException if the address cannot be bound
+   */
+  public int serve(InetSocketAddress bind, Consumer<String> log) throws IOException {
+    port = new RouterPort(bind, updater, reconciler, log);
+    return port.portNumber();
   }
 
   /** Returns the current problem with the updates or the watch, or empty if none is known. */
@@ -83,6 +125,9 @@ public final class KubernetesRouter implements AutoCloseable {
   /** Stops updating. The Kubernetes objects keep their current state. */
   @Override
   public void close() {
+    if (port != null) {
+      port.close();
+    }
     updater.close();
     client.close();
   }

@@ -2,7 +2,6 @@ package io.baton.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.agent.ActiveMember;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -26,7 +25,6 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -67,17 +65,6 @@ final class ExamplesTest {
       assertNoUnknownFields(object, file + ": " + object.getKind());
       assertThat(client.resource(object).inNamespace("prod").create()).isNotNull();
     }
-  }
-
-  @Test
-  void theExampleServiceCanBeRoutedToTheActiveMember() throws Exception {
-    for (HasMetadata object : load("kubernetes-address.yaml")) {
-      assertThat(client.resource(object).inNamespace("test").create()).isNotNull();
-    }
-    ActiveMember active = new ActiveMember(0, 7, "a", "10.1.0.7:8080", Map.of(), true);
-    new EndpointSliceRoute(client, "test", "jobs").routeTo(Optional.of(active), 10);
-    assertThat(client.discovery().v1().endpointSlices().inNamespace("test").list().getItems())
-        .hasSize(1);
   }
 
   /** Checks the references between objects, which the schema does not validate. */

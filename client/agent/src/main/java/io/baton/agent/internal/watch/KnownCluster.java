@@ -8,7 +8,7 @@ public final class KnownCluster {
   private String id = "";
 
   /** Returns the cluster's id, or an empty string if no cluster has responded yet. */
-  synchronized String id() {
+  public synchronized String id() {
     return id;
   }
 

@@ -5,7 +5,10 @@ import io.baton.cli.command.LongRunningCommand;
 import io.baton.kubernetes.KubernetesRouter;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
+import io.baton.tls.HostPort;
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -52,6 +55,13 @@ public final class KubernetesCommand implements Callable<Integer> {
       description = "Slot to route to, if the group has several. Default: ${DEFAULT-VALUE}.")
   int slot;
 
+  @Option(
+      names = "--http",
+      paramLabel = "HOST:PORT",
+      description =
+          "Serve /live, /ready and /metrics on this address. Use :PORT for all interfaces.")
+  String http = "";
+
   public KubernetesCommand(CliContext context) {
     this.context = context;
   }
@@ -61,15 +71,36 @@ public final class KubernetesCommand implements Callable<Integer> {
     if (service.isEmpty() == label.isEmpty()) {
       throw new CommandFailure(ExitCode.USAGE, "specify either --service or --pod-label");
     }
+    if (slot < 0) {
+      throw new CommandFailure(ExitCode.USAGE, "--slot: must not be negative, but is " + slot);
+    }
+    Optional<HostPort> bind = httpAddress();
     List<String> endpoints = List.of(context.endpoints());
     try (KubernetesRouter kubernetes =
         label.isEmpty()
             ? KubernetesRouter.service(endpoints, group, slot, namespace, service)
             : KubernetesRouter.label(endpoints, group, slot, namespace, label)) {
+      if (bind.isPresent()) {
+        int port = kubernetes.serve(bind.get().resolve(), context::notice);
+        context.notice("serving probes and metrics on port " + port);
+      }
       LongRunningCommand.run(context, kubernetes::problem);
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCode.FAILED, "--http: " + e.getMessage());
     } catch (IllegalArgumentException invalid) {
       throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
     }
     return ExitCode.OK.number();
+  }
+
+  private Optional<HostPort> httpAddress() {
+    if (http.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(HostPort.parse(http.startsWith(":") ? "0.0.0.0" + http : http));
+    } catch (IllegalArgumentException invalid) {
+      throw new CommandFailure(ExitCode.USAGE, "--http: " + invalid.getMessage());
+    }
   }
 }
