@@ -33,7 +33,6 @@ final class RatisMonitor implements AutoCloseable {
   private static final long TICK_MILLIS = 100;
   private static final long RESET_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  private final RaftConfig config;
   private final RaftServer server;
   private final RaftServer.Division division;
   private final LogListener listener;
@@ -65,7 +64,6 @@ final class RatisMonitor implements AutoCloseable {
       LogListener listener,
       Executor core,
       FaultHandler faults) {
-    this.config = config;
     this.server = server;
     this.division = division;
     this.listener = listener;
