@@ -28,6 +28,7 @@ import io.baton.coordinator.rpc.CoordinatorIdentity;
 import io.baton.coordinator.rpc.DoctorEndpoint;
 import io.baton.coordinator.rpc.LoggingEndpoint;
 import io.baton.coordinator.rpc.auth.AuthInterceptor;
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.EventText;
 import io.baton.coordinator.security.AuditLog;
 import io.baton.coordinator.security.TrustSettings;
@@ -169,10 +170,15 @@ final class CoordinatorServer {
     OpsServer ops = resources.add(openOps(own.http().bind(), pages, readiness));
     PageAuthorizer viewers =
         new PageAuthorizer(
-            trust.credentials(), (name, page) -> auth.canView(name), AuditLog.open());
+            trust.credentials(),
+            (name, page) -> !auth.scopeOf(name).equals(GroupScope.NONE),
+            AuditLog.open());
     ops.route(
         MetricsPage.PATH,
-        viewers.restrict(resources.add(metrics.page(node, core, store, trust.credentials()))));
+        viewers.restrict(
+            new ScopedMetrics(
+                resources.add(metrics.page(node, core, store, trust.credentials())),
+                auth::scopeOf)));
     CoordinatorIdentity identity =
         new CoordinatorIdentity(
             config.cluster(),

@@ -2,6 +2,7 @@ package io.baton.agent;
 
 import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
+import io.baton.agent.internal.grpc.GroupSpecCodec;
 import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.identity.HostName;
 import io.baton.agent.internal.port.PeerSettings;
@@ -16,7 +17,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +115,36 @@ public final class AgentBuilder {
    */
   public AgentBuilder member(String id) {
     group().member = id;
+    return this;
+  }
+
+  /**
+   * Creates the group with these settings if it does not exist when the member first joins. An
+   * existing group is never changed. Once the member has joined, it does not create the group
+   * again, so an operator can delete the group.
+   *
+   * <pre>{@code
+   * builder.group("scheduler").createGroup(Map.of("ttl", "10s", "zones", "east,west"));
+   * }</pre>
+   *
+   * <p>With access control, the account needs {@code --create-groups}. If the coordinators reject
+   * the settings, the agent logs the reason, reports it in {@link Agent#problem}, and retries. The
+   * settings have no effect in local mode.
+   *
+   * @param settings the keys and values of a group file, or an empty map for the defaults. Nested
+   *     keys are joined with dots, as in {@code checks.web.http}. The items of a list are separated
+   *     by commas, or numbered, as in {@code zones.0}
+   * @throws InvalidSettingException if a key is unknown, or a value cannot be parsed
+   */
+  public AgentBuilder createGroup(Map<String, String> settings) {
+    GroupDefinition group = group();
+    Map<String, String> copy = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
+    try {
+      GroupSpecCodec.validate(copy);
+    } catch (IllegalArgumentException e) {
+      throw new InvalidSettingException("createGroup", String.valueOf(e.getMessage()), group.name);
+    }
+    group.createGroup = copy;
     return this;
   }
 

@@ -29,6 +29,7 @@ final class GroupDefinition {
   final Map<String, Duration> loopMaxAges = new LinkedHashMap<>();
   @Nullable Resync resync;
   @Nullable ReplicatedService replicatedService;
+  @Nullable Map<String, String> createGroup;
   boolean allowSpecCommands;
   Function<List<String>, Check> commandRunner = HealthSettings.CHILD_PROCESS;
   boolean checksWhileActive;
@@ -60,6 +61,7 @@ final class GroupDefinition {
         readiness == Readiness.SYNCING,
         new HealthSettings(
             checks, loopMaxAges, resync, allowSpecCommands, checksWhileActive, commandRunner),
-        replicatedService);
+        replicatedService,
+        createGroup);
   }
 }

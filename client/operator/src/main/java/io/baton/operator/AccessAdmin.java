@@ -25,7 +25,8 @@ public interface AccessAdmin {
 
   /**
    * Creates an account, or replaces the account of the same name. An existing token is kept unless
-   * the account has a new token hash.
+   * the account has a new token hash. Limiting a viewer or an operator to groups, and letting an
+   * agent create groups, require feature level 3.
    */
   default ChangeAccessResponse grant(Account account) {
     return change(ChangeAccessRequest.newBuilder().setGrant(account).build());

@@ -64,6 +64,7 @@ record AccessCodec(LogRequest.Builder request)
         .addAllGroups(account.groups())
         .setMembers(account.members())
         .setTokenHash(account.tokenHash())
+        .setCreateGroups(account.createGroups())
         .build();
   }
 
@@ -73,6 +74,7 @@ record AccessCodec(LogRequest.Builder request)
         ROLE.decode(stored.getRole()),
         stored.getGroupsList(),
         stored.getMembers(),
-        stored.getTokenHash());
+        stored.getTokenHash(),
+        stored.getCreateGroups());
   }
 }

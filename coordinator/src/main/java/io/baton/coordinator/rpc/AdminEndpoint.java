@@ -1,5 +1,7 @@
 package io.baton.coordinator.rpc;
 
+import static io.baton.coordinator.rpc.auth.AuthInterceptor.scope;
+
 import io.baton.coordinator.rpc.codec.InvalidRequestException;
 import io.baton.coordinator.rpc.codec.RequestCodec;
 import io.baton.coordinator.rpc.query.ClusterQueries;
@@ -93,8 +95,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   private final CoordinatorApi api;
   private final CoreQueue core;
   private final ClusterQueries cluster;
-  private final GroupQueries groups;
-  private final MemberQueries members;
+
   private final LeaseQueries leases;
   private final CoordinatorChanges coordinators;
   private final FeatureLevelUpgrade levelUpgrade;
@@ -112,8 +113,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     this.api = api;
     this.core = core;
     this.cluster = cluster;
-    this.groups = new GroupQueries(cluster.safeTtlMillis());
-    this.members = new MemberQueries(cluster.safeTtlMillis());
+
     this.leases = new LeaseQueries();
     this.coordinators = new CoordinatorChanges(api, core, voterChanges, cluster);
     this.levelUpgrade = new FeatureLevelUpgrade(api, core, voterChanges);
@@ -132,7 +132,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
       out.onError(GrpcErrors.overloaded());
       return;
     }
-    read(request.getLocal(), cluster.status(request), out);
+    read(request.getLocal(), cluster.status(request, scope()), out);
   }
 
   @Override
@@ -174,7 +174,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
   @Override
   public void listGroups(ListGroupsRequest request, StreamObserver<ListGroupsResponse> out) {
-    parse(out, () -> read(request.getLocal(), groups.list(request), out));
+    parse(out, () -> read(request.getLocal(), groups().list(request), out));
   }
 
   @Override
@@ -182,7 +182,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     parse(
         out,
         () -> {
-          Function<StateView, Optional<GetGroupResponse>> query = groups.get(request);
+          Function<StateView, Optional<GetGroupResponse>> query = groups().get(request);
           enqueue(
               out,
               () ->
@@ -199,8 +199,9 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         out,
         () -> {
           CommandRequest create = RequestCodec.create(request);
+          GroupQueries groups = groups();
           if (request.getValidateOnly()) {
-            enqueue(out, () -> dryRunCreate(create, out));
+            enqueue(out, () -> dryRunCreate(groups, create, out));
             return;
           }
           submit(
@@ -211,13 +212,14 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
                     CreateGroupResponse.newBuilder()
                         .setRevision(applied.revision())
                         .setSpecRevision(GroupUpdate.specRevision(applied));
-                withGroup(request.getName(), response::setGroup);
+                withGroup(groups, request.getName(), response::setGroup);
                 UnaryResponse.send(out, response.build());
               });
         });
   }
 
-  private void dryRunCreate(CommandRequest request, StreamObserver<CreateGroupResponse> out) {
+  private void dryRunCreate(
+      GroupQueries groups, CommandRequest request, StreamObserver<CreateGroupResponse> out) {
     GroupCommand.CreateGroup create = (GroupCommand.CreateGroup) request.command();
     GroupDryRun.run(
         api,
@@ -234,7 +236,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     parse(
         out,
         () -> {
-          GroupUpdate update = new GroupUpdate(api, groups, request, out);
+          GroupUpdate update = new GroupUpdate(api, groups(), request, out);
           enqueue(out, update::start);
         });
   }
@@ -406,7 +408,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     parse(
         out,
         () -> {
-          Function<StateView, ExplainQuery.Result> query = ExplainQuery.of(request);
+          Function<StateView, ExplainQuery.Result> query = ExplainQuery.of(request, scope());
           enqueue(
               out,
               () ->
@@ -437,7 +439,8 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     parse(
         out,
         () -> {
-          Function<StateView, Optional<ListMembersResponse>> query = members.list(request);
+          Function<StateView, Optional<ListMembersResponse>> query =
+              new MemberQueries(cluster.safeTtlMillis(), scope()).list(request);
           enqueue(
               out,
               () ->
@@ -451,21 +454,28 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   @Override
   public void listLeases(ListLeasesRequest request, StreamObserver<ListLeasesResponse> out) {
     parse(
-        out, () -> readForGroup(request.getLocal(), request.getGroup(), leases.list(request), out));
+        out,
+        () ->
+            readForGroup(
+                request.getLocal(), request.getGroup(), leases.list(request, scope()), out));
   }
 
   @Override
   public void listLocks(ListLocksRequest request, StreamObserver<ListLocksResponse> out) {
     parse(
         out,
-        () -> readForGroup(request.getLocal(), request.getGroup(), LockQueries.list(request), out));
+        () ->
+            readForGroup(
+                request.getLocal(), request.getGroup(), LockQueries.list(request, scope()), out));
   }
 
   @Override
   public void listJobs(ListJobsRequest request, StreamObserver<ListJobsResponse> out) {
     parse(
         out,
-        () -> readForGroup(request.getLocal(), request.getGroup(), JobQueries.list(request), out));
+        () ->
+            readForGroup(
+                request.getLocal(), request.getGroup(), JobQueries.list(request, scope()), out));
   }
 
   @Override
@@ -503,7 +513,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
   @Override
   public void listEvents(ListEventsRequest request, StreamObserver<ListEventsResponse> out) {
-    parse(out, () -> read(request.getLocal(), EventQueries.list(request), out));
+    parse(out, () -> read(request.getLocal(), EventQueries.list(request, scope()), out));
   }
 
   // ------------------------------------------------------------------ shared steps
@@ -518,6 +528,11 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     } catch (InvalidRequestException invalid) {
       out.onError(GrpcErrors.of(invalid));
     }
+  }
+
+  /** Returns the group queries for the caller. Must be called on the gRPC thread. */
+  private GroupQueries groups() {
+    return new GroupQueries(cluster.safeTtlMillis(), scope());
   }
 
   private void enqueue(StreamObserver<?> out, Runnable work) {
@@ -539,7 +554,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
    * Passes the group's current state to the consumer. Does nothing if the group has been deleted
    * since the command was applied.
    */
-  private void withGroup(String name, Consumer<Group> group) {
+  private void withGroup(GroupQueries groups, String name, Consumer<Group> group) {
     LocalRead.of(api, view -> groups.find(view, name), Optional.<Group>empty()).ifPresent(group);
   }
 }

@@ -18,6 +18,7 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.spec.InputValidation;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
+import io.baton.proto.v1.GroupSpec;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -39,6 +40,7 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
   private final ServerCallStreamObserver<CoordinatorMessage> call;
   private final AgentStreamWriter outbound;
   private final SessionAuthorizer authorizer;
+  private final GroupCreationOnJoin groupCreation;
   private boolean opened;
   private CoordinatorApi.@Nullable AgentConnection connection;
   private long resumedSession;
@@ -49,7 +51,9 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
       CoreQueue core,
       ServerCallStreamObserver<CoordinatorMessage> call,
       AgentStreamWriter outbound,
-      SessionAuthorizer authorizer) {
+      SessionAuthorizer authorizer,
+      GroupLimit groupLimit) {
+    this.groupCreation = new GroupCreationOnJoin(groupLimit, authorizer);
     this.authorizer = authorizer;
     this.api = api;
     this.core = core;
@@ -62,7 +66,7 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
     try {
       boolean first = !opened;
       opened = true;
-      Runnable work = first ? openTask(message) : messageTask(AgentMessageCodec.decode(message));
+      Runnable work = first ? openTask(message) : messageTask(message);
       if (!core.offer(work)) {
         failStream(GrpcErrors.overloaded());
       }
@@ -134,16 +138,55 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
     end();
   }
 
-  private Runnable messageTask(FromAgent message) {
+  private Runnable messageTask(AgentMessage wire) {
+    FromAgent message = AgentMessageCodec.decode(wire);
     return () -> {
       Optional<StatusRuntimeException> denied = authorizer.checkSession(session());
       if (denied.isPresent()) {
         failStream(denied.get());
+      } else if (connection != null
+          && message instanceof FromAgent.Join join
+          && wire.getJoin().hasCreateGroup()) {
+        createAndJoin(join, wire.getJoin().getCreateGroup());
       } else if (connection != null) {
         forward(connection, message);
-        connection.whenReady(() -> call.request(1));
+        readNext();
       }
     };
+  }
+
+  private void readNext() {
+    if (connection != null) {
+      connection.whenReady(() -> call.request(1));
+    }
+  }
+
+  /** Reads no further message until the group is created, so that messages stay in order. */
+  private void createAndJoin(FromAgent.Join join, GroupSpec spec) {
+    if (rejectIfNotAllowed(join)) {
+      readNext();
+      return;
+    }
+    groupCreation.createIfMissing(
+        join,
+        spec,
+        new ResponseHandler<>() {
+          @Override
+          public void onResponse(Optional<Outcome.Rejected> refused) {
+            if (refused.isPresent()) {
+              reject(join, refused.get());
+            } else if (connection != null) {
+              forward(connection, join);
+            }
+            readNext();
+          }
+
+          @Override
+          public void onFailure(RequestFailure why) {
+            outbound.close(why);
+            end();
+          }
+        });
   }
 
   /**
@@ -151,14 +194,8 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
    * its quota, is rejected here, so that it is never stored in the Raft log.
    */
   private void forward(CoordinatorApi.AgentConnection target, FromAgent message) {
-    if (message instanceof FromAgent.Join join) {
-      Outcome.Rejected invalid = InputValidation.join(join.command(0));
-      Outcome.Rejected refused = invalid != null ? invalid : authorizer.checkJoin(join);
-      if (refused != null) {
-        outbound.rejectJoin(
-            join, refused, LocalRead.of(api, (StateView view) -> view.state().revision(), 0L));
-        return;
-      }
+    if (message instanceof FromAgent.Join join && rejectIfNotAllowed(join)) {
+      return;
     }
     if (message instanceof FromAgent.Acquire lock && rejectIfOverQuota(lock, null)) {
       return;
@@ -168,6 +205,20 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
       return;
     }
     target.received(message);
+  }
+
+  private boolean rejectIfNotAllowed(FromAgent.Join join) {
+    Outcome.Rejected invalid = InputValidation.join(join.command(0));
+    Outcome.Rejected refused = invalid != null ? invalid : authorizer.checkJoin(join);
+    if (refused != null) {
+      reject(join, refused);
+    }
+    return refused != null;
+  }
+
+  private void reject(FromAgent.Join join, Outcome.Rejected why) {
+    outbound.rejectJoin(
+        join, why, LocalRead.of(api, (StateView view) -> view.state().revision(), 0L));
   }
 
   private boolean rejectIfOverQuota(FromAgent.Acquire lock, JobCommand.@Nullable Action action) {

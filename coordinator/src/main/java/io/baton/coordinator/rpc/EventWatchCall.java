@@ -1,11 +1,13 @@
 package io.baton.coordinator.rpc;
 
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.EncodedEventCache;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.proto.v1.WatchResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The gRPC call of one event watch. Owned by the core thread. */
 final class EventWatchCall extends SubscribedCall<WatchResponse>
@@ -16,17 +18,20 @@ final class EventWatchCall extends SubscribedCall<WatchResponse>
   private final EncodedEventCache eventCache;
   private final long fromRevision;
   private final String group;
+  private final Supplier<GroupScope> scope;
 
   EventWatchCall(
       ServerCallStreamObserver<WatchResponse> call,
       CoreQueue core,
       EncodedEventCache eventCache,
       long fromRevision,
-      String group) {
+      String group,
+      Supplier<GroupScope> scope) {
     super(call, core);
     this.eventCache = eventCache;
     this.fromRevision = fromRevision;
     this.group = group;
+    this.scope = scope;
   }
 
   @Override
@@ -35,7 +40,11 @@ final class EventWatchCall extends SubscribedCall<WatchResponse>
   }
 
   @Override
-  public void deliver(List<HistoryEvent> events, long revision) {
+  public void deliver(List<HistoryEvent> all, long revision) {
+    GroupScope visible = scope.get();
+    // A batch without visible events is still sent, because it takes the place of a heartbeat.
+    List<HistoryEvent> events =
+        visible.limited() ? all.stream().filter(visible::covers).toList() : all;
     int from = 0;
     while (events.size() - from > MAX_EVENTS_PER_MESSAGE) {
       List<HistoryEvent> part = events.subList(from, from + MAX_EVENTS_PER_MESSAGE);

@@ -2,14 +2,15 @@ package io.baton.coordinator.rpc;
 
 import io.baton.coordinator.rpc.auth.AuthInterceptor;
 import io.baton.coordinator.rpc.auth.Caller;
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.auth.Permissions;
-import io.baton.proto.v1.AdminServiceGrpc;
-import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.WatchRequest;
 import io.baton.proto.v1.WatchResponse;
 import io.baton.proto.v1.WatchServiceGrpc;
 import io.baton.tls.Dialer;
 import io.grpc.Attributes;
+import io.grpc.Context;
+import io.grpc.Contexts;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -62,8 +63,18 @@ public final class InProcessApi {
 
   /** Calls a method as this coordinator itself, without authentication or authorization. */
   public <Q, A> CompletableFuture<A> callAsCoordinator(MethodDescriptor<Q, A> method, Q request) {
+    return callAsCoordinator(GroupScope.ALL, method, request);
+  }
+
+  /** Calls a method as this coordinator itself, and restricts its lists and counts to a scope. */
+  public <Q, A> CompletableFuture<A> callAsCoordinator(
+      GroupScope scope, MethodDescriptor<Q, A> method, Q request) {
+    Context context = AuthInterceptor.contextWith(scope);
     return new InProcessCall<>(method, Attributes.EMPTY)
-        .start(handler(method), new Metadata(), request);
+        .start(
+            (call, headers) -> Contexts.interceptCall(context, call, headers, handler(method)),
+            new Metadata(),
+            request);
   }
 
   /**
@@ -86,8 +97,7 @@ public final class InProcessApi {
   }
 
   /**
-   * Authorizes a client to read all groups. The future fails unless the client may watch all
-   * events.
+   * Authorizes a client to read its groups. The future fails unless the client may watch events.
    */
   public CompletableFuture<ViewerPermit> authorizeViewer(Client client) {
     CompletableFuture<ViewerPermit> permit = new CompletableFuture<>();
@@ -110,7 +120,7 @@ public final class InProcessApi {
   }
 
   /**
-   * A client's permission to read all groups. Until it is closed, the interceptor counts it as an
+   * A client's permission to read its groups. Until it is closed, the interceptor counts it as an
    * open watch.
    */
   public final class ViewerPermit implements AutoCloseable {
@@ -147,10 +157,12 @@ public final class InProcessApi {
 
     /** Returns whether the client is authenticated and may request a switchover. */
     public boolean canOperate() {
-      String method = AdminServiceGrpc.getSwitchoverMethod().getFullMethodName();
-      return Permissions.checkCall(
-              auth.access(), true, caller, method, SwitchoverRequest.getDefaultInstance())
-          .isEmpty();
+      return Permissions.canOperate(auth.access(), caller);
+    }
+
+    /** Returns the groups that the client may see under the current accounts. */
+    public GroupScope scope() {
+      return GroupScope.of(auth.access(), caller);
     }
 
     @Override

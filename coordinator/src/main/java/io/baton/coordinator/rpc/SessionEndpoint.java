@@ -36,7 +36,12 @@ final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
     AgentStreamWriter outbound = new AgentStreamWriter(call, codec);
     AgentStreamReader inbound =
         new AgentStreamReader(
-            api, core, call, outbound, new SessionAuthorizer(api, auth, AuthInterceptor.caller()));
+            api,
+            core,
+            call,
+            outbound,
+            new SessionAuthorizer(api, auth, AuthInterceptor.caller()),
+            new GroupLimit(api, auth.limits().groups()));
     call.disableAutoRequest();
     call.setOnReadyHandler(outbound::onReady);
     call.setOnCancelHandler(inbound::end);

@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc;
 
+import io.baton.coordinator.rpc.auth.AuthInterceptor;
 import io.baton.coordinator.rpc.codec.EncodedEventCache;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.InvalidRequestException;
@@ -30,7 +31,12 @@ final class WatchEndpoint extends WatchServiceGrpc.WatchServiceImplBase {
       long from = FieldValidation.number("from_revision", request.getFromRevision());
       String group = FieldValidation.nameOrEmpty("group", request.getGroup());
       new EventWatchCall(
-              (ServerCallStreamObserver<WatchResponse>) out, core, eventCache, from, group)
+              (ServerCallStreamObserver<WatchResponse>) out,
+              core,
+              eventCache,
+              from,
+              group,
+              AuthInterceptor.liveScope())
           .start(api);
     } catch (InvalidRequestException invalid) {
       out.onError(GrpcErrors.of(invalid));

@@ -196,6 +196,7 @@ public sealed interface ClusterEvent extends Event {
           .detail("role", account.role().label())
           .detail("groups", String.join(",", account.groups()))
           .detail("members", account.members())
+          .detail("create_groups", account.createGroups() ? "true" : "")
           .detail(
               "token",
               account.tokenHash().isEmpty()

@@ -1,23 +1,30 @@
 package io.baton.coordinator.ui;
 
+import io.baton.coordinator.rpc.InProcessApi;
 import io.baton.coordinator.rpc.InProcessApi.ViewerPermit;
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.http.ResponseStream;
 import io.baton.http.RouteResponse;
+import io.baton.proto.v1.HelloResponse;
+import io.baton.proto.v1.ListCoordinatorsResponse;
 import io.grpc.StatusRuntimeException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pushes updates to all open status pages. The state is read once for all subscribers, less often
- * the longer a read takes, and not at all while there are no subscribers. Thread-safe.
+ * Pushes updates to all open status pages. The state is read once for all subscribers that see the
+ * same groups, less often the longer a read takes, and not at all while there are no subscribers.
+ * Thread-safe.
  */
 final class LiveFeed implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LiveFeed.class);
@@ -27,7 +34,8 @@ final class LiveFeed implements AutoCloseable {
   /** The pause between two updates, as a multiple of the time that the last one took. */
   private static final int PAUSE_FACTOR = 10;
 
-  private final Supplier<PageStateReader> readers;
+  private final InProcessApi api;
+  private final LeaderForwarder leader;
   private final TrustSettings trust;
   private final Set<SseSubscriber> subscribers = ConcurrentHashMap.newKeySet();
 
@@ -37,8 +45,9 @@ final class LiveFeed implements AutoCloseable {
 
   private boolean running;
 
-  LiveFeed(Supplier<PageStateReader> readers, TrustSettings trust) {
-    this.readers = readers;
+  LiveFeed(InProcessApi api, LeaderForwarder leader, TrustSettings trust) {
+    this.api = api;
+    this.leader = leader;
     this.trust = trust;
     threads.setKeepAliveTime(1, TimeUnit.MINUTES);
     threads.allowCoreThreadTimeOut(true);
@@ -61,7 +70,7 @@ final class LiveFeed implements AutoCloseable {
         });
     if (!running) {
       running = true;
-      threads.execute(() -> tick(null));
+      threads.execute(() -> tick(new HashMap<>()));
     }
   }
 
@@ -70,33 +79,46 @@ final class LiveFeed implements AutoCloseable {
     return running;
   }
 
-  private void tick(@Nullable PageStateReader previous) {
+  private void tick(Map<GroupScope, PageStateReader> readers) {
     if (!shouldContinue()) {
       return;
     }
     long startNanos = System.nanoTime();
-    PageStateReader reader = publish(previous);
+    publish(readers);
     long scaledPause = PAUSE_FACTOR * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     long pause = Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, scaledPause));
-    var unused = threads.schedule(() -> tick(reader), pause, TimeUnit.MILLISECONDS);
+    var unused = threads.schedule(() -> tick(readers), pause, TimeUnit.MILLISECONDS);
   }
 
   /**
-   * Reads the state, publishes it, and returns the reader to use for the next update. Failures are
-   * not sent to the pages, which detect on their own that updates have stopped.
+   * Reads and publishes the state of each scope, and keeps its reader for the next update. Failures
+   * are not sent to the pages, which detect on their own that updates have stopped.
    */
-  private @Nullable PageStateReader publish(@Nullable PageStateReader previous) {
+  private void publish(Map<GroupScope, PageStateReader> readers) {
     try {
-      PageStateReader reader = previous == null ? readers.get() : previous;
-      PageState state = reader.next();
-      subscribers.forEach(subscriber -> subscriber.publish(state, trust.credentials().isSecure()));
-      return reader;
+      Map<GroupScope, List<SseSubscriber>> byScope =
+          subscribers.stream().collect(Collectors.groupingBy(SseSubscriber::scope));
+      readers.keySet().retainAll(byScope.keySet());
+      HelloResponse own = leader.hello();
+      ListCoordinatorsResponse coordinators = leader.coordinators(own);
+      byScope.forEach(
+          (scope, pages) -> {
+            PageState state =
+                readers
+                    .computeIfAbsent(
+                        scope, first -> new PageStateReader(api, scope, own.getRevision()))
+                    .next(own, coordinators);
+            // An account may have changed during the read.
+            pages.stream()
+                .filter(page -> page.scope().equals(scope))
+                .forEach(page -> page.publish(state, trust.credentials().isSecure()));
+          });
     } catch (StatusRuntimeException startingOrBusy) {
-      return previous;
+      // The next update catches up.
     } catch (RuntimeException e) {
       // An uncaught exception would stop the updates for all pages permanently.
       LOG.warn("failed to read the state for the status page", e);
-      return null;
+      readers.clear();
     }
   }
 

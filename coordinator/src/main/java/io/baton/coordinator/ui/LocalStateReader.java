@@ -1,6 +1,7 @@
 package io.baton.coordinator.ui;
 
 import io.baton.coordinator.rpc.InProcessApi;
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GetStatusRequest;
@@ -31,8 +32,10 @@ final class LocalStateReader {
   static final int PAGE_SIZE = 200;
 
   private final InProcessApi api;
+  private final GroupScope scope;
 
-  LocalStateReader(InProcessApi api) {
+  LocalStateReader(InProcessApi api, GroupScope scope) {
+    this.scope = scope;
     this.api = api;
   }
 
@@ -123,6 +126,6 @@ final class LocalStateReader {
   }
 
   private <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
-    return ApiTimeouts.await(api.callAsCoordinator(method, request));
+    return ApiTimeouts.await(api.callAsCoordinator(scope, method, request));
   }
 }

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * Everything that the status page shows at one point in time, as JSON. All streams share one
- * instance, so it must not be modified.
+ * Everything that the status page shows at one point in time, as JSON. All streams with the same
+ * scope share one instance, so it must not be modified.
  *
  * @param rows the group rows by group name
  * @param handovers the handovers by revision

@@ -1,10 +1,12 @@
 package io.baton.coordinator.ui;
 
 import io.baton.coordinator.rpc.InProcessApi;
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.HelloResponse;
 import io.baton.proto.v1.JobRecord;
+import io.baton.proto.v1.ListCoordinatorsResponse;
 import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.Member;
 import io.grpc.Status;
@@ -21,10 +23,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Builds successive {@link PageState}s, which all subscribers share. It follows the history to find
- * the groups that have changed and reads only those again. It also rereads all groups periodically,
- * to pick up changes that have no event, such as the successful run of a job. Not thread-safe;
- * calls block.
+ * Builds successive {@link PageState}s, which all subscribers with the same scope share. It follows
+ * the history to find the groups that have changed and reads only those again. It also rereads all
+ * groups periodically, to pick up changes that have no event, such as the successful run of a job.
+ * Not thread-safe; calls block.
  */
 final class PageStateReader {
   /** The number of changed groups above which it is cheaper to read all groups. */
@@ -36,7 +38,7 @@ final class PageStateReader {
   private static final long MAX_FULL_READ_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final LocalStateReader reader;
-  private final LeaderForwarder leader;
+
   private final RecentHandovers handovers;
   private final Set<String> changed = new HashSet<>();
   private SortedMap<String, String> rows = new TreeMap<>();
@@ -44,16 +46,15 @@ final class PageStateReader {
   private long processedRevision;
   private long fullReadDueNanos = System.nanoTime();
 
-  PageStateReader(InProcessApi api, LeaderForwarder leader) {
-    this.reader = new LocalStateReader(api);
-    this.leader = leader;
-    this.processedRevision = leader.hello().getRevision();
+  PageStateReader(InProcessApi api, GroupScope scope, long revision) {
+    this.reader = new LocalStateReader(api, scope);
+
+    this.processedRevision = revision;
     this.handovers = new RecentHandovers(processedRevision);
   }
 
   /** Returns the current state. If a call fails, the next one catches up. */
-  PageState next() {
-    HelloResponse own = leader.hello();
+  PageState next(HelloResponse own, ListCoordinatorsResponse coordinators) {
     processEventsUpTo(own.getRevision());
     if (changed.size() > MAX_INCREMENTAL_GROUPS || System.nanoTime() - fullReadDueNanos >= 0) {
       readAll();
@@ -63,8 +64,7 @@ final class PageStateReader {
     }
     changed.clear();
     handovers.readOlder(reader);
-    String cluster =
-        PageJson.cluster(own, status, leader.coordinators(own), System.currentTimeMillis());
+    String cluster = PageJson.cluster(own, status, coordinators, System.currentTimeMillis());
     return new PageState(
         cluster, rows, handovers.copy(), silentMillis(), handovers.isFullyLoaded());
   }

@@ -1,6 +1,7 @@
 package io.baton.coordinator.ui;
 
 import io.baton.coordinator.rpc.InProcessApi.ViewerPermit;
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.http.ResponseStream;
 import io.grpc.Status;
 import java.util.Iterator;
@@ -23,6 +24,10 @@ final class SseSubscriber {
     this.pass = pass;
     this.output = output;
     this.writer = writer;
+  }
+
+  GroupScope scope() {
+    return pass.scope();
   }
 
   /**

@@ -58,7 +58,7 @@ public final class StatusPage implements Route, AutoCloseable {
     this.crossSiteProtection = new CrossSiteProtection(hostNames);
     LeaderForwarder leader = new LeaderForwarder(api, peers, trust);
     this.apiHandler = Suppliers.memoize(() -> new PageApiHandler(api, leader));
-    this.feed = new LiveFeed(() -> new PageStateReader(api, leader), trust);
+    this.feed = new LiveFeed(api, leader, trust);
     workers.allowCoreThreadTimeOut(true);
   }
 

@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.query.EventQueries;
 import io.baton.coordinator.rpc.query.LocalRead;
 import io.baton.coordinator.state.command.AgentCommand;
@@ -104,6 +105,8 @@ class RetainedHistoryTest {
 
   private ListEventsResponse page(ListEventsRequest.Builder request) {
     return LocalRead.of(
-        api, EventQueries.list(request.build()), ListEventsResponse.getDefaultInstance());
+        api,
+        EventQueries.list(request.build(), GroupScope.ALL),
+        ListEventsResponse.getDefaultInstance());
   }
 }

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Converts a scalar protobuf field to and from its text in a group file. The field's name
@@ -134,6 +135,19 @@ final class WireField {
       return "";
     }
     return text(parent.getField(last()));
+  }
+
+  /** Returns the value without YAML quoting, or empty if the field is not set. */
+  Optional<String> plainText(MessageOrBuilder message) {
+    Object value = message;
+    for (FieldDescriptor field : path) {
+      MessageOrBuilder parent = (MessageOrBuilder) value;
+      if (!parent.hasField(field)) {
+        return Optional.empty();
+      }
+      value = parent.getField(field);
+    }
+    return Optional.of(value instanceof String string ? string : text(value));
   }
 
   private String text(Object value) {

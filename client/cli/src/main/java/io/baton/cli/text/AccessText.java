@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.proto.v1.AccessRole;
 import io.baton.proto.v1.Account;
 import io.baton.proto.v1.GetAccessResponse;
 import java.util.Locale;
@@ -29,10 +30,14 @@ public final class AccessText {
                 .text(
                     "MEMBERS",
                     a ->
-                        a.getMembers().isEmpty() && a.getGroupsCount() > 0
+                        a.getMembers().isEmpty() && a.getRole() == AccessRole.ACCESS_ROLE_AGENT
                             ? "itself"
                             : a.getMembers())
-                .text("GROUPS", a -> String.join(", ", a.getGroupsList()))
+                .text(
+                    "GROUPS",
+                    a ->
+                        String.join(", ", a.getGroupsList())
+                            + (a.getCreateGroups() ? " (may create)" : ""))
                 .render(access.getAccountsList(), display);
   }
 }

@@ -53,6 +53,11 @@ public final class ClusterStatusText {
   private String screen() {
     StringBuilder text = new StringBuilder(clusterLine(status, responding)).append("\n\n");
     text.append(coordinators()).append('\n');
+    if (status.getLimitedToGroupsCount() > 0) {
+      text.append("\nThis account is limited to the groups ")
+          .append(String.join(", ", status.getLimitedToGroupsList()))
+          .append(".\n");
+    }
     for (Group group : status.getGroupsList()) {
       text.append('\n').append(groupLine(group)).append('\n');
       String withheld = WithheldText.text(group);

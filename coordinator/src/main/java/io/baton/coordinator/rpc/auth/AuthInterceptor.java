@@ -39,6 +39,7 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
   private static final Attributes.Key<ConnectionState> CONNECTION_STATE =
       Attributes.Key.create("baton-visit");
   private static final Context.Key<Caller> CALLER = Context.key("baton-caller");
+  private static final Context.Key<Supplier<GroupScope>> SCOPE = Context.key("baton-scope");
 
   /**
    * The limit on open calls for an unauthenticated client when authentication is required. Such a
@@ -101,6 +102,21 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     return Objects.requireNonNull(CALLER.get());
   }
 
+  /** Returns the groups that the caller of the gRPC method on the current thread may see. */
+  public static GroupScope scope() {
+    return liveScope().get();
+  }
+
+  /** Like {@link #scope}, but for a stream: the supplier follows changes of the accounts. */
+  public static Supplier<GroupScope> liveScope() {
+    return Objects.requireNonNull(SCOPE.get());
+  }
+
+  /** Returns the context for a call that this coordinator makes to itself. */
+  public static Context contextWith(GroupScope scope) {
+    return Context.current().withValue(SCOPE, () -> scope);
+  }
+
   /**
    * Counts a new connection against the limit of its address. An exception from this method closes
    * the connection.
@@ -144,7 +160,10 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
       AuthorizedCall<Q, A> authorizedCall = new AuthorizedCall<>(call, this, caller);
       return authorizedCall.wrapListener(
           Contexts.interceptCall(
-              Context.current().withValue(CALLER, caller), authorizedCall, headers, next),
+              Context.current().withValues(CALLER, caller, SCOPE, authorizedCall::scope),
+              authorizedCall,
+              headers,
+              next),
           () -> quotas.endCall(client));
     } catch (StatusRuntimeException rejection) {
       GrpcErrors.close(call, rejection);
@@ -255,9 +274,9 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
         access(), new Caller(name, "", trust.isCoordinator(name), ""));
   }
 
-  /** Returns whether a client with a certificate for the given name may read all groups. */
-  public boolean canView(String name) {
-    return Permissions.canView(access(), new Caller(name, "", trust.isCoordinator(name), ""));
+  /** Returns the groups that a client with a certificate for the given name may see. */
+  public GroupScope scopeOf(String name) {
+    return GroupScope.of(access(), new Caller(name, "", trust.isCoordinator(name), ""));
   }
 
   /**

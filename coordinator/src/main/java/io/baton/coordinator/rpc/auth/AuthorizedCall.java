@@ -28,6 +28,7 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
   private final Caller caller;
   private @Nullable Object firstRequest;
   private @Nullable AccessControl checkedAccess;
+  private GroupScope scope = GroupScope.NONE;
   private boolean denied;
   private boolean closed;
 
@@ -76,6 +77,11 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     };
   }
 
+  /** Returns the groups that the caller may see under the current accounts. */
+  synchronized GroupScope scope() {
+    return checkAuthorized() ? scope : GroupScope.NONE;
+  }
+
   private synchronized boolean isDenied() {
     return denied;
   }
@@ -93,6 +99,7 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     AccessControl now = auth.access();
     if (now != checkedAccess && firstRequest != null && !denied) {
       checkedAccess = now;
+      scope = GroupScope.of(now, caller);
       String method = getMethodDescriptor().getFullMethodName();
       Optional<ErrorDetail> why =
           Permissions.checkCall(

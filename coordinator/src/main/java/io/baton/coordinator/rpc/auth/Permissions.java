@@ -9,6 +9,7 @@ import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.RaiseLevelRequest;
 import io.baton.proto.v1.WatchGroupRequest;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * The authorization rules of the gRPC API. A method that is not listed here requires the admin
- * role. All methods are pure functions.
+ * role. {@link RequestedGroups} has the rules for accounts that are limited to groups. All methods
+ * are pure functions.
  */
 public final class Permissions {
   private static final String PEERS = "baton.internal.v1.Peer/";
@@ -138,9 +140,15 @@ public final class Permissions {
         .isEmpty();
   }
 
-  /** Returns whether the caller may read all groups. */
-  static boolean canView(AccessControl access, Caller caller) {
-    return checkCall(access, true, caller, ADMIN + "ListGroups", "").isEmpty();
+  /** Returns whether the caller is authenticated, and is an operator of the groups that it sees. */
+  public static boolean canOperate(AccessControl access, Caller caller) {
+    return caller.isAuthenticated()
+        && (caller.coordinator()
+            || !access.enforced()
+            || caller
+                .account(access)
+                .filter(account -> account.role().includes(Account.Role.OPERATOR))
+                .isPresent());
   }
 
   private static Optional<ErrorDetail> checkRole(
@@ -152,16 +160,35 @@ public final class Permissions {
         request instanceof RaiseLevelRequest raise && raise.getValidateOnly()
             ? Account.Role.VIEWER
             : REQUIRED_ROLES.getOrDefault(method, Account.Role.ADMIN);
-    return ALLOWED_FOR_ANY_ROLE.contains(method)
-            || method.startsWith("grpc.health.")
-            || account.role().includes(needed)
-        ? Optional.empty()
+    if (ALLOWED_FOR_ANY_ROLE.contains(method) || method.startsWith("grpc.health.")) {
+      return Optional.empty();
+    }
+    return account.role().includes(needed)
+        ? checkGroupLimit(caller, account, method, request)
         : denied(
             caller.name()
                 + " has the role "
                 + account.role().label()
                 + ", but this request requires the role "
                 + needed.label());
+  }
+
+  private static Optional<ErrorDetail> checkGroupLimit(
+      Caller caller, Account account, String method, Object request) {
+    if (!account.isLimitedToGroups()) {
+      return Optional.empty();
+    }
+    List<String> groups = RequestedGroups.of(method, request);
+    if (groups.contains(RequestedGroups.WHOLE_CLUSTER)) {
+      return denied(
+          caller.name()
+              + " is not authorized for the whole cluster, only for the groups "
+              + String.join(", ", account.groups())
+              + "; name one group in the request");
+    }
+    return groups.stream()
+        .flatMap(group -> checkGroup(caller, account, group).stream())
+        .findFirst();
   }
 
   /**

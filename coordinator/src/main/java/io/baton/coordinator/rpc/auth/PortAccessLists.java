@@ -33,7 +33,7 @@ public final class PortAccessLists {
             .toList();
     List<String> allowedPatterns =
         all.stream()
-            .filter(account -> account.role() != Account.Role.NONE)
+            .filter(PortAccessLists::allowsAnything)
             .map(Account::name)
             .filter(PortAccessLists::isPattern)
             .toList();
@@ -42,20 +42,34 @@ public final class PortAccessLists {
             all.stream()
                 .filter(
                     account ->
-                        account.role() != Account.Role.NONE
-                            || mayOverlap(account.name(), allowedPatterns)))
+                        allowsAnything(account) || mayOverlap(account.name(), allowedPatterns)))
         .toList();
   }
 
   private static Account reduceForAgent(Account account, List<String> groups) {
-    if (account.role().includes(Account.Role.VIEWER)) {
+    if (readsAll(account, groups)) {
       return roleOnlyAccount(account.name(), Account.Role.VIEWER);
     }
     List<String> shared =
         account.groups().stream().filter(group -> mayOverlap(group, groups)).toList();
+    if (account.isLimitedToGroups()) {
+      // Agents before 0.3.0 ignore a viewer's groups. Without a role, they deny the account.
+      return new Account(account.name(), Account.Role.NONE, shared, "", "");
+    }
     return shared.isEmpty()
         ? roleOnlyAccount(account.name(), Account.Role.NONE)
         : new Account(account.name(), account.role(), shared, account.members(), "");
+  }
+
+  /** A pattern that matches the text of another pattern matches all of that pattern's names. */
+  private static boolean readsAll(Account account, List<String> groups) {
+    return account.isLimitedToGroups()
+        ? !groups.isEmpty() && groups.stream().allMatch(account::covers)
+        : account.role().includes(Account.Role.VIEWER);
+  }
+
+  private static boolean allowsAnything(Account entry) {
+    return entry.role() != Account.Role.NONE || !entry.groups().isEmpty();
   }
 
   private static Account roleOnlyAccount(String name, Account.Role role) {

@@ -150,6 +150,36 @@ public final class SessionAuthorizer {
   }
 
   /**
+   * Checks whether the caller may create a group that it is authorized to join. Without access
+   * control it may, as it could through the admin service.
+   *
+   * @return the rejection, or null if it may
+   */
+  public Outcome.@Nullable Rejected checkCreate(String group) {
+    AccessControl access = auth.access();
+    if (!access.enforced() || caller.account(access).filter(Account::createGroups).isPresent()) {
+      return null;
+    }
+    Outcome.Rejected why =
+        new Outcome.Rejected(
+            Outcome.Code.DENIED,
+            "",
+            caller.name()
+                + " is not authorized to create groups; create the group with baton apply, or"
+                + " grant the account --create-groups");
+    var unused = auth.reject(caller, "create " + group, GrpcErrors.detail(why));
+    return why;
+  }
+
+  /** Returns the name under which the history records a change that a member requests. */
+  public String actorName(String member) {
+    if (!auth.trust().credentials().isSecure()) {
+      return member;
+    }
+    return (caller.isAuthenticated() ? caller.displayName() : "unproven") + " as " + member;
+  }
+
+  /**
    * Writes an allowed join to the audit log. Repeated attempts are skipped, since an agent retries
    * while it waits for its group to be created or for its predecessor's session to end.
    */

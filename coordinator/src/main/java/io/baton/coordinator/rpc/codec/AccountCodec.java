@@ -36,11 +36,15 @@ public final class AccountCodec {
         "name",
         "must be 1 to 253 printable ASCII characters");
     require(
-        agent == (wire.getGroupsCount() > 0),
+        !agent || wire.getGroupsCount() > 0,
         "groups",
-        agent
-            ? "the role agent requires at least one group; use '*' for all groups"
-            : "can be set only for the role agent");
+        "the role agent requires at least one group; use '*' for all groups");
+    require(
+        wire.getGroupsCount() == 0 || (role != Account.Role.ADMIN && role != Account.Role.NONE),
+        "groups",
+        "can be set only for the roles agent, viewer and operator");
+    require(
+        agent || !wire.getCreateGroups(), "create_groups", "can be set only for the role agent");
     require(
         wire.getGroupsCount() <= MAX_GROUPS,
         "groups",
@@ -63,7 +67,12 @@ public final class AccountCodec {
         "name",
         "must not be a pattern if the account has a token");
     return new Account(
-        wire.getName(), role, wire.getGroupsList(), wire.getMembers(), wire.getTokenHash());
+        wire.getName(),
+        role,
+        wire.getGroupsList(),
+        wire.getMembers(),
+        wire.getTokenHash(),
+        wire.getCreateGroups());
   }
 
   private static Account.Role role(AccessRole role) {
@@ -90,6 +99,7 @@ public final class AccountCodec {
         .setRole(AccessRole.valueOf("ACCESS_ROLE_" + account.role().name()))
         .addAllGroups(account.groups())
         .setMembers(account.members())
+        .setCreateGroups(account.createGroups())
         .setTokenHash(
             account
                 .tokenHash()

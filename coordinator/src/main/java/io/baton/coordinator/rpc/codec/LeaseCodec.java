@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc.codec;
 
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.Actor;
@@ -14,9 +15,11 @@ import io.baton.proto.v1.PendingRelease;
 /** Encodes leases for the admin API. An instance serves one query, on the core thread. */
 public final class LeaseCodec {
   private final StateView view;
+  private final GroupScope scope;
   private final HostDrainOrder hostDrains;
 
-  public LeaseCodec(StateView view) {
+  public LeaseCodec(StateView view, GroupScope scope) {
+    this.scope = scope;
     this.view = view;
     this.hostDrains = new HostDrainOrder(view.state());
   }
@@ -46,7 +49,7 @@ public final class LeaseCodec {
     }
     String before = hostDrains.waitsFor(group, lease);
     if (before != null) {
-      wire.setDrainWaitsFor(before);
+      wire.setDrainWaitsFor(scope.redact(before));
     }
     Member holder = group.holder(lease);
     return holder == null ? wire.build() : wire.setAddress(holder.address()).build();

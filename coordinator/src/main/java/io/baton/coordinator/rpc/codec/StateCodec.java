@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc.codec;
 
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
@@ -34,9 +35,9 @@ public final class StateCodec {
   private final LeaseCodec leases;
   private final long safeTtlMillis;
 
-  public StateCodec(StateView view, long safeTtlMillis) {
+  public StateCodec(StateView view, long safeTtlMillis, GroupScope scope) {
     this.view = view;
-    this.leases = new LeaseCodec(view);
+    this.leases = new LeaseCodec(view, scope);
     this.safeTtlMillis = safeTtlMillis;
   }
 

@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc.query;
 
 import io.baton.coordinator.rpc.CoordinatorIdentity;
 import io.baton.coordinator.rpc.GrpcErrors;
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.AgentMessageCodec;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.StateCodec;
@@ -18,8 +19,10 @@ import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.HelloResponse;
 import io.baton.proto.v1.ListCoordinatorsResponse;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -71,11 +74,11 @@ public final class ClusterQueries {
         .build();
   }
 
-  public Function<StateView, GetStatusResponse> status(GetStatusRequest request) {
-    return view -> status(view, request);
+  public Function<StateView, GetStatusResponse> status(GetStatusRequest request, GroupScope scope) {
+    return view -> status(view, request, scope);
   }
 
-  private GetStatusResponse status(StateView view, GetStatusRequest request) {
+  private GetStatusResponse status(StateView view, GetStatusRequest request, GroupScope scope) {
     ClusterState state = view.state();
     LogStatus log = view.log();
     GetStatusResponse.Builder status =
@@ -91,12 +94,13 @@ public final class ClusterQueries {
             .addAllCoordinators(coordinators(view))
             .setAnsweredBy(identity.coordinatorId())
             .setLocal(request.getLocal())
-            .setSessions(state.sessions().size())
+            .setSessions(countSessions(state, scope))
+            .addAllLimitedToGroups(scope.patterns())
             .setAppliedIndex(log.appliedIndex())
             .setReadOnly(view.readOnly())
             .addAllDrainedHosts(state.hostDrains().keySet())
             .setFeatureLevel(state.cluster().featureLevel())
-            .setGroupsOfOldCopy(countRolledBackGroups(state))
+            .setGroupsOfOldCopy(countRolledBackGroups(state, scope))
             .setLatestLevel(FeatureLevel.LATEST);
     if (request.getLocal() && log.leaderId().isEmpty()) {
       status.setKnownAtMillis(view.knownAtMillis());
@@ -109,23 +113,35 @@ public final class ClusterQueries {
       status.setStateHash(stateHash.apply(state));
     }
     if (!request.getWithoutGroups()) {
-      addGroups(view, status);
+      addGroups(view, scope, status);
     }
     return status.build();
   }
 
+  private static int countSessions(ClusterState state, GroupScope scope) {
+    if (!scope.limited()) {
+      return state.sessions().size();
+    }
+    Set<Long> sessions = new HashSet<>();
+    for (Group group : scope.select(state.groups(), "")) {
+      presentMembers(group).map(Member::session).forEach(sessions::add);
+    }
+    return sessions.size();
+  }
+
   /** Returns the number of groups that grant no leases because their data was rolled back. */
-  private static int countRolledBackGroups(ClusterState state) {
+  private static int countRolledBackGroups(ClusterState state, GroupScope scope) {
     return (int)
         state.pendingDelays().stream()
             .filter(delay -> delay.kind() == PendingDelay.Kind.OLD_COPY && !delay.group().isEmpty())
+            .filter(delay -> scope.covers(delay.group()))
             .count();
   }
 
-  private void addGroups(StateView view, GetStatusResponse.Builder status) {
-    StateCodec codec = new StateCodec(view, identity.safeTtlMillis());
+  private void addGroups(StateView view, GroupScope scope, GetStatusResponse.Builder status) {
+    StateCodec codec = new StateCodec(view, identity.safeTtlMillis(), scope);
     int omitted = 0;
-    for (Group group : view.state().groups().values()) {
+    for (Group group : scope.select(view.state().groups(), "")) {
       if (status.getGroupsCount() < FieldValidation.MAX_PAGE) {
         status.addGroups(codec.encode(group));
       }

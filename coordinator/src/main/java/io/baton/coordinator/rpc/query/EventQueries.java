@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc.query;
 
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.EventCodec;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.service.StateView;
@@ -20,13 +21,14 @@ public final class EventQueries {
 
   private EventQueries() {}
 
-  public static Function<StateView, ListEventsResponse> list(ListEventsRequest request) {
+  public static Function<StateView, ListEventsResponse> list(
+      ListEventsRequest request, GroupScope scope) {
     String group = FieldValidation.nameOrEmpty("group", request.getGroup());
     int limit = FieldValidation.limit("limit", request.getLimit());
     long from = FieldValidation.number("from_revision", request.getFromRevision());
     return request.getNewestFirst()
-        ? view -> newestFirst(view, group, from == 0 ? Long.MAX_VALUE : from, limit)
-        : view -> oldestFirst(view, group, from, limit);
+        ? view -> newestFirst(view, scope, group, from == 0 ? Long.MAX_VALUE : from, limit)
+        : view -> oldestFirst(view, scope, group, from, limit);
   }
 
   /**
@@ -34,8 +36,8 @@ public final class EventQueries {
    * is available.
    */
   private static ListEventsResponse oldestFirst(
-      StateView view, String group, long from, int limit) {
-    ListEventsResponse.Builder page = page(view, group);
+      StateView view, GroupScope scope, String group, long from, int limit) {
+    ListEventsResponse.Builder page = page(view, scope, group);
     long compacted = view.state().cluster().compactedRevision();
     if (from <= compacted) {
       List<HistoryEvent> retained =
@@ -43,24 +45,24 @@ public final class EventQueries {
               .filter(event -> event.revision() <= compacted)
               .toList();
       if (!retained.isEmpty()) {
-        return page.setNextRevision(fillPage(retained, group, limit, page) + 1).build();
+        return page.setNextRevision(fillPage(retained, scope, group, limit, page) + 1).build();
       }
     }
     List<HistoryEvent> scanned = view.store().eventsFrom(from, FieldValidation.MAX_PAGE);
-    long last = fillPage(scanned, group, limit, page);
+    long last = fillPage(scanned, scope, group, limit, page);
     long next = last == 0 || last >= view.state().revision() ? 0 : last + 1;
     return page.setNextRevision(next).build();
   }
 
   private static ListEventsResponse newestFirst(
-      StateView view, String group, long from, int limit) {
-    ListEventsResponse.Builder page = page(view, group);
+      StateView view, GroupScope scope, String group, long from, int limit) {
+    ListEventsResponse.Builder page = page(view, scope, group);
     long compacted = view.state().cluster().compactedRevision();
     List<HistoryEvent> scanned =
         from > compacted
             ? view.store().eventsBackFrom(from, FieldValidation.MAX_PAGE)
             : view.store().retainedBackFrom(group, from, FieldValidation.MAX_PAGE);
-    long last = fillPage(scanned, group, limit, page);
+    long last = fillPage(scanned, scope, group, limit, page);
     long next = last == 0 ? Math.min(from - 1, compacted) : last - 1;
     return page.setNextRevision(next > compacted ? next : newestRetainedRevision(view, group, next))
         .build();
@@ -79,13 +81,14 @@ public final class EventQueries {
             .orElse(0);
   }
 
-  private static ListEventsResponse.Builder page(StateView view, String group) {
+  private static ListEventsResponse.Builder page(StateView view, GroupScope scope, String group) {
     return ListEventsResponse.newBuilder()
         .setRevision(view.state().revision())
         .setCompactedRevision(view.state().cluster().compactedRevision())
         .setLastingRevision(
             view.state().historyRetentions().values().stream()
                 .filter(retention -> group.isEmpty() || group.equals(retention.group()))
+                .filter(retention -> retention.group().isEmpty() || scope.covers(retention.group()))
                 .mapToLong(retention -> retention.oldest().revision())
                 .min()
                 .orElse(0));
@@ -97,7 +100,11 @@ public final class EventQueries {
    * @return the revision of the last event that was scanned, or 0 if there was none
    */
   static long fillPage(
-      List<HistoryEvent> scanned, String group, int limit, ListEventsResponse.Builder page) {
+      List<HistoryEvent> scanned,
+      GroupScope scope,
+      String group,
+      int limit,
+      ListEventsResponse.Builder page) {
     long last = 0;
     int bytes = 0;
     for (HistoryEvent event : scanned) {
@@ -105,7 +112,7 @@ public final class EventQueries {
         break;
       }
       last = event.revision();
-      if (group.isEmpty() || group.equals(event.group())) {
+      if ((group.isEmpty() || group.equals(event.group())) && scope.covers(event)) {
         Event encoded = EventCodec.encode(event);
         bytes += encoded.getSerializedSize();
         page.addEvents(encoded);

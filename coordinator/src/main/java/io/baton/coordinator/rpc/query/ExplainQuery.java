@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc.query;
 
 import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.coordinator.rpc.UnaryResponse;
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.EventCodec;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.LeaseCodec;
@@ -46,12 +47,13 @@ public final class ExplainQuery {
     }
   }
 
-  public static Function<StateView, Result> of(ExplainRequest request) {
+  public static Function<StateView, Result> of(ExplainRequest request, GroupScope scope) {
     String group = FieldValidation.name("group", request.getGroup());
     int slot = FieldValidation.number("slot", request.getSlot());
     long atRevision = FieldValidation.number("at_revision", request.getAtRevision());
     return atRevision == 0
-        ? view -> Result.of(explainCurrent(view, group, slot), () -> noSlot(view, group, slot))
+        ? view ->
+            Result.of(explainCurrent(view, scope, group, slot), () -> noSlot(view, group, slot))
         : view ->
             Result.of(
                 explainPast(view, group, atRevision), () -> noDecision(view, group, atRevision));
@@ -109,7 +111,8 @@ public final class ExplainQuery {
     return new Outcome.Rejected(Outcome.Code.NOT_FOUND, field, message);
   }
 
-  private static Optional<ExplainResponse> explainCurrent(StateView view, String group, int slot) {
+  private static Optional<ExplainResponse> explainCurrent(
+      StateView view, GroupScope scope, String group, int slot) {
     return PlacementExplanation.of(view.state(), group, slot)
         .map(
             explanation -> {
@@ -119,7 +122,7 @@ public final class ExplainQuery {
                       .setHolder(explanation.holder())
                       .setEpoch(explanation.epoch())
                       .setChosen(explanation.chosen());
-              lease(view, group, explanation.slot()).ifPresent(response::setLease);
+              lease(view, scope, group, explanation.slot()).ifPresent(response::setLease);
               ReplicationCodec.encode(view.state().requireGroup(group))
                   .ifPresent(response::setReplication);
               FailoverRule heldBack = explanation.heldBack();
@@ -129,16 +132,17 @@ public final class ExplainQuery {
               String before = explanation.waitsFor();
               if (before != null) {
                 FailoverRule rule = FailoverRule.NOT_ITS_TURN;
-                response.putRules(rule.name(), rule.text() + " (" + before + ")");
+                response.putRules(rule.name(), rule.text() + " (" + scope.redact(before) + ")");
               }
               return response.build();
             });
   }
 
-  private static Optional<io.baton.proto.v1.Lease> lease(StateView view, String name, int slot) {
+  private static Optional<io.baton.proto.v1.Lease> lease(
+      StateView view, GroupScope scope, String name, int slot) {
     Group group = Objects.requireNonNull(view.state().group(name));
     return Optional.ofNullable(group.lease(slot))
-        .map(lease -> new LeaseCodec(view).encode(group, lease));
+        .map(lease -> new LeaseCodec(view, scope).encode(group, lease));
   }
 
   private static Optional<ExplainResponse> explainPast(

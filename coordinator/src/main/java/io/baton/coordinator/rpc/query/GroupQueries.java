@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc.query;
 
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.SpecCodec;
 import io.baton.coordinator.rpc.codec.SpecWarnings;
@@ -19,8 +20,10 @@ import java.util.function.Function;
  */
 public final class GroupQueries {
   private final long safeTtlMillis;
+  private final GroupScope scope;
 
-  public GroupQueries(long safeTtlMillis) {
+  public GroupQueries(long safeTtlMillis, GroupScope scope) {
+    this.scope = scope;
     this.safeTtlMillis = safeTtlMillis;
   }
 
@@ -31,10 +34,10 @@ public final class GroupQueries {
   }
 
   private ListGroupsResponse list(StateView view, String after, int limit) {
-    StateCodec codec = new StateCodec(view, safeTtlMillis);
+    StateCodec codec = new StateCodec(view, safeTtlMillis, scope);
     ListGroupsResponse.Builder page =
         ListGroupsResponse.newBuilder().setRevision(view.state().revision());
-    for (Group group : view.state().groups().tailMap(after).values()) {
+    for (Group group : scope.select(view.state().groups(), after)) {
       if (group.info().name().equals(after)) {
         continue;
       }
@@ -63,7 +66,7 @@ public final class GroupQueries {
   /** Returns the encoded group, or empty if it does not exist. */
   public Optional<io.baton.proto.v1.Group> find(StateView view, String name) {
     return Optional.ofNullable(view.state().group(name))
-        .map(new StateCodec(view, safeTtlMillis)::encode);
+        .map(new StateCodec(view, safeTtlMillis, scope)::encode);
   }
 
   /**

@@ -1,8 +1,8 @@
 package io.baton.coordinator.rpc.query;
 
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.Group;
-import java.util.Collection;
 import java.util.List;
 
 /** Selects the groups to scan for one page of a list query. */
@@ -10,12 +10,12 @@ final class GroupRange {
   private GroupRange() {}
 
   /**
-   * Returns the groups in name order, starting at {@code from} inclusive. If {@code only} is not
-   * empty, the result is restricted to the group with that name.
+   * Returns the visible groups in name order, starting at {@code from} inclusive. If {@code only}
+   * is not empty, the result is restricted to the group with that name.
    */
-  static Collection<Group> of(StateView view, String only, String from) {
+  static Iterable<Group> of(StateView view, GroupScope scope, String only, String from) {
     if (only.isEmpty()) {
-      return view.state().groups().tailMap(from).values();
+      return scope.select(view.state().groups(), from);
     }
     Group group = view.state().group(only);
     return group == null || only.compareTo(from) < 0 ? List.of() : List.of(group);

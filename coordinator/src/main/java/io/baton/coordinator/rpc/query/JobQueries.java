@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc.query;
 
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.JobCodec;
 import io.baton.coordinator.service.StateView;
@@ -19,22 +20,23 @@ public final class JobQueries {
    * Returns a query for one page of records. Its result is empty if the requested group does not
    * exist.
    */
-  public static Function<StateView, Optional<ListJobsResponse>> list(ListJobsRequest request) {
+  public static Function<StateView, Optional<ListJobsResponse>> list(
+      ListJobsRequest request, GroupScope scope) {
     String only = FieldValidation.nameOrEmpty("group", request.getGroup());
     int limit = FieldValidation.limit(request.getPage());
     PageToken after = PageToken.parseWithAnyKey(request.getPage().getToken());
     return view ->
         only.isEmpty() || view.state().group(only) != null
-            ? Optional.of(list(view, request, after, limit))
+            ? Optional.of(list(view, scope, request, after, limit))
             : Optional.empty();
   }
 
   private static ListJobsResponse list(
-      StateView view, ListJobsRequest request, PageToken after, int limit) {
+      StateView view, GroupScope scope, ListJobsRequest request, PageToken after, int limit) {
     JobTable jobs = view.state().jobs();
     ListJobsResponse.Builder page =
         ListJobsResponse.newBuilder().setRevision(view.state().revision());
-    for (Group each : GroupRange.of(view, request.getGroup(), after.group())) {
+    for (Group each : GroupRange.of(view, scope, request.getGroup(), after.group())) {
       String group = each.info().name();
       JobTable.Count count = jobs.count(group);
       if (request.getOnlyProblems()

@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc.query;
 
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.LeaseCodec;
 import io.baton.coordinator.service.StateView;
@@ -18,23 +19,24 @@ public final class LeaseQueries {
    * Returns a query for one page of leases. Its result is empty if the requested group does not
    * exist.
    */
-  public Function<StateView, Optional<ListLeasesResponse>> list(ListLeasesRequest request) {
+  public Function<StateView, Optional<ListLeasesResponse>> list(
+      ListLeasesRequest request, GroupScope scope) {
     String only = FieldValidation.nameOrEmpty("group", request.getGroup());
     int limit = FieldValidation.limit(request.getPage());
     PageToken after = PageToken.parse(request.getPage().getToken());
     int afterSlot = after.slot();
     return view ->
         only.isEmpty() || view.state().group(only) != null
-            ? Optional.of(list(view, only, after.group(), afterSlot, limit))
+            ? Optional.of(list(view, scope, only, after.group(), afterSlot, limit))
             : Optional.empty();
   }
 
   private ListLeasesResponse list(
-      StateView view, String only, String afterGroup, int afterSlot, int limit) {
-    LeaseCodec codec = new LeaseCodec(view);
+      StateView view, GroupScope scope, String only, String afterGroup, int afterSlot, int limit) {
+    LeaseCodec codec = new LeaseCodec(view, scope);
     ListLeasesResponse.Builder page =
         ListLeasesResponse.newBuilder().setRevision(view.state().revision());
-    for (Group group : GroupRange.of(view, only, afterGroup)) {
+    for (Group group : GroupRange.of(view, scope, only, afterGroup)) {
       String name = group.info().name();
       int fromSlot = name.equals(afterGroup) ? afterSlot + 1 : 0;
       for (Slot slot : group.slots().tailMap(fromSlot).values()) {

@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc.query;
 
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.InvalidRequestException;
 import io.baton.coordinator.service.StateView;
@@ -52,21 +53,22 @@ public final class LockQueries {
    * Returns a query for one page of claims. Its result is empty if the requested group does not
    * exist.
    */
-  public static Function<StateView, Optional<ListLocksResponse>> list(ListLocksRequest request) {
+  public static Function<StateView, Optional<ListLocksResponse>> list(
+      ListLocksRequest request, GroupScope scope) {
     String only = FieldValidation.nameOrEmpty("group", request.getGroup());
     int limit = FieldValidation.limit(request.getPage());
     ClaimPageToken after = ClaimPageToken.parse(request.getPage().getToken());
     return view ->
         only.isEmpty() || view.state().group(only) != null
-            ? Optional.of(list(view, only, after, limit))
+            ? Optional.of(list(view, scope, only, after, limit))
             : Optional.empty();
   }
 
   private static ListLocksResponse list(
-      StateView view, String only, ClaimPageToken after, int limit) {
+      StateView view, GroupScope scope, String only, ClaimPageToken after, int limit) {
     ClusterState state = view.state();
     ListLocksResponse.Builder page = ListLocksResponse.newBuilder().setRevision(state.revision());
-    for (Group each : GroupRange.of(view, only, after.group())) {
+    for (Group each : GroupRange.of(view, scope, only, after.group())) {
       String group = each.info().name();
       String from = group.equals(after.group()) ? after.name() : "";
       for (String name : state.locks().names(group).tailSet(from)) {

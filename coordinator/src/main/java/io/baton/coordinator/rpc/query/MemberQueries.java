@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc.query;
 
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.StateCodec;
 import io.baton.coordinator.service.StateView;
@@ -16,8 +17,10 @@ import java.util.function.Function;
 /** Lists present and gone members, ordered by group and id. */
 public final class MemberQueries {
   private final long safeTtlMillis;
+  private final GroupScope scope;
 
-  public MemberQueries(long safeTtlMillis) {
+  public MemberQueries(long safeTtlMillis, GroupScope scope) {
+    this.scope = scope;
     this.safeTtlMillis = safeTtlMillis;
   }
 
@@ -36,10 +39,10 @@ public final class MemberQueries {
   }
 
   private ListMembersResponse list(StateView view, String only, PageToken after, int limit) {
-    StateCodec codec = new StateCodec(view, safeTtlMillis);
+    StateCodec codec = new StateCodec(view, safeTtlMillis, scope);
     ListMembersResponse.Builder page =
         ListMembersResponse.newBuilder().setRevision(view.state().revision());
-    for (Group group : GroupRange.of(view, only, after.fromGroup())) {
+    for (Group group : GroupRange.of(view, scope, only, after.fromGroup())) {
       String name = group.info().name();
       Function<Member, io.baton.proto.v1.Member> encoded = codec.members(group);
       String afterId = name.equals(after.group()) ? after.key() : "";

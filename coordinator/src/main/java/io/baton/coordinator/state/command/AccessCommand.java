@@ -24,6 +24,13 @@ public sealed interface AccessCommand extends Command {
    */
   record GrantAccess(Account account) implements AccessCommand {
     @Override
+    public int neededLevel() {
+      return account.isLimitedToGroups() || account.createGroups()
+          ? FeatureLevel.THIRD
+          : FeatureLevel.SECOND;
+    }
+
+    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.grant(this);
     }

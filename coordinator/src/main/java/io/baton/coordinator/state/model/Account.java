@@ -8,16 +8,28 @@ import java.util.Locale;
  * The permissions of the callers that authenticate under a name.
  *
  * @param name the name, or a {@link NamePattern} that matches several names
- * @param groups for an agent, the patterns of the groups that it may use
+ * @param groups for an agent, the patterns of the groups that it may use; for a viewer or an
+ *     operator, those to which the role is limited, or empty for the whole cluster
  * @param members for an agent, the pattern of the member ids that it may use; if empty, the member
  *     id must equal the authenticated name
  * @param tokenHash the hash of the token that authenticates the name, or empty if only a
  *     certificate is accepted
+ * @param createGroups for an agent, whether it may create a missing group when it joins
  */
 public record Account(
-    String name, Role role, List<String> groups, String members, String tokenHash) {
+    String name,
+    Role role,
+    List<String> groups,
+    String members,
+    String tokenHash,
+    boolean createGroups) {
   public Account {
     groups = List.copyOf(groups);
+  }
+
+  /** Creates an account that may not create groups on join. */
+  public Account(String name, Role role, List<String> groups, String members, String tokenHash) {
+    this(name, role, groups, members, tokenHash, false);
   }
 
   /**
@@ -42,7 +54,12 @@ public record Account(
     }
   }
 
-  /** Returns whether the group matches one of this agent account's group patterns. */
+  /** Returns whether this is a viewer or an operator of some groups, not of the whole cluster. */
+  public boolean isLimitedToGroups() {
+    return role.includes(Role.VIEWER) && !groups.isEmpty();
+  }
+
+  /** Returns whether the group matches one of this account's group patterns. */
   public boolean covers(String group) {
     return NamePattern.anyMatches(groups, group);
   }
@@ -55,10 +72,13 @@ public record Account(
   }
 
   public boolean hasSamePermissions(Account other) {
-    return role == other.role && groups.equals(other.groups) && members.equals(other.members);
+    return role == other.role
+        && groups.equals(other.groups)
+        && members.equals(other.members)
+        && createGroups == other.createGroups;
   }
 
   public Account withToken(String hash) {
-    return new Account(name, role, groups, members, hash);
+    return new Account(name, role, groups, members, hash, createGroups);
   }
 }

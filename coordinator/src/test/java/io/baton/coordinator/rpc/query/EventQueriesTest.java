@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.proto.v1.ListEventsResponse;
@@ -38,7 +39,8 @@ class EventQueriesTest {
   void shortensAPageOfLargeEventsAndReturnsItsLastRevision() {
     ListEventsResponse.Builder page = ListEventsResponse.newBuilder();
 
-    long last = EventQueries.fillPage(events(1_000, "x".repeat(64_000)), "", 1_000, page);
+    long last =
+        EventQueries.fillPage(events(1_000, "x".repeat(64_000)), GroupScope.ALL, "", 1_000, page);
 
     assertThat(page.getEventsCount()).isBetween(2, 999);
     assertThat(page.getEvents(page.getEventsCount() - 1).getRevision()).isEqualTo(last);
@@ -49,7 +51,8 @@ class EventQueriesTest {
   void fillsAPageOfSmallEventsUpToTheLimit() {
     ListEventsResponse.Builder page = ListEventsResponse.newBuilder();
 
-    assertThat(EventQueries.fillPage(events(1_000, "x"), "", 500, page)).isEqualTo(500);
+    assertThat(EventQueries.fillPage(events(1_000, "x"), GroupScope.ALL, "", 500, page))
+        .isEqualTo(500);
     assertThat(page.getEventsCount()).isEqualTo(500);
   }
 }

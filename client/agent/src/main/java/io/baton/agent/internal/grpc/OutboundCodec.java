@@ -56,10 +56,13 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
   @Override
   public AgentMessage join(OutboundMessage.Join message) {
     MemberConfig member = message.member();
+    Join.Builder join = Join.newBuilder();
+    if (member.createGroup() != null) {
+      join.setCreateGroup(GroupSpecCodec.encode(member.createGroup()));
+    }
     return AgentMessage.newBuilder()
         .setJoin(
-            Join.newBuilder()
-                .setJoinId(message.joinId())
+            join.setJoinId(message.joinId())
                 .setGroup(member.group())
                 .setMember(member.member())
                 .setIncarnation(member.incarnation())

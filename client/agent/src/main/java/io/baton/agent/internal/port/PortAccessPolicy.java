@@ -13,11 +13,15 @@ public record PortAccessPolicy(String version, boolean enforced, List<Account> a
   /** Denies every caller. It applies until the cluster has sent a policy. */
   static final PortAccessPolicy DENY_ALL = new PortAccessPolicy("", true, List.of());
 
-  /** Returns whether the authenticated name may read the state of the group. */
+  /**
+   * Returns whether the authenticated name may read the state of the group. A viewer of only some
+   * of this agent's groups is listed with those groups, and without a role.
+   */
   boolean mayRead(String name, String group) {
     return allows(
         name,
-        account -> account.getRole() == AccessRole.ACCESS_ROLE_VIEWER || isAgent(account, group));
+        account ->
+            account.getRole() == AccessRole.ACCESS_ROLE_VIEWER || listsGroup(account, group));
   }
 
   /** Returns whether the authenticated name may act as the given member. */
@@ -41,8 +45,11 @@ public record PortAccessPolicy(String version, boolean enforced, List<Account> a
   }
 
   private static boolean isAgent(Account account, String group) {
-    return account.getRole() == AccessRole.ACCESS_ROLE_AGENT
-        && account.getGroupsList().stream().anyMatch(pattern -> matchesGlob(pattern, group));
+    return account.getRole() == AccessRole.ACCESS_ROLE_AGENT && listsGroup(account, group);
+  }
+
+  private static boolean listsGroup(Account account, String group) {
+    return account.getGroupsList().stream().anyMatch(pattern -> matchesGlob(pattern, group));
   }
 
   /**

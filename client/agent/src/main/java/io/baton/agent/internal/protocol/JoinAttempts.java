@@ -15,11 +15,11 @@ final class JoinAttempts {
    */
   private static final long JOIN_TIMEOUT = 10 * NanoTimes.SECOND;
 
-  private final MemberConfig config;
   private final CoreContext context;
   private final Backoff rejoinBackoff;
   private final Backoff rejectedBackoff;
   private final Backoff missingGroupBackoff;
+  private MemberConfig config;
   private @Nullable PendingJoin pending;
   private long nextAt = NanoTimes.DISTANT_PAST;
   private String problem = "";
@@ -61,6 +61,8 @@ final class JoinAttempts {
   }
 
   void onSucceeded() {
+    // A running member must not bring back a group that an operator deletes.
+    config = config.withoutCreateGroup();
     pending = null;
     rejoinBackoff.reset();
     rejectedBackoff.reset();
@@ -71,8 +73,13 @@ final class JoinAttempts {
 
   void refused(JoinRefused refused, long now) {
     nextAt = now + backoffFor(refused.reason()).next();
-    if (!problem.equals(refused.message())) {
-      problem = refused.message();
+    boolean ignored =
+        config.createGroup() != null && refused.reason() == JoinRefused.Reason.NOT_FOUND;
+    String message =
+        refused.message()
+            + (ignored ? " (coordinators before 0.3.0 cannot create a group on join)" : "");
+    if (!problem.equals(message)) {
+      problem = message;
       context.effects().reportProblem(config.group(), problem);
     }
   }

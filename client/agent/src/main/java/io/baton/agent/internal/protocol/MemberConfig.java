@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The identity and settings of the agent's member in one group.
@@ -20,6 +21,7 @@ import java.util.Map;
  *     cause, instead of one lease at a time
  * @param resyncs whether the member is SYNCING after its membership has ended, until its readiness
  *     is set again
+ * @param createGroup the settings with which to create the group if it is missing, or null
  */
 public record MemberConfig(
     String group,
@@ -32,9 +34,53 @@ public record MemberConfig(
     ReportedLocation site,
     Readiness readiness,
     boolean batched,
-    boolean resyncs) {
+    boolean resyncs,
+    @Nullable Map<String, String> createGroup) {
   public MemberConfig {
     deadIncarnations = List.copyOf(deadIncarnations);
     metadata = Collections.unmodifiableMap(new LinkedHashMap<>(metadata));
+  }
+
+  /** Creates the settings of a member that does not create its group. */
+  public MemberConfig(
+      String group,
+      String member,
+      String incarnation,
+      String directory,
+      List<String> deadIncarnations,
+      String address,
+      Map<String, String> metadata,
+      ReportedLocation site,
+      Readiness readiness,
+      boolean batched,
+      boolean resyncs) {
+    this(
+        group,
+        member,
+        incarnation,
+        directory,
+        deadIncarnations,
+        address,
+        metadata,
+        site,
+        readiness,
+        batched,
+        resyncs,
+        null);
+  }
+
+  MemberConfig withoutCreateGroup() {
+    return new MemberConfig(
+        group,
+        member,
+        incarnation,
+        directory,
+        deadIncarnations,
+        address,
+        metadata,
+        site,
+        readiness,
+        batched,
+        resyncs);
   }
 }

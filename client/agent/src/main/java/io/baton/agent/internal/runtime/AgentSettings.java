@@ -87,6 +87,7 @@ public record AgentSettings(
             Readiness.READY,
             false,
             HealthSettings.NONE,
+            null,
             null);
     return new AgentSettings(
         List.of(endpoint),

@@ -111,7 +111,8 @@ final class GroupRuntime {
         settings.site(),
         readinessEvaluator.evaluate().readiness(),
         settings.batched(),
-        settings.health().resync() != null);
+        settings.health().resync() != null,
+        settings.createGroup());
   }
 
   ActiveLeases active() {

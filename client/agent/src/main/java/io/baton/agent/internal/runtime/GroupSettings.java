@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param batched whether the listener takes several leases in one call
  * @param managed whether the program set SYNCING explicitly, and so manages readiness itself
  * @param replicatedService the service whose data the members replicate, or null
+ * @param createGroup the settings with which to create the group if it is missing, or null
  */
 public record GroupSettings(
     String group,
@@ -26,7 +27,8 @@ public record GroupSettings(
     Readiness readiness,
     boolean managed,
     HealthSettings health,
-    @Nullable ReplicatedService replicatedService) {
+    @Nullable ReplicatedService replicatedService,
+    @Nullable Map<String, String> createGroup) {
   public GroupSettings {
     metadata = Map.copyOf(metadata);
   }

@@ -14,7 +14,6 @@ import io.baton.tls.PrivateFile;
 import io.baton.tls.Tokens;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +45,15 @@ public final class AccessGrantCommand extends AccessChangeCommand {
       names = "--groups",
       split = ",",
       paramLabel = "PATTERN",
-      description = "Groups that an agent may join, such as 'jobs,mail-*'.")
-  List<String> groups = new ArrayList<>();
+      description =
+          "Groups that an agent may join, or to which a viewer or operator is limited, such as"
+              + " 'jobs,mail-*'.")
+  @Nullable List<String> groups;
+
+  @Option(
+      names = "--create-groups",
+      description = "Let an agent create a missing group when it joins, with its own settings.")
+  boolean createGroups;
 
   @Option(
       names = "--members",
@@ -74,13 +80,21 @@ public final class AccessGrantCommand extends AccessChangeCommand {
           ExitCode.USAGE,
           "'" + role + "' is not a valid role; use one of " + String.join(", ", ROLES));
     }
+    if (groups != null && groups.isEmpty()) {
+      throw new CommandFailure(ExitCode.USAGE, "--groups: expected at least one pattern");
+    }
     Account.Builder account =
         Account.newBuilder()
             .setName(name)
             .setRole(AccessRole.valueOf("ACCESS_ROLE_" + role.toUpperCase(Locale.ROOT)))
-            .addAllGroups(groups)
+            .addAllGroups(groups == null ? List.of() : groups)
+            .setCreateGroups(createGroups)
             .setMembers(members);
-    String text = name + " has the role " + role + ".";
+    String limit =
+        groups == null || account.getRole() == AccessRole.ACCESS_ROLE_AGENT
+            ? ""
+            : " for the groups " + String.join(", ", groups);
+    String text = name + " has the role " + role + limit + ".";
     return token == null
         ? printResult(change(cluster, ChangeAccessRequest.newBuilder().setGrant(account)), text)
         : printResult(

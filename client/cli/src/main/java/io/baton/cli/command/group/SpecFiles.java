@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads group files from disk or from standard input. */
-final class SpecFiles {
+public final class SpecFiles {
   private static final int MAX_BYTES = 16 << 20;
 
   private SpecFiles() {}
@@ -26,7 +26,7 @@ final class SpecFiles {
    * Reads the file, or standard input if the path is {@code -}. Throws a {@link CommandFailure}
    * with one line for each error.
    */
-  static List<GroupFile> read(String path, ProcessStreams streams) {
+  public static List<GroupFile> read(String path, ProcessStreams streams) {
     boolean piped = path.equals("-");
     String name = piped ? "stdin" : path;
     try (InputStream in = piped ? streams.in() : Files.newInputStream(Path.of(path))) {

@@ -106,8 +106,14 @@ public final class StatusCommand extends ClusterSubcommand {
     List<Group> named =
         status.getGroupsList().stream().filter(g -> g.getName().equals(group)).toList();
     if (named.isEmpty()) {
+      String limit =
+          status.getLimitedToGroupsCount() == 0
+              ? ""
+              : " among this account's groups ("
+                  + String.join(", ", status.getLimitedToGroupsList())
+                  + ")";
       throw new CommandFailure(
-          ExitCode.NOT_FOUND, "there is no group " + group + "; see: baton groups");
+          ExitCode.NOT_FOUND, "there is no group " + group + limit + "; see: baton groups");
     }
     List<Member> members =
         status.getMembersList().stream().filter(m -> m.getGroup().equals(group)).toList();

@@ -38,7 +38,7 @@ abstract class LockingSubcommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "GROUP",
-      description = "Group to join. It must already exist.")
+      description = "Group to join. It must exist, unless --create-group is given.")
   String group = "";
 
   @Parameters(
@@ -61,6 +61,8 @@ abstract class LockingSubcommand implements Callable<Integer> {
           "This process's member id, which no other running process may use. Default: the host name"
               + " and a random suffix.")
   String memberId = "";
+
+  @Mixin CreateGroupOption createGroup = new CreateGroupOption();
 
   @Mixin ContainmentOption containment = new ContainmentOption();
 
@@ -125,7 +127,10 @@ abstract class LockingSubcommand implements Callable<Integer> {
     String id = memberId.isEmpty() ? Agent.generateMemberId(null) : memberId;
     try {
       return new CommandMember(
-          Agent.builder().endpoints(context.endpoints()).group(group).member(id),
+          createGroup.applyTo(
+              Agent.builder().endpoints(context.endpoints()).group(group).member(id),
+              context,
+              group),
           new Program(command, Map.of("BATON_GROUP", group, "BATON_MEMBER", id)),
           level,
           onShutdown,

@@ -71,6 +71,9 @@ final class MemberProblems implements Consumer<String> {
     if (problem.contains("feature level") || problem.contains("version that does not support")) {
       return ExitCode.PRECONDITION;
     }
+    if (problem.contains("cannot create the group") && !problem.contains("is not authorized")) {
+      return problem.contains("limits.groups") ? ExitCode.FAILED : ExitCode.USAGE;
+    }
     return Stream.of(
                 "may not act as member",
                 "is not authorized",

@@ -34,7 +34,7 @@ public final class RunCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "GROUP",
-      description = "Group to join. It must already exist.")
+      description = "Group to join. It must exist, unless --create-group is given.")
   String group = "";
 
   @Parameters(

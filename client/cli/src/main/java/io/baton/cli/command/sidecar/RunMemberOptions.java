@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code baton run} that describe the member, as an embedded agent would. */
@@ -92,6 +93,8 @@ final class RunMemberOptions {
       description = "Allow the group's `command` checks to run on this machine.")
   boolean specCommands;
 
+  @Mixin CreateGroupOption createGroup = new CreateGroupOption();
+
   String id(CliContext context) {
     return member.isEmpty() ? context.streams().host().toLowerCase(Locale.ROOT) : member;
   }
@@ -117,7 +120,7 @@ final class RunMemberOptions {
     if (!peers.isEmpty()) {
       builder.peers(peers, peersAdvertise.isEmpty() ? peers : peersAdvertise);
     }
-    return builder;
+    return createGroup.applyTo(builder, context, group);
   }
 
   private void validate() {

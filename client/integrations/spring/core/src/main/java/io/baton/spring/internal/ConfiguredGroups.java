@@ -49,6 +49,7 @@ public final class ConfiguredGroups {
         extended.checksWhileActive(),
         extended.allowSpecCommands(),
         extended.progress(),
+        extended.createGroup(),
         new ExtendedProperties.WhileActive(properties.whileActive().listeners()));
   }
 

@@ -25,6 +25,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param allowSpecCommands Whether commands in the group's spec may run here as health checks.
  * @param progress Loops that call Agent.progress, each with the longest allowed pause between
  *     calls.
+ * @param createGroup Settings with which to create the group if it does not exist, with the keys of
+ *     a group file. An existing group is never changed.
  * @param callbackThreads The maximum number of threads that run role callbacks.
  * @param peers How other members reach this one, for the policy hold-if-peers-agree.
  * @param fence Fencing of database transactions.
@@ -40,6 +42,7 @@ public record ExtendedProperties(
     boolean checksWhileActive,
     boolean allowSpecCommands,
     @DefaultValue Map<String, Duration> progress,
+    @DefaultValue Map<String, String> createGroup,
     @DefaultValue("32") int callbackThreads,
     @DefaultValue Peers peers,
     @DefaultValue Fencing fence,
@@ -80,6 +83,7 @@ public record ExtendedProperties(
       boolean checksWhileActive,
       boolean allowSpecCommands,
       @DefaultValue Map<String, Duration> progress,
+      @DefaultValue Map<String, String> createGroup,
       @DefaultValue WhileActive whileActive) {}
 
   /** Selects the work that runs only while the instance is active in a {@link Group}. */

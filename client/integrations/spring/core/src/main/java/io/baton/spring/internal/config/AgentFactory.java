@@ -89,6 +89,9 @@ public final class AgentFactory {
         .allowSpecCommands(settings.allowSpecCommands());
     settings.metadata().forEach(builder::metadata);
     settings.progress().forEach(builder::progress);
+    if (!settings.createGroup().isEmpty()) {
+      builder.createGroup(settings.createGroup());
+    }
     ObjectProvider<ApplicationHealth> health = context.getBeanProvider(ApplicationHealth.class);
     for (String path : settings.followHealth()) {
       builder.check(

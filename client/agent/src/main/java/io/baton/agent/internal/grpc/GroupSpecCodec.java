@@ -1,0 +1,186 @@
+package io.baton.agent.internal.grpc;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.baton.proto.v1.Check;
+import io.baton.proto.v1.FailoverPolicy;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.MemberPreference;
+import io.baton.proto.v1.Mode;
+import io.baton.proto.v1.Preference;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Converts the settings of a new group to protobuf. The keys are those of a group file, with dots
+ * for nesting, so that the agent needs no YAML parser. A test of the CLI compares both readers. The
+ * coordinators validate the ranges of values.
+ */
+public final class GroupSpecCodec {
+  /** The protobuf path of each scalar key. A new field of the spec becomes a key automatically. */
+  private static final Map<String, String> KEYS = keys();
+
+  private static final Map<String, String> MEMBER_KEYS =
+      Map.of("priority", "priority", "weight", "weight");
+  private static final Map<String, String> CHECK_KEYS =
+      Map.of(
+          "http",
+          "http.url",
+          "tcp",
+          "tcp.address",
+          "grpc",
+          "grpc.address",
+          "service",
+          "grpc.service",
+          "disk",
+          "disk.path",
+          "min-free",
+          "disk.min_free_bytes",
+          "interval",
+          "interval_millis",
+          "timeout",
+          "timeout_millis",
+          "rise",
+          "rise",
+          "fall",
+          "fall");
+  private static final Pattern LIST =
+      Pattern.compile("(zones|checks\\.(.+)\\.command)(\\.[0-9]+)?");
+  private static final Pattern NESTED = Pattern.compile("(members|checks)\\.(.+)\\.([^.]+)");
+
+  /** Keeps a join below the size at which a coordinator would close the whole stream. */
+  private static final int MAX_BYTES = 128 << 10;
+
+  private final Map<String, String> settings;
+  private final GroupSpec.Builder spec = GroupSpec.newBuilder();
+  private final Map<String, Check.Builder> checks = new HashMap<>();
+
+  private GroupSpecCodec(Map<String, String> settings) {
+    this.settings = settings;
+  }
+
+  private static Map<String, String> keys() {
+    Map<String, String> keys =
+        new HashMap<>(
+            Map.of(
+                "promote-deadline",
+                "promote_millis",
+                "demote-deadline",
+                "demote_millis",
+                "failover",
+                "failover.kind",
+                "max-lag",
+                "preference.max_lag"));
+    Map.of("", GroupSpec.getDescriptor(), "failover.", FailoverPolicy.getDescriptor())
+        .forEach(
+            (prefix, message) -> {
+              for (FieldDescriptor field : message.getFields()) {
+                String path = prefix + field.getName();
+                if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE
+                    && !keys.containsValue(path)) {
+                  keys.put(field.getName().replace("_millis", "").replace('_', '-'), path);
+                }
+              }
+            });
+    return Map.copyOf(keys);
+  }
+
+  /** Throws an {@link IllegalArgumentException} that names the first key that cannot be read. */
+  public static void validate(Map<String, String> settings) {
+    var unused = encode(settings);
+  }
+
+  /** Converts the settings, or throws like {@link #validate}. */
+  public static GroupSpec encode(Map<String, String> settings) {
+    GroupSpecCodec codec = new GroupSpecCodec(settings);
+    settings.forEach(
+        (key, value) -> {
+          try {
+            codec.read(key, value);
+          } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(key + ": " + e.getMessage(), e);
+          }
+        });
+    GroupSpec spec = codec.spec.build();
+    if (spec.getSlots() == 0
+        && (spec.getMode() == Mode.MODE_N_ACTIVE || spec.getMode() == Mode.MODE_SHARDED)) {
+      throw new IllegalArgumentException("slots: is required for n-active and sharded groups");
+    }
+    if (spec.getSerializedSize() > MAX_BYTES) {
+      throw new IllegalArgumentException("the settings are larger than " + MAX_BYTES + " bytes");
+    }
+    return spec;
+  }
+
+  private void read(String key, String value) {
+    Matcher list = LIST.matcher(key);
+    Matcher nested = NESTED.matcher(key);
+    if (list.matches()) {
+      List<String> items = items(list.group(1), key);
+      if (list.group(2) == null) {
+        spec.getPreferenceBuilder().clearZones().addAllZones(items);
+      } else {
+        updateCheck(
+            list.group(2), check -> check.getCommandBuilder().clearArgv().addAllArgv(items));
+      }
+    } else if (!nested.matches()) {
+      readScalar(key, value);
+    } else if (nested.group(1).equals("checks")) {
+      updateCheck(
+          nested.group(2),
+          check ->
+              SettingValues.set(check, SettingValues.choose(nested.group(3), CHECK_KEYS), value));
+    } else {
+      Preference.Builder preference = spec.getPreferenceBuilder();
+      MemberPreference.Builder member =
+          preference
+              .getMembersOrDefault(nested.group(2), MemberPreference.getDefaultInstance())
+              .toBuilder();
+      SettingValues.set(member, SettingValues.choose(nested.group(3), MEMBER_KEYS), value);
+      preference.putMembers(nested.group(2), member.build());
+    }
+  }
+
+  private void readScalar(String key, String value) {
+    if (value.isBlank() && (key.equals("members") || key.equals("checks"))) {
+      return;
+    }
+    String path = SettingValues.choose(key, KEYS);
+    if (!path.equals("preference.max_lag") || !value.strip().equalsIgnoreCase("any")) {
+      SettingValues.set(spec, path, value);
+    }
+  }
+
+  /** Returns the list that a key belongs to. Its items are numbered, or separated by commas. */
+  private List<String> items(String list, String key) {
+    if (key.equals(list)) {
+      String text = settings.getOrDefault(list, "").strip();
+      return text.isEmpty() ? List.of() : List.of(text.split(" *, *", -1));
+    }
+    Map<String, String> items = new LinkedHashMap<>();
+    for (int i = 0; settings.containsKey(list + "." + i); i++) {
+      items.put(list + "." + i, settings.get(list + "." + i));
+    }
+    if (!items.containsKey(key) || settings.containsKey(list)) {
+      throw new IllegalArgumentException("number all items of the list, from 0 and without gaps");
+    }
+    return List.copyOf(items.values());
+  }
+
+  private void updateCheck(String name, Consumer<Check.Builder> update) {
+    Check.Builder check =
+        checks.computeIfAbsent(
+            name, first -> spec.getChecksBuilder().addChecksBuilder().setName(name));
+    Check.KindCase before = check.getKindCase();
+    update.accept(check);
+    if (before != Check.KindCase.KIND_NOT_SET && before != check.getKindCase()) {
+      throw new IllegalArgumentException(
+          "does not apply to a check of kind " + before.name().toLowerCase(Locale.ROOT));
+    }
+  }
+}
