@@ -31,6 +31,7 @@ final class OnceAndLockUsageTest {
           once g n --every 1h --retry-delay 5 -- true    | 2   | has no unit
           once g n --every 1h -- no-such-program         | 127 | not found in PATH
           lock g n --wait 1s --no-wait -- true           | 2   | cannot be used together
+          lock g n --create-group none.yaml -- true      | 2   | none.yaml: no such file
           lock g -- echo true                            | 2   | GROUP and NAME before --
           lock g n                                       | 2   | COMMAND
           lock G n -- true                               | 2   | is not a valid name

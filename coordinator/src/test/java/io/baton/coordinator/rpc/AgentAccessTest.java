@@ -8,6 +8,7 @@ import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.service.FromAgent;
 import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.model.Account;
 import io.baton.coordinator.state.model.PendingDelay;
@@ -110,6 +111,61 @@ final class AgentAccessTest extends SecuredApiFixture {
     assertThat(access.getAudience(again).getAccountsList()).isEmpty();
     apply(new AccessCommand.RevokeAccess("viewer"));
     assertThat(access.getAudience(again).getAccountsList()).hasSize(5);
+  }
+
+  @Test
+  void aJoinCreatesAMissingGroupOnlyWithPermissionAndValidSettings() throws Exception {
+    grant("web-*", Account.Role.AGENT, List.of("web*"), "");
+    var session = session(0, 0);
+    assertThat(session.read().hasWelcome()).isTrue();
+    session.write(creatingJoin("web", 9_000));
+    session.write(creatingJoin("web-a", 9_000));
+    assertThat(session.read()).asString().contains("DENIED", "web-a", "--create-groups");
+
+    apply(
+        new AccessCommand.GrantAccess(
+            new Account("web-*", Account.Role.AGENT, List.of("web*"), "", "", true)));
+    session.write(creatingJoin("mail", 9_000));
+    assertThat(session.read()).asString().contains("not authorized for group mail");
+    for (long ttlMillis : List.of(5L, -1L)) {
+      session.write(creatingJoin("web-a", ttlMillis));
+      assertThat(session.read()).asString().contains("INVALID", "join.create_group.ttl_millis");
+    }
+    assertThat(api.submitted).isEmpty();
+
+    session.write(creatingJoin("web-a", 9_000));
+    session.write(creatingJoin("web-a", 7_000));
+    session.write(creatingJoin("web-b", 9_000));
+    assertThat(session.read()).asString().contains("web-b", "limits.groups");
+    assertThat(api.received).hasSize(3);
+    assertThat(api.submitted)
+        .extracting(each -> each.actor().name())
+        .containsExactly("web-1 (certificate) as web-1");
+    assertThat(api.state.groups().values())
+        .extracting(group -> group.info().spec().ttlMillis())
+        .containsExactly(GroupSpec.DEFAULT.ttlMillis(), 9_000L);
+  }
+
+  @Test
+  void aJoinProceedsIfAnotherMemberCreatesTheGroupFirst() throws Exception {
+    apply(new AccessCommand.EnforceAccess(false));
+    api.beforeSubmit =
+        () -> api.apply(CommandRequest.of(new GroupCommand.CreateGroup("new", GroupSpec.DEFAULT)));
+    var session = session(0, 0);
+    assertThat(session.read().hasWelcome()).isTrue();
+
+    session.write(creatingJoin("new", 9_000));
+    session.write(join("NEXT", "web-1"));
+
+    assertThat(session.read().getJoinAnswer().getGroup()).isEqualTo("NEXT");
+    assertThat(api.received).hasSize(1);
+    assertThat(api.state.requireGroup("new").info().spec()).isEqualTo(GroupSpec.DEFAULT);
+  }
+
+  private static AgentMessage creatingJoin(String group, long ttlMillis) {
+    AgentMessage.Builder message = join(group, "web-1").toBuilder();
+    message.getJoinBuilder().getCreateGroupBuilder().setTtlMillis(ttlMillis);
+    return message.build();
   }
 
   private BlockingClientCall<AgentMessage, CoordinatorMessage> session(long id, long seenRevision)

@@ -44,6 +44,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,6 +121,46 @@ final class StatusPageTest {
     leader.apply(grant("viewer", Account.Role.NONE));
     assertThat(nextEvent(stream, "refused")).contains("403", "has no role");
     assertThat(readResponse(stream)).isBlank();
+  }
+
+  @Test
+  @Tag("long")
+  void eachStreamShowsOnlyTheCurrentGroupsOfItsAccount() throws Exception {
+    leader.apply(new GroupCommand.CreateGroup("mail", GroupSpec.DEFAULT));
+    leader.apply(grantTeam("web"));
+    BufferedReader team = send(tls(), "GET /ui/api/stream", token("team"), "");
+    BufferedReader all = send(tls(), "GET /ui/api/stream", token("viewer"), "");
+    assertThat(nextEvent(team, "groups")).contains("web").doesNotContain("mail");
+    assertThat(nextEvent(team, "tick")).contains("\"mayOperate\":true", "\"silentMillis\":[-1]");
+    assertThat(nextEvent(all, "groups")).contains("web", "mail");
+
+    leader.apply(grantTeam("mail"));
+    assertThat(nextEvent(team, "removed")).isEqualTo("data: [\"web\"]");
+    assertThat(nextEvent(team, "groups")).contains("mail");
+  }
+
+  @Test
+  void aFollowerKeepsALimitedOperatorToItsGroups() throws Exception {
+    FakeCoordinator follower = secured("n2");
+    for (FakeCoordinator each : List.of(leader, follower)) {
+      each.apply(grantTeam("mail"));
+    }
+    follower.api.hint = new LeaderHint(1, "n1", "127.0.0.1:" + leader.server.port());
+    serve(follower, trust);
+    SocketFactory team = tls("team");
+    String request =
+        "{\"id\":{\"client\":\"" + UUID.randomUUID() + "\",\"sequence\":1},\"group\":\"web\"}";
+
+    assertThat(post(team, "ListEvents", JSON, "{}")).contains(" 200 ").doesNotContain("web");
+    assertThat(drain(team, "")).contains(" 403 ", "whole cluster");
+    assertThat(post(team, "Switchover", JSON, request)).contains(" 403 ", "only for mail");
+    assertThat(post(team, "Switchover", JSON, request.replace("web", "mail"))).contains(" 404 ");
+    assertThat(leader.api.submitted).hasSize(1);
+  }
+
+  private static Command grantTeam(String group) {
+    return new AccessCommand.GrantAccess(
+        new Account("team", Account.Role.OPERATOR, List.of(group), "", Tokens.hash("team")));
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.baton.coordinator.rpc.auth;
 
-import io.baton.proto.v1.HandoverSelector;
 import io.baton.proto.v1.AcknowledgeRequest;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.CreateGroupRequest;
@@ -11,6 +10,7 @@ import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.FailoverRequest;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GroupToApply;
+import io.baton.proto.v1.HandoverSelector;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListJobsRequest;
 import io.baton.proto.v1.ListLeasesRequest;

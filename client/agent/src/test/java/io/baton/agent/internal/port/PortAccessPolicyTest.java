@@ -56,4 +56,17 @@ final class PortAccessPolicyTest {
     assertThat(new PortAccessPolicy("1", false, List.of()).mayActAs("stranger", "web", "web-1"))
         .isTrue();
   }
+
+  @Test
+  void aViewerOfSomeGroupsMayOnlyReadThose() {
+    PortAccessPolicy limited =
+        new PortAccessPolicy(
+            "1",
+            true,
+            List.of(account("team", AccessRole.ACCESS_ROLE_NONE).addGroups("web").build()));
+
+    assertThat(limited.mayRead("team", "web")).isTrue();
+    assertThat(limited.mayRead("team", "mail")).isFalse();
+    assertThat(limited.mayActAs("team", "web", "team")).isFalse();
+  }
 }

@@ -83,7 +83,8 @@ class AgentEngineTest {
             false,
             new HealthSettings(
                 List.of(check), Map.of(), null, false, false, HealthSettings.CHILD_PROCESS),
-            null, null);
+            null,
+            null);
     return new AgentSettings(
         List.of("nowhere:1"),
         List.of(group),

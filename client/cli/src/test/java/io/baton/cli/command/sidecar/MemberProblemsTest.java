@@ -35,6 +35,17 @@ final class MemberProblemsTest {
     assertThat(problems.failure().orElseThrow().code()).isEqualTo(ExitCode.PERMISSION);
   }
 
+  @Test
+  void aGroupThatCannotBeCreatedIsNotAnOutage() {
+    assertThat(
+            List.of(
+                "join.create_group.ttl_millis: cannot create the group: 5 is not between 1000 and 60000",
+                "cannot create the group: web-1 is not authorized to create groups",
+                "limits.groups: cannot create the group: the limit of 2 groups has been reached"))
+        .extracting(MemberProblems::exitCode)
+        .containsExactly(ExitCode.USAGE, ExitCode.PERMISSION, ExitCode.FAILED);
+  }
+
   private void observe(int seconds, String problem) {
     Collections.nCopies(seconds, problem).forEach(problems);
   }

@@ -2,9 +2,12 @@ package io.baton.spring;
 
 import static io.baton.spring.Instances.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -78,5 +81,25 @@ final class SeveralGroupsTest {
     assertThat(a.getBean(AgentReport.class).details().get("groups"))
         .asString()
         .contains("billing", "role=PASSIVE");
+  }
+
+  @Test
+  @Tag("long")
+  void aMissingGroupIsCreatedFromItsProperties() {
+    String prefix = "baton.groups.billing.create-group.";
+    for (String member : List.of("a", "b")) {
+      instances.start(
+          member,
+          beans -> {},
+          prefix + "mode=all-active",
+          prefix + "demote-deadline=2m",
+          prefix + "zones[0]=east",
+          prefix + "members.a.priority=1");
+      instances.cluster.awaitActive("billing", member);
+    }
+
+    assertThatThrownBy(() -> instances.start("c", beans -> {}, "baton.create-group.ttl=5"))
+        .hasStackTraceContaining("baton.create-group")
+        .hasStackTraceContaining("ttl: '5' is not a duration");
   }
 }

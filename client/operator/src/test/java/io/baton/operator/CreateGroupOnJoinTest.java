@@ -1,0 +1,76 @@
+package io.baton.operator;
+
+import static io.baton.operator.OperatorAssertions.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.baton.agent.Agent;
+import io.baton.agent.Readiness;
+import io.baton.coordinator.security.TrustSettings;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.proto.v1.AccessRole;
+import io.baton.proto.v1.Account;
+import io.baton.proto.v1.Lease;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests real agents that create their group in a real coordinator. */
+@Timeout(120)
+final class CreateGroupOnJoinTest {
+  @AutoClose
+  private final InProcessCluster cluster =
+      new InProcessCluster(FeatureLevel.SECOND, TrustSettings.NONE);
+
+  private final GroupAdmin groups = cluster.connect().groups();
+
+  @Test
+  void aRunningMemberDoesNotBringBackItsDeletedGroup() {
+    try (Agent agent = start(Map.of("ttl", "30s"))) {
+      eventually(() -> groups.leases("").stream().anyMatch(Lease::getStarted));
+      assertThat(groups.get("web").getSpec().getTtlMillis()).isEqualTo(30_000);
+
+      groups.delete("web");
+      awaitProblem(agent, "there is no group web");
+      eventually(() -> groups.list().isEmpty());
+    }
+  }
+
+  @Test
+  void theAgentReportsWhyTheGroupCannotBeCreated() {
+    try (Agent replicated = start(Map.of("replication", "sync"));
+        Agent sharded = start(Map.of("mode", "sharded", "slots", "4"))) {
+      awaitProblem(replicated, "feature level 3");
+      awaitProblem(sharded, "no shard listener");
+      assertThat(groups.list()).isEmpty();
+    }
+  }
+
+  @Test
+  void thePermissionIsNotSentToAClusterThatMightDropIt() {
+    Account account =
+        Account.newBuilder()
+            .setName("web")
+            .setRole(AccessRole.ACCESS_ROLE_AGENT)
+            .addGroups("web")
+            .setCreateGroups(true)
+            .build();
+    assertThatThrownBy(() -> cluster.connect().access().grant(account))
+        .hasMessageContaining("feature level 3 is required");
+  }
+
+  private Agent start(Map<String, String> settings) {
+    return Agent.builder()
+        .endpoints(cluster.endpoint())
+        .group("web")
+        .member("a")
+        .readiness(Readiness.READY)
+        .createGroup(settings)
+        .start();
+  }
+
+  private static void awaitProblem(Agent agent, String text) {
+    eventually(() -> agent.problem().orElse("").contains(text));
+  }
+}

@@ -1,0 +1,183 @@
+package io.baton.coordinator.rpc.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.baton.coordinator.state.model.AccessControl;
+import io.baton.coordinator.state.model.Account;
+import io.baton.internal.v1.PeerGrpc;
+import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.proto.v1.ApplyGroupsRequest;
+import io.baton.proto.v1.GetStatusRequest;
+import io.baton.proto.v1.GroupToApply;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServiceDescriptor;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Walks every RPC of the API, so that a new one cannot bypass the limit of an account to groups.
+ */
+final class RequestedGroupsTest {
+  /** The methods whose responses are filtered. {@code GroupLimitedAccessTest} must cover each. */
+  private static final Set<String> FILTERED =
+      Set.of(
+          "GetStatus",
+          "ListGroups",
+          "ListMembers",
+          "ListLeases",
+          "ListLocks",
+          "ListJobs",
+          "ListEvents",
+          "Watch");
+
+  /** The methods whose responses to an empty request say nothing about any group. */
+  private static final Set<String> WITHOUT_GROUPS =
+      Set.of(
+          "Hello",
+          "WatchLeader",
+          "ListCoordinators",
+          "GetLogLevels",
+          "ReadClocks",
+          "Examine",
+          "ApplyGroups");
+
+  private static final AccessControl ACCESS =
+      new AccessControl(true, new TreeMap<>())
+          .with(operator("unlimited"))
+          .with(operator("team", "web-*"))
+          .with(operator("wildcard", "*"))
+          .with(new Account("reader", Account.Role.VIEWER, List.of("web-*"), "", ""))
+          .with(new Account("viewer", Account.Role.VIEWER, List.of(), "", ""));
+
+  private static Account operator(String name, String... groups) {
+    return new Account(name, Account.Role.OPERATOR, List.of(groups), "", "");
+  }
+
+  @Test
+  void aRequestThatNamesAGroupIsAllowedOnlyForTheAccountsOwnGroups() throws Exception {
+    for (MethodDescriptor<?, ?> method : methods()) {
+      requests(prototype(method), "web-a")
+          .forEach(
+              (field, request) -> {
+                if (isGroup(field)) {
+                  assertThat(allows("team", method, request))
+                      .as("%s: add it to RequestedGroups", field)
+                      .isEqualTo(allows("unlimited", method, request));
+                  assertThat(allows("reader", method, request))
+                      .as(field)
+                      .isEqualTo(allows("viewer", method, request));
+                }
+              });
+      requests(prototype(method), "mail")
+          .forEach(
+              (field, request) ->
+                  assertThat(isGroup(field) && allows("team", method, request))
+                      .as(field)
+                      .isFalse());
+    }
+  }
+
+  @Test
+  void aRequestThatNamesNoGroupIsDeniedUnlessItsResponseIsKnownToBeSafe() throws Exception {
+    Set<String> allowed = new TreeSet<>();
+    for (MethodDescriptor<?, ?> method : methods()) {
+      Map<String, Message> requests = requests(prototype(method), "web-a");
+      requests.keySet().removeIf(RequestedGroupsTest::isGroup);
+      requests.put("", prototype(method));
+      if (requests.values().stream().anyMatch(request -> allows("wildcard", method, request))) {
+        allowed.add(method.getBareMethodName());
+      }
+    }
+    assertThat(allowed)
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.concat(FILTERED.stream(), WITHOUT_GROUPS.stream()).toList());
+  }
+
+  @Test
+  void oneForeignGroupDeniesAWholeBatch() {
+    ApplyGroupsRequest batch =
+        ApplyGroupsRequest.newBuilder()
+            .addGroups(GroupToApply.newBuilder().setName("web-a"))
+            .addGroups(GroupToApply.newBuilder().setName("mail"))
+            .build();
+    assertThat(allows("team", AdminServiceGrpc.getApplyGroupsMethod(), batch)).isFalse();
+  }
+
+  @Test
+  void unknownMethodsAndTheStateHashAddressTheWholeCluster() {
+    assertThat(RequestedGroups.of("baton.v1.AdminService/New", ""))
+        .containsExactly(RequestedGroups.WHOLE_CLUSTER);
+    assertThat(
+            allows(
+                "team",
+                AdminServiceGrpc.getGetStatusMethod(),
+                GetStatusRequest.newBuilder().setWithStateHash(true).build()))
+        .isFalse();
+  }
+
+  private static boolean allows(String name, MethodDescriptor<?, ?> method, Message request) {
+    return Permissions.checkCall(
+            ACCESS, true, new Caller(name, "", false, ""), method.getFullMethodName(), request)
+        .isEmpty();
+  }
+
+  private static boolean isGroup(String field) {
+    return field.matches(".*(\\.groups?|GroupRequest\\.name|GroupToApply\\.name)");
+  }
+
+  /** Returns one request for each string field at any depth, in which only that field is set. */
+  private static Map<String, Message> requests(Message empty, String text) {
+    Map<String, Message> requests = new TreeMap<>();
+    for (FieldDescriptor field : empty.getDescriptorForType().getFields()) {
+      Map<String, ?> values = Map.of();
+      if (field.getJavaType() == FieldDescriptor.JavaType.STRING) {
+        values = Map.of("", text);
+      } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && !field.isMapField()) {
+        values = requests(empty.toBuilder().newBuilderForField(field).build(), text);
+      }
+      values.forEach(
+          (path, value) ->
+              requests.put(
+                  "/" + field.getFullName() + path,
+                  empty.toBuilder()
+                      .setField(field, field.isRepeated() ? List.of(value) : value)
+                      .build()));
+    }
+    return requests;
+  }
+
+  private static Message prototype(MethodDescriptor<?, ?> method) {
+    return (Message)
+        ((MethodDescriptor.PrototypeMarshaller<?>) method.getRequestMarshaller())
+            .getMessagePrototype();
+  }
+
+  private static List<MethodDescriptor<?, ?>> methods() throws Exception {
+    List<MethodDescriptor<?, ?>> methods =
+        new ArrayList<>(PeerGrpc.getServiceDescriptor().getMethods());
+    try (Stream<Path> files = Files.list(Path.of("../proto/src/main/protobuf/baton/v1"))) {
+      for (Path file : files.toList()) {
+        Matcher service = Pattern.compile("(?m)^service (\\w+)").matcher(Files.readString(file));
+        while (service.find()) {
+          Class<?> stubs = Class.forName("io.baton.proto.v1." + service.group(1) + "Grpc");
+          methods.addAll(
+              ((ServiceDescriptor) stubs.getMethod("getServiceDescriptor").invoke(null))
+                  .getMethods());
+        }
+      }
+    }
+    return methods;
+  }
+}
