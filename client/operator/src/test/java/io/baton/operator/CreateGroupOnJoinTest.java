@@ -39,7 +39,7 @@ final class CreateGroupOnJoinTest {
 
   @Test
   void theAgentReportsWhyTheGroupCannotBeCreated() {
-    try (Agent replicated = start(Map.of("replication", "sync"));
+    try (Agent replicated = start(Map.of("replication", "synchronous"));
         Agent sharded = start(Map.of("mode", "sharded", "slots", "4"))) {
       awaitProblem(replicated, "feature level 3");
       awaitProblem(sharded, "no shard listener");

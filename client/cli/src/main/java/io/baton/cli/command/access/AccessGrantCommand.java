@@ -14,12 +14,15 @@ import io.baton.tls.PrivateFile;
 import io.baton.tls.Tokens;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /**
  * Creates or changes an account. A token is generated locally, and only its hash is sent to the
@@ -48,7 +51,7 @@ public final class AccessGrantCommand extends AccessChangeCommand {
       description =
           "Groups that an agent may join, or to which a viewer or operator is limited, such as"
               + " 'jobs,mail-*'.")
-  @Nullable List<String> groups;
+  List<String> groups = new ArrayList<>();
 
   @Option(
       names = "--create-groups",
@@ -69,6 +72,8 @@ public final class AccessGrantCommand extends AccessChangeCommand {
               + " revoked.")
   @Nullable Path token;
 
+  @Spec CommandSpec spec = CommandSpec.create();
+
   public AccessGrantCommand(CliContext context) {
     super(context);
   }
@@ -80,18 +85,18 @@ public final class AccessGrantCommand extends AccessChangeCommand {
           ExitCode.USAGE,
           "'" + role + "' is not a valid role; use one of " + String.join(", ", ROLES));
     }
-    if (groups != null && groups.isEmpty()) {
+    if (groups.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("--groups")) {
       throw new CommandFailure(ExitCode.USAGE, "--groups: expected at least one pattern");
     }
     Account.Builder account =
         Account.newBuilder()
             .setName(name)
             .setRole(AccessRole.valueOf("ACCESS_ROLE_" + role.toUpperCase(Locale.ROOT)))
-            .addAllGroups(groups == null ? List.of() : groups)
+            .addAllGroups(groups)
             .setCreateGroups(createGroups)
             .setMembers(members);
     String limit =
-        groups == null || account.getRole() == AccessRole.ACCESS_ROLE_AGENT
+        groups.isEmpty() || account.getRole() == AccessRole.ACCESS_ROLE_AGENT
             ? ""
             : " for the groups " + String.join(", ", groups);
     String text = name + " has the role " + role + limit + ".";
