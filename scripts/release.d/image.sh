@@ -3,9 +3,9 @@
 # Builds the OCI image without a container engine. Its layers are the system, Java and Baton, ordered from least to most
 # frequently changed. The system layer contains only what the other two need, copied from this machine's packages.
 
-# The programs that the launcher, "baton run" and "baton top" execute, and a few for debugging a container.
-image_tools=(base64 basename cat cksum cp dash date df dirname env find grep head id ls mawk mkdir mv nice readlink rm
-  sed sleep stat stty tail unshare)
+# The programs that the launcher, baton-copy, "baton run" and "baton top" execute, and a few for debugging a container.
+image_tools=(base64 basename cat chmod cksum cp dash date df dirname env find grep head id ls mawk mkdir mv nice
+  patchelf readlink rm sed sleep stat stty tail unshare)
 image_user=10001
 
 # java_modules DISTRIBUTION: prints the JDK modules that the classes reference, and two that are only loaded at run time:

@@ -36,12 +36,18 @@
       <excludes>
         <exclude>bin/**</exclude>
         <exclude>recipes/**</exclude>
+        <exclude>helm/baton/alerts.yml</exclude>
       </excludes>
     </fileSet>
   </fileSets>
   <files>
     <file>
       <source>${maven.multiModuleProjectDirectory}/LICENSE</source>
+    </file>
+    <!-- In the sources this is a symbolic link, which would break when the chart is copied elsewhere. -->
+    <file>
+      <source>src/main/dist/monitoring/alerts.yml</source>
+      <outputDirectory>helm/baton</outputDirectory>
     </file>
   </files>
   <dependencySets>

@@ -1,5 +1,7 @@
 # The Service "jobs" is a stable endpoint for the active member. It has no selector, because "baton lb kubernetes"
-# maintains its EndpointSlice.
+# maintains its EndpointSlice. Apply this file together with the cold, warm or embedded example.
+#
+# First create the Secret "jobs-baton", and set the image name. See docs/operations/kubernetes.md.
 apiVersion: v1
 kind: Service
 metadata:
@@ -22,13 +24,62 @@ spec:
       labels: {app: jobs-address}
     spec:
       serviceAccountName: jobs-address
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        seccompProfile: {type: RuntimeDefault}
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels: {app: jobs-address}
       containers:
         - name: baton
-          image: example.org/baton:1
-          command: [/opt/baton/bin/baton, lb, kubernetes, jobs, --service=jobs]
+          image: example.org/baton:0.3.0
+          args: [lb, kubernetes, jobs, --service=jobs, "--http=:8081"]
           env:
             - name: BATON_ENDPOINTS
-              value: baton-0.baton:7000,baton-1.baton:7000,baton-2.baton:7000
+              value: baton-0.baton.baton.svc:7000,baton-1.baton.baton.svc:7000,baton-2.baton.baton.svc:7000
+            - name: BATON_CREDENTIALS
+              value: /etc/baton/credentials
+          ports:
+            - {name: http, containerPort: 8081}
+          resources:
+            requests: {cpu: 50m, memory: 384Mi}
+            limits: {memory: 384Mi}
+          startupProbe:
+            httpGet: {path: /live, port: http}
+            periodSeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: 150
+          readinessProbe:
+            httpGet: {path: /ready, port: http}
+            periodSeconds: 2
+            timeoutSeconds: 2
+          livenessProbe:
+            httpGet: {path: /live, port: http}
+            periodSeconds: 10
+            timeoutSeconds: 5
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          volumeMounts:
+            - {name: credentials, mountPath: /etc/baton/credentials, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - name: credentials
+          # Decimal 288 is the octal mode 0440.
+          secret: {secretName: jobs-baton, defaultMode: 288}
+        - name: tmp
+          emptyDir: {}
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -42,6 +93,7 @@ metadata:
 rules:
   - apiGroups: [""]
     resources: [services]
+    resourceNames: [jobs]
     verbs: [get]
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]

@@ -1,5 +1,18 @@
-# Warm standby: the service runs in both pods, and is promoted and demoted through HTTP requests. The image must contain
-# the service, Java 17 and /opt/baton.
+# Warm standby: the service runs in both pods, and is promoted and demoted through HTTP requests. Its image needs
+# neither Java nor Baton.
+#
+# First create the Secret "jobs-baton", and set the image names. See docs/operations/kubernetes.md.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: jobs-group
+data:
+  # The first member creates the group with these settings. To change an existing group, use "baton apply".
+  group.yaml: |
+    group: jobs
+    mode: active-passive
+    ttl: 10s
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -12,14 +25,45 @@ spec:
     metadata:
       labels: {app: jobs}
     spec:
+      # Must exceed the time that the application needs to finish its work and hand over.
       terminationGracePeriodSeconds: 30
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        seccompProfile: {type: RuntimeDefault}
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels: {app: jobs}
+      initContainers:
+        # Copies Baton with its own Java, C library and shell. Both containers must mount the volume at the same path.
+        - name: baton
+          image: example.org/baton:0.3.0
+          command: [/opt/baton/bin/baton-copy, /baton]
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          volumeMounts:
+            - {name: baton, mountPath: /baton}
       containers:
         - name: jobs
           image: example.org/jobs:1
           command:
-            - /opt/baton/bin/baton
+            - /baton/bin/baton
             - run
             - jobs
+            - --create-group=/etc/baton/group/group.yaml
+            - --host=$(NODE_NAME)
             - --address=$(POD_IP):8080
             - --http=0.0.0.0:7080
             - --warm
@@ -30,22 +74,50 @@ spec:
             - --port=8080
           env:
             - name: BATON_ENDPOINTS
-              value: baton-0.baton:7000,baton-1.baton:7000,baton-2.baton:7000
+              value: baton-0.baton.baton.svc:7000,baton-1.baton.baton.svc:7000,baton-2.baton.baton.svc:7000
+            - name: BATON_CREDENTIALS
+              value: /etc/baton/credentials
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef: {fieldPath: spec.nodeName}
             - name: POD_IP
               valueFrom:
                 fieldRef: {fieldPath: status.podIP}
           ports:
             - {name: http, containerPort: 8080}
             - {name: role, containerPort: 7080}
-          # The probes query the supervisor. /ready succeeds on a healthy member whether it is active or passive, so a
-          # rollout does not wait for a pod to become active.
+          # /ready succeeds on a healthy member whether it is active or passive, so a rollout does not wait for a pod to
+          # become active.
           startupProbe:
-            httpGet: {path: /ready, port: role}
-            periodSeconds: 1
-            failureThreshold: 60
+            httpGet: {path: /live, port: role}
+            periodSeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: 150
           readinessProbe:
             httpGet: {path: /ready, port: role}
             periodSeconds: 2
+            timeoutSeconds: 2
           livenessProbe:
             httpGet: {path: /live, port: role}
             periodSeconds: 10
+            timeoutSeconds: 5
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          volumeMounts:
+            - {name: credentials, mountPath: /etc/baton/credentials, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+            - {name: baton, mountPath: /baton, readOnly: true}
+            - {name: group, mountPath: /etc/baton/group, readOnly: true}
+      volumes:
+        - name: credentials
+          # Decimal 288 is the octal mode 0440.
+          secret: {secretName: jobs-baton, defaultMode: 288}
+        - name: tmp
+          emptyDir: {}
+        - name: baton
+          emptyDir: {}
+        - name: group
+          configMap: {name: jobs-group}

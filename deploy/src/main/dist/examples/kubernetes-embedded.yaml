@@ -1,0 +1,94 @@
+# Embedded agent: two pods of a Spring Boot application with Baton's starter, which reads the BATON_* variables as its
+# baton.* properties. Without Spring, pass the same values to the AgentBuilder.
+#
+# First create the Secret "jobs-baton", and set the image name. See docs/operations/kubernetes.md.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: jobs
+spec:
+  replicas: 2
+  selector:
+    matchLabels: {app: jobs}
+  template:
+    metadata:
+      labels: {app: jobs}
+    spec:
+      # Must exceed the time that the application needs to finish its work and hand over.
+      terminationGracePeriodSeconds: 30
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        seccompProfile: {type: RuntimeDefault}
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels: {app: jobs}
+      containers:
+        - name: jobs
+          image: example.org/jobs-spring:1
+          env:
+            - name: BATON_ENDPOINTS
+              value: baton-0.baton.baton.svc:7000,baton-1.baton.baton.svc:7000,baton-2.baton.baton.svc:7000
+            - name: BATON_CREDENTIALS
+              value: /etc/baton/credentials
+            - name: BATON_GROUP
+              value: jobs
+            # The first member creates the group with these settings. To change an existing group, use "baton apply".
+            - name: BATON_CREATEGROUP_MODE
+              value: active-passive
+            - name: BATON_CREATEGROUP_TTL
+              value: 10s
+            - name: BATON_MEMBER
+              valueFrom:
+                fieldRef: {fieldPath: metadata.name}
+            - name: BATON_HOST
+              valueFrom:
+                fieldRef: {fieldPath: spec.nodeName}
+            - name: POD_IP
+              valueFrom:
+                fieldRef: {fieldPath: status.podIP}
+            - name: BATON_ADDRESS
+              value: $(POD_IP):8080
+            - name: BATON_HTTP
+              value: 0.0.0.0:7080
+          ports:
+            - {name: http, containerPort: 8080}
+            - {name: role, containerPort: 7080}
+          # /ready succeeds on a healthy member whether it is active or passive, so a rollout does not wait for a pod to
+          # become active.
+          startupProbe:
+            httpGet: {path: /live, port: role}
+            periodSeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: 150
+          readinessProbe:
+            httpGet: {path: /ready, port: role}
+            periodSeconds: 2
+            timeoutSeconds: 2
+          livenessProbe:
+            httpGet: {path: /live, port: role}
+            periodSeconds: 10
+            timeoutSeconds: 5
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          volumeMounts:
+            - {name: credentials, mountPath: /etc/baton/credentials, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - name: credentials
+          # Decimal 288 is the octal mode 0440.
+          secret: {secretName: jobs-baton, defaultMode: 288}
+        - name: tmp
+          emptyDir: {}

@@ -1,0 +1,19 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ .Release.Name }}
+  namespace: {{ .Release.Namespace | quote }}
+  labels:
+    {{- include "baton.labels" . | nindent 4 }}
+data:
+  # A coordinator's advertised addresses are permanently tied to its ID, so choose the namespace before the first start.
+  baton.yaml: |
+    {{- include "baton.settings" . | nindent 4 }}
+    coordinators:
+      {{- range until (int .Values.replicas) }}
+      {{- $host := include "baton.host" (list $ .) }}
+      - id: {{ $.Release.Name }}-{{ . }}
+        api: {bind: "0.0.0.0:7000", advertise: "{{ $host }}:7000"}
+        http: {bind: "0.0.0.0:7001", advertise: "{{ $host }}:7001"}
+        raft: {bind: "0.0.0.0:7002", advertise: "{{ $host }}:7002"}
+      {{- end }}

@@ -1,0 +1,67 @@
+{{- if and .Values.groups (not .Values.maintenance) -}}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ .Release.Name }}-groups
+  namespace: {{ .Release.Namespace | quote }}
+  labels:
+    {{- include "baton.labels" . | nindent 4 }}
+data:
+  groups.yaml: |
+    {{- range $name, $settings := .Values.groups }}
+    ---
+    group: {{ quote $name }}
+    {{- with $settings }}{{ toYaml . | nindent 4 }}{{ end }}
+    {{- end }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ .Release.Name }}-groups
+  namespace: {{ .Release.Namespace | quote }}
+  labels:
+    {{- include "baton.labels" . | nindent 4 }}
+  annotations:
+    helm.sh/hook: post-install,post-upgrade,post-rollback
+    # A failed Job is kept for its log.
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+spec:
+  backoffLimit: 3
+  podFailurePolicy:
+    rules:
+      # A retry does not help with invalid settings (2), a failed precondition (5) or a denied request (8).
+      - action: FailJob
+        onExitCodes: {operator: In, values: [2, 5, 8]}
+  template:
+    metadata:
+      labels:
+        {{- include "baton.labels" . | nindent 8 }}
+        {{- with .Values.podLabels }}{{ toYaml . | nindent 8 }}{{ end }}
+      {{- with .Values.podAnnotations }}
+      annotations:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+    spec:
+      {{- include "baton.pod" . | nindent 6 }}
+      {{- with .Values.nodeAffinity }}
+      affinity:
+        nodeAffinity:
+          {{- toYaml . | nindent 10 }}
+      {{- end }}
+      restartPolicy: Never
+      containers:
+        - name: apply
+          {{- include "baton.container" . | nindent 10 }}
+          args: [apply, --file=/etc/baton/config/groups.yaml, --timeout=2m, --reason=Helm release {{ .Release.Name }}]
+          env:
+            {{- include "baton.cliEnvironment" . | nindent 12 }}
+          resources:
+            requests: {cpu: 100m, memory: 256Mi}
+            limits: {memory: 256Mi}
+          volumeMounts:
+            {{- include "baton.volumeMounts" . | nindent 12 }}
+      volumes:
+        - name: config
+          configMap: {name: {{ .Release.Name }}-groups}
+        {{- include "baton.volumes" . | nindent 8 }}
+{{- end }}

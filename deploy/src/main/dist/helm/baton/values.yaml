@@ -1,0 +1,111 @@
+# The procedures are in docs/operations/kubernetes.md. The release's name and namespace become part of the coordinators'
+# IDs and addresses, so they cannot change after the first start.
+
+# The name of the Baton cluster, and the "cluster" label of its metrics. It cannot change after the first start.
+cluster: prod
+
+# 3 or 5. A later change also requires "baton coordinator add" or "baton coordinator remove".
+replicas: 3
+
+image:
+  # Baton is not in a public registry, so push the image to your own.
+  repository: example.org/baton
+  # Default: the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+imagePullSecrets: []
+
+tls:
+  # The Secret with the coordinators' ca.crt, tls.crt and tls.key. Default: RELEASE-coordinators.
+  secretName: ""
+  certManager:
+    # Has cert-manager write the Secret. Otherwise, create it before you install the chart.
+    enabled: false
+    # The issuer must provide ca.crt, as a CA issuer does. Use it for Baton only.
+    issuerRef: {name: "", kind: ClusterIssuer, group: cert-manager.io}
+    duration: 2160h
+    # "baton doctor" warns 30 days before a certificate expires, so renew earlier than that.
+    renewBefore: 960h
+
+# Groups by name, with the keys of a group file. A Job applies them after each install, upgrade and rollback. Removing a
+# group from this map does not delete it. Example:
+#   groups:
+#     reports: {mode: active-passive, ttl: 10s}
+groups: {}
+
+# Coordinator settings, nested as in baton.yaml. A change restarts the coordinators one at a time.
+config:
+  node:
+    # A coordinator whose volume was lost rejoins under its old name.
+    auto-rejoin: true
+
+# Each coordinator's data volume. Kubernetes does not allow changing this in an existing StatefulSet.
+storage:
+  size: 2Gi
+  # Default: the cluster's default StorageClass.
+  className: ""
+
+backup:
+  # Each coordinator writes scheduled backups to /var/backups/baton.
+  enabled: true
+  interval: 1h
+  keep: 48
+  # A ReadWriteMany claim that all coordinators share. Without it, each coordinator gets a second volume, which cannot be
+  # added to or removed from an existing StatefulSet.
+  existingClaim: ""
+  storage:
+    size: 2Gi
+    className: ""
+
+# These two require the Prometheus Operator. Set the labels by which your Prometheus selects such objects.
+podMonitor:
+  enabled: false
+  labels: {}
+  # The alert rules assume at most 15s.
+  interval: 10s
+  # The Secret with Prometheus's client certificate. cert-manager writes it if enabled. Default: RELEASE-prometheus.
+  secretName: ""
+prometheusRule:
+  # The rules cover all Baton clusters that a Prometheus scrapes, so enable them in one release only.
+  enabled: false
+  labels: {}
+
+# Starts the pods without their coordinators, for "baton recover" and "baton snapshot restore". The cluster is then down.
+maintenance: false
+
+# The pause between two pods of a rolling update. A replaced pod has a new IP address, and agents may use the old one for
+# as long as the cluster's DNS server and the JVM cache it, which is commonly 30 s each.
+minReadySeconds: 60
+
+podDisruptionBudget:
+  enabled: true
+
+# "required" gives each coordinator its own node. "preferred" also fits a test cluster with fewer nodes.
+antiAffinity: required
+# "required" leaves a pod pending rather than spread the coordinators unevenly over the zones.
+zoneSpread: preferred
+nodeAffinity: {}
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""
+
+# There is no CPU limit, because a throttled leader can lose its leadership.
+resources:
+  requests: {cpu: 500m, memory: 1Gi}
+  limits: {memory: 1Gi}
+# Keep the heap at about half of the memory limit.
+heap: 512m
+javaOptions: ""
+# More environment variables, such as BATON_ON_FAILOVER_AUTHORIZATION from a Secret.
+extraEnv: []
+
+podLabels: {}
+podAnnotations: {}
+# If your platform assigns user IDs, set runAsUser, runAsGroup and fsGroup to null.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
