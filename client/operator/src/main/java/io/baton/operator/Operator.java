@@ -175,22 +175,25 @@ public interface Operator extends AutoCloseable {
   }
 
   /**
-   * Drains a member or a host. A host drain only affects members that report exactly that host
-   * name, and succeeds if there are none: call {@link #verifyHost} before it and after it.
+   * Drains a member, a host or a zone. A host drain only affects members that report exactly that
+   * host name, and succeeds if there are none: call {@link #verifyHost} before it and after it. The
+   * same applies to a zone and {@link #verifyZone}. A zone drain requires feature level 3, and also
+   * moves the slots of groups whose cross-zone failover is manual.
    */
   Drain drain(DrainRequest request);
 
   /**
-   * Drains a member or a host without waiting for holders to finish their work. Handovers that are
-   * pending now are forced at once. Later ones are forced only while the caller awaits the result.
+   * Drains a member, a host or a zone without waiting for holders to finish their work. Handovers
+   * that are pending now are forced at once. Later ones are forced only while the caller awaits the
+   * result.
    */
   default Drain forceDrain(DrainRequest request) {
     throw notImplemented("forceDrain");
   }
 
   /**
-   * Aborts the pending handovers of a member or a host, and undrains it. Leases that have already
-   * moved do not move back. Below feature level 3 no handover is ever pending, so this only
+   * Aborts the pending handovers of a member, a host or a zone, and undrains it. Leases that have
+   * already moved do not move back. Below feature level 3 no handover is ever pending, so this only
    * undrains.
    */
   default AbortHandoverResponse abortDrain(DrainRequest request) {
@@ -210,6 +213,17 @@ public interface Operator extends AutoCloseable {
   }
 
   /**
+   * Checks that draining a zone would cover every lease holder that might run in it.
+   *
+   * @param zone the zone's exact name
+   * @throws OperatorException {@link ExitCode#PRECONDITION} if the cluster knows no such zone, or
+   *     if a lease holder reports no zone at all
+   */
+  default void verifyZone(String zone) {
+    throw notImplemented("verifyZone");
+  }
+
+  /**
    * Ends the drain of a member, so that it can become active again.
    *
    * @param group the group's name
@@ -219,7 +233,7 @@ public interface Operator extends AutoCloseable {
     return undrain(drainRequest(group, member));
   }
 
-  /** Ends the drain of the member or the host that the request names. */
+  /** Ends the drain of the member, the host or the zone that the request names. */
   DrainResponse undrain(DrainRequest request);
 
   /**

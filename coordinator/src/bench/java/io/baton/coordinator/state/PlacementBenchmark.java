@@ -122,8 +122,7 @@ public class PlacementBenchmark {
   }
 
   private static Object decide(ClusterState state) {
-    List<Event> events =
-        new ShardRebalancer(new GroupRules(state, state.groupThatExists(GROUP))).next();
+    List<Event> events = ShardRebalancer.next(new GroupRules(state, state.groupThatExists(GROUP)));
     if (events.isEmpty()) {
       throw new IllegalStateException(
           "the rebalancer produced no events, so there is nothing to measure");

@@ -24,6 +24,7 @@ import io.baton.coordinator.state.model.SessionInfo;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.model.StoredResponse;
 import io.baton.coordinator.state.model.WithheldFailovers;
+import io.baton.coordinator.state.model.ZoneDrain;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.disk.v1.ChronicleImage;
 import io.baton.disk.v1.ClusterImage;
@@ -34,6 +35,7 @@ import io.baton.disk.v1.MemberImage;
 import io.baton.disk.v1.Noted;
 import io.baton.disk.v1.SessionImage;
 import io.baton.disk.v1.WaitImage;
+import io.baton.disk.v1.ZoneDrainImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -64,6 +66,7 @@ public final class EntityCodec {
       case ANSWER -> image.setAnswer(StoredResponseCodec.encode((StoredResponse) entity));
       case WAIT -> image.setWait(encode((PendingDelay) entity));
       case HOST_DRAIN -> image.setHostDrain(encode((HostDrain) entity));
+      case ZONE_DRAIN -> image.setZoneDrain(encode((ZoneDrain) entity));
       case AGREEMENT -> image.setAgreement(AgreementCodec.encode((PeerAgreement) entity));
       case CHRONICLE -> image.setChronicle(encode((HistoryRetention) entity));
       case ACCESS -> image.setAccess(AccessCodec.encode((AccessControl) entity));
@@ -100,6 +103,8 @@ public final class EntityCodec {
       case WAIT -> decode(image.getWait());
       case HOST_DRAIN ->
           new HostDrain(image.getHostDrain().getHost(), drain(image.getHostDrain().getDrain()));
+      case ZONE_DRAIN ->
+          new ZoneDrain(image.getZoneDrain().getZone(), drain(image.getZoneDrain().getDrain()));
       case AGREEMENT -> AgreementCodec.decode(image.getAgreement());
       case CHRONICLE -> decode(image.getChronicle());
       case ACCESS -> AccessCodec.decode(image.getAccess());
@@ -186,6 +191,13 @@ public final class EntityCodec {
         wait.getNumber(),
         wait.getRevision(),
         wait.getMillis());
+  }
+
+  private static ZoneDrainImage encode(ZoneDrain drain) {
+    return ZoneDrainImage.newBuilder()
+        .setZone(drain.zone())
+        .setDrain(encodeNoted(drain.drain().revision(), drain.drain().actor()))
+        .build();
   }
 
   private static HostDrainImage encode(HostDrain drain) {

@@ -52,6 +52,7 @@ final class EntityKeyCodec {
       case LOCK_EPOCH -> 14;
       case JOB -> 15;
       case REPLICATION -> 16;
+      case ZONE_DRAIN -> 17;
     };
   }
 }

@@ -6,6 +6,7 @@ import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.disk.v1.AcknowledgeCommand;
 import io.baton.disk.v1.DrainHostCommand;
 import io.baton.disk.v1.DrainMemberCommand;
+import io.baton.disk.v1.DrainZoneCommand;
 import io.baton.disk.v1.FailoverCommand;
 import io.baton.disk.v1.HandoverSelection;
 import io.baton.disk.v1.LogRequest;
@@ -67,6 +68,12 @@ record OperatorCommandCodec(LogRequest.Builder request)
   }
 
   @Override
+  public LogRequest.Builder drainZone(OperatorCommand.DrainZone command) {
+    return request.setDrainZone(
+        DrainZoneCommand.newBuilder().setZone(command.zone()).setDrained(command.drained()));
+  }
+
+  @Override
   public LogRequest.Builder pause(OperatorCommand.Pause command) {
     return request.setPause(
         PauseCommand.newBuilder().setGroup(command.group()).setMillis(command.millis()));
@@ -100,6 +107,9 @@ record OperatorCommandCodec(LogRequest.Builder request)
     if (selector instanceof HandoverSelector.OfMember member) {
       return selection.setGroup(member.group()).setMember(member.member());
     }
+    if (selector instanceof HandoverSelector.OfZone zone) {
+      return selection.setZone(zone.zone());
+    }
     return selection.setHost(((HandoverSelector.OfHost) selector).host());
   }
 
@@ -109,9 +119,10 @@ record OperatorCommandCodec(LogRequest.Builder request)
       case SLOT -> new HandoverSelector.OfSlot(selection.getGroup(), selection.getSlot());
       case MEMBER -> new HandoverSelector.OfMember(selection.getGroup(), selection.getMember());
       case HOST -> new HandoverSelector.OfHost(selection.getHost());
+      case ZONE -> new HandoverSelector.OfZone(selection.getZone());
       case LEASES_NOT_SET ->
           throw new CorruptDataException(
-              "invalid handover command: no slot, member or host is set");
+              "invalid handover command: no slot, member, host or zone is set");
     };
   }
 
@@ -139,6 +150,10 @@ record OperatorCommandCodec(LogRequest.Builder request)
       case DRAIN_HOST -> {
         var c = request.getDrainHost();
         yield new OperatorCommand.DrainHost(c.getHost(), c.getDrained());
+      }
+      case DRAIN_ZONE -> {
+        var c = request.getDrainZone();
+        yield new OperatorCommand.DrainZone(c.getZone(), c.getDrained());
       }
       case PAUSE ->
           new OperatorCommand.Pause(request.getPause().getGroup(), request.getPause().getMillis());

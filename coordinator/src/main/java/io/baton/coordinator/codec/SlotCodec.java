@@ -4,6 +4,7 @@ import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.HandoverRecord;
+import io.baton.coordinator.state.model.HomeZone;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.disk.v1.Noted;
@@ -30,6 +31,14 @@ final class SlotCodec {
               .setTo(planned.to())
               .setForce(planned.force())
               .setOrder(EntityCodec.encodeNoted(planned.revision(), planned.actor())));
+    }
+    HomeZone home = slot.home();
+    if (home != null) {
+      image.setHome(
+          SlotImage.HomeZone.newBuilder()
+              .setZone(home.zone())
+              .setMember(home.member())
+              .setUnverified(home.unverified()));
     }
     return image.setWithheldRevision(slot.withheldRevision()).build();
   }
@@ -112,7 +121,12 @@ final class SlotCodec {
         image.hasLease() ? decode(image.getGroup(), image.getIndex(), image.getLease()) : null,
         image.hasHandover() ? decode(image.getHandover()) : null,
         image.hasPlanned() ? decode(image.getPlanned()) : null,
-        image.getWithheldRevision());
+        image.getWithheldRevision(),
+        image.hasHome() ? decode(image.getHome()) : null);
+  }
+
+  private static HomeZone decode(SlotImage.HomeZone home) {
+    return new HomeZone(home.getZone(), home.getMember(), home.getUnverified());
   }
 
   private static Slot.Handover decode(SlotImage.Handover handover) throws CorruptDataException {

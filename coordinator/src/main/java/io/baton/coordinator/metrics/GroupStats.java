@@ -1,4 +1,5 @@
 package io.baton.coordinator.metrics;
+import io.baton.coordinator.state.policy.CrossZoneWait;
 
 import io.baton.coordinator.metrics.HandoverCounters.GroupFailovers;
 import io.baton.coordinator.state.ClusterState;
@@ -28,6 +29,7 @@ import java.util.function.Function;
  * @param epoch the highest epoch of the current leases, or 0 if there is no lease
  * @param standbys the number of members that could take over if one active member were lost
  * @param paused whether the group or the whole cluster is paused
+ * @param crossZoneWaits the number of slots that wait for an operator to move them to another zone
  */
 record GroupStats(
     String name,
@@ -41,6 +43,7 @@ record GroupStats(
     int standbys,
     boolean paused,
     boolean flapping,
+int crossZoneWaits,
     GroupFailovers failovers,
     Optional<ReplicationStats> replication) {
 
@@ -85,6 +88,7 @@ record GroupStats(
         GroupHealth.standbys(mode.isSharded(), mode.hasSlotPerMember(), held, candidates),
         info.operating().pause() != null || state.cluster().pause() != null,
         info.operating().isFlapping(),
+CrossZoneWait.in(state, group).size(),
         failovers,
         ReplicationStats.of(group));
   }

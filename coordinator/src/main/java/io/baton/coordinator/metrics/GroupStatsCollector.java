@@ -90,7 +90,7 @@ final class GroupStatsCollector {
 
   private enum Urgency {
     WITHOUT_ACTIVE,
-    FLAPPING,
+    NEEDS_OPERATOR,
     SLOTS_WITHOUT_ACTIVE,
     FAILED_OVER,
     HANDOVER_WAITING,
@@ -104,8 +104,8 @@ final class GroupStatsCollector {
     if (group.lacksActive() && !group.paused()) {
       return Urgency.WITHOUT_ACTIVE;
     }
-    if (group.flapping()) {
-      return Urgency.FLAPPING;
+    if (group.flapping() || group.crossZoneWaits() > 0) {
+      return Urgency.NEEDS_OPERATOR;
     }
     if (group.active() < group.slots() && !group.paused()) {
       return Urgency.SLOTS_WITHOUT_ACTIVE;

@@ -5,11 +5,13 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,14 +42,15 @@ final class AffectedParts {
       case OUTLINE -> outlineChanged = true;
       case SLOT -> slots.add(event.slot());
       case MEMBER -> members.add(event.member());
-      case MEMBERS_OF_HOST -> addMembersOf(event.details().get("host"));
+      case MEMBERS_OF_HOST -> addMembersOf(MemberLocation::host, event.details().get("host"));
+      case MEMBERS_OF_ZONE -> addMembersOf(MemberLocation::zone, event.details().get("zone"));
       case NOTHING -> {}
     }
   }
 
-  private void addMembersOf(@Nullable String host) {
+  private void addMembersOf(Function<MemberLocation, String> place, @Nullable String name) {
     Stream<Member> all = group == null ? Stream.empty() : group.members().values().stream();
-    all.filter(member -> member.site().host().equals(host)).forEach(m -> members.add(m.id()));
+    all.filter(member -> place.apply(member.site()).equals(name)).forEach(m -> members.add(m.id()));
   }
 
   /**

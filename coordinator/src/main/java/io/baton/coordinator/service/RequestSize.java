@@ -103,6 +103,9 @@ final class RequestSize {
     if (command instanceof OperatorCommand.DrainHost drain) {
       return drain.host().length();
     }
+    if (command instanceof OperatorCommand.DrainZone drain) {
+      return drain.zone().length();
+    }
     if (command instanceof OperatorCommand.ForceHandover force) {
       return force.selector().toString().length();
     }

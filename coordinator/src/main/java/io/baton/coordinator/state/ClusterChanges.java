@@ -5,8 +5,11 @@ import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.DrainRecord;
 import io.baton.coordinator.state.model.HostDrain;
+import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.ZoneDrain;
+import java.util.function.Predicate;
 
 /**
  * Applies {@link ClusterEvent}s to the state. An event that can affect every group marks all groups
@@ -77,20 +80,37 @@ final class ClusterChanges {
     state.put(drain);
     changes.touch(drain.key());
     state.groups().values().forEach(locks::endWaitingClaimsOfDrainedMembers);
-    hostDrainChanged(event.host(), true);
+    drainChanged(member -> member.site().host().equals(event.host()), true);
     changes.unsettleAllGroups();
   }
 
   void hostUndrained(ClusterEvent.HostUndrained event) {
     state.removeHostDrain(event.host());
     changes.touch(HostDrain.keyOf(event.host()));
-    hostDrainChanged(event.host(), false);
+    drainChanged(member -> member.site().host().equals(event.host()), false);
     changes.unsettleAllGroups();
   }
 
-  private void hostDrainChanged(String host, boolean drained) {
+  void zoneDrained(ClusterEvent.ZoneDrained event) {
+    ZoneDrain drain =
+        new ZoneDrain(event.zone(), new DrainRecord(state.revision(), changes.actor()));
+    state.put(drain);
+    changes.touch(drain.key());
+    state.groups().values().forEach(locks::endWaitingClaimsOfDrainedMembers);
+    drainChanged(member -> member.site().zone().equals(event.zone()), true);
+    changes.unsettleAllGroups();
+  }
+
+  void zoneUndrained(ClusterEvent.ZoneUndrained event) {
+    state.removeZoneDrain(event.zone());
+    changes.touch(ZoneDrain.keyOf(event.zone()));
+    drainChanged(member -> member.site().zone().equals(event.zone()), false);
+    changes.unsettleAllGroups();
+  }
+
+  private void drainChanged(Predicate<Member> selected, boolean drained) {
     for (Group group : state.groups().values()) {
-      releases.drainChanged(group, member -> member.site().host().equals(host), drained);
+      releases.drainChanged(group, selected, drained);
     }
   }
 

@@ -139,6 +139,34 @@ public sealed interface ClusterEvent extends Event {
     }
   }
 
+  record ZoneDrained(String zone) implements ClusterEvent {
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.ZONE_DRAINED)
+          .cause(ChangeCause.REQUESTED)
+          .detail("zone", zone);
+    }
+
+    @Override
+    public void applyTo(ClusterChanges changes) {
+      changes.zoneDrained(this);
+    }
+  }
+
+  record ZoneUndrained(String zone) implements ClusterEvent {
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.ZONE_UNDRAINED)
+          .cause(ChangeCause.REQUESTED)
+          .detail("zone", zone);
+    }
+
+    @Override
+    public void applyTo(ClusterChanges changes) {
+      changes.zoneUndrained(this);
+    }
+  }
+
   /** Discards the oldest page of the retained history of a group, or of the cluster. */
   record HistoryForgotten(String group) implements ClusterEvent {
     @Override

@@ -34,6 +34,7 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.StoredResponse;
+import io.baton.coordinator.state.model.ZoneDrain;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -65,6 +66,7 @@ public final class ClusterState {
   private final ResponseCache responses = new ResponseCache();
   private final TreeMap<Entity.Key, PendingDelay> pendingDelays = new TreeMap<>();
   private final TreeMap<String, HostDrain> hostDrains = new TreeMap<>();
+  private final TreeMap<String, ZoneDrain> zoneDrains = new TreeMap<>();
   private final TreeMap<String, PeerAgreement> agreements = new TreeMap<>();
   private final TreeMap<String, HistoryRetention> historyRetentions = new TreeMap<>();
   private final LockTable locks = new LockTable();
@@ -293,6 +295,11 @@ public final class ClusterState {
     return Collections.unmodifiableSortedMap(hostDrains);
   }
 
+  /** Returns the drained zones by name. */
+  public SortedMap<String, ZoneDrain> zoneDrains() {
+    return Collections.unmodifiableSortedMap(zoneDrains);
+  }
+
   /** Returns the peer agreements by group name, including those of removed groups. */
   public SortedMap<String, PeerAgreement> agreements() {
     return Collections.unmodifiableSortedMap(agreements);
@@ -388,6 +395,14 @@ public final class ClusterState {
     hostDrains.remove(host);
   }
 
+  void put(ZoneDrain drain) {
+    zoneDrains.put(drain.zone(), drain);
+  }
+
+  void removeZoneDrain(String zone) {
+    zoneDrains.remove(zone);
+  }
+
   void put(PeerAgreement agreement) {
     agreements.put(agreement.group(), agreement);
   }
@@ -469,6 +484,7 @@ public final class ClusterState {
       case ANSWER -> responses.get(key);
       case WAIT -> pendingDelays.get(key);
       case HOST_DRAIN -> hostDrains.get(key.name());
+      case ZONE_DRAIN -> zoneDrains.get(key.name());
       case AGREEMENT -> agreements.get(key.name());
       case ACCESS -> access.equals(AccessControl.NONE) ? null : access;
       case CHRONICLE -> historyRetentions.get(key.name());

@@ -74,10 +74,10 @@ final class EventApplier {
     do {
       drains.forEach(this::applyEvent);
       settle(followUps, settled);
-      if (changes.takeRecheckHostDrains()) {
+      if (changes.takeRecheckDrainOrder()) {
         settled.addAll(state.groups().keySet());
       }
-      drains = followUps.ofHostDrains(settled);
+      drains = followUps.ofOrderedDrains(settled);
     } while (!drains.isEmpty());
     locks.settle();
   }

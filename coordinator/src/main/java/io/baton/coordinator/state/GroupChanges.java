@@ -6,7 +6,9 @@ import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
-import io.baton.coordinator.state.policy.HostDrainOrder;
+import io.baton.coordinator.state.policy.DrainOrder;
+import io.baton.coordinator.state.policy.HomeZones;
+import io.baton.coordinator.state.spec.CrossZoneFailover;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.ReplicationMode;
@@ -81,6 +83,11 @@ final class GroupChanges {
         GroupSetting.CATCH_UP_DEADLINE,
         before,
         event.spec());
+    if (CrossZoneFailover.of(event.spec()) != CrossZoneFailover.of(before)) {
+      for (Slot slot : List.copyOf(group.slots().values())) {
+        changes.put(group, slot.withHome(HomeZones.afterSettingChange(group, slot)));
+      }
+    }
     releases.specChanged(group, before);
     replication.onModeSet(group, ReplicationMode.of(before));
     addSlots(group);
@@ -162,7 +169,7 @@ final class GroupChanges {
     }
     state.removeGroup(event.group());
     changes.evictRemovedGroupHistory();
-    changes.recheckHostDrains();
+    changes.recheckDrainOrder();
   }
 
   void groupPaused(GroupEvent.GroupPaused event) {
@@ -196,8 +203,8 @@ final class GroupChanges {
   void waitPassed(GroupEvent.WaitPassed event) {
     PendingDelay delay = event.passed();
     changes.endDelay(delay.key());
-    if (HostDrainOrder.GRANT_DELAYS.contains(delay.kind())) {
-      changes.recheckHostDrains();
+    if (DrainOrder.GRANT_DELAYS.contains(delay.kind())) {
+      changes.recheckDrainOrder();
     }
     if (delay.kind() == PendingDelay.Kind.FLAP) {
       changes.updateOperatingState(delay.group(), s -> s.withoutBudgetEntry(delay.number()));

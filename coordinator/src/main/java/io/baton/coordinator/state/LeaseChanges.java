@@ -12,6 +12,7 @@ import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.FailoverCounter;
+import io.baton.coordinator.state.policy.HomeZones;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +75,7 @@ final class LeaseChanges {
     if (slot.countsAsFailover()) {
       failovers.count(group, slot);
     }
-    changes.put(group, slot.grant(lease));
+    changes.put(group, slot.grant(lease).withHome(HomeZones.afterGrant(group, member)));
     replication.onLeaseGranted(group, lease);
     changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
     state.requireSession(member.session()).hold(event.group(), event.slot());

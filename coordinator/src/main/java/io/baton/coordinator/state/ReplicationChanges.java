@@ -222,6 +222,6 @@ final class ReplicationChanges {
   private void endDelays(Group group) {
     changes.endDelay(PendingDelay.keyOf(group.info().name(), PendingDelay.Kind.POSITIONS, 0));
     changes.endDelay(PendingDelay.keyOf(group.info().name(), PendingDelay.Kind.CATCH_UP, 0));
-    changes.recheckHostDrains();
+    changes.recheckDrainOrder();
   }
 }

@@ -43,7 +43,7 @@ public final class RoundChanges {
   private final TreeSet<String> unsettledGroups = new TreeSet<>();
   private final TreeSet<Long> unsettledSessions = new TreeSet<>();
   private Actor actor = Actor.SYSTEM;
-  private boolean hostDrainsNeedRecheck;
+  private boolean drainOrderNeedsRecheck;
 
   RoundChanges(ClusterState state, long atMillis) {
     this.state = state;
@@ -165,7 +165,7 @@ public final class RoundChanges {
   }
 
   private void endDrain(@Nullable Slot before) {
-    hostDrainsNeedRecheck |= before != null && before.drainedFrom() != null;
+    drainOrderNeedsRecheck |= before != null && before.drainedFrom() != null;
   }
 
   void put(Group group, Member member) {
@@ -265,14 +265,14 @@ public final class RoundChanges {
    * Records that a handover caused by a host drain may have finished, so that the drain may be able
    * to continue with another group.
    */
-  void recheckHostDrains() {
-    hostDrainsNeedRecheck = true;
+  void recheckDrainOrder() {
+    drainOrderNeedsRecheck = true;
   }
 
   /** Returns and clears the flag that a host drain may be able to continue with another group. */
-  boolean takeRecheckHostDrains() {
-    boolean recheck = hostDrainsNeedRecheck;
-    hostDrainsNeedRecheck = false;
+  boolean takeRecheckDrainOrder() {
+    boolean recheck = drainOrderNeedsRecheck;
+    drainOrderNeedsRecheck = false;
     return recheck;
   }
 

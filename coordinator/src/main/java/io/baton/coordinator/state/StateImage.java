@@ -18,6 +18,7 @@ import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.SessionInfo;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.model.StoredResponse;
+import io.baton.coordinator.state.model.ZoneDrain;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -71,6 +72,7 @@ final class StateImage {
         .map(Group::replication)
         .filter(Objects::nonNull)
         .forEach(all::add);
+    all.addAll(state.zoneDrains().values());
     return all.stream();
   }
 
@@ -93,6 +95,8 @@ final class StateImage {
             state.put(session);
           } else if (entity instanceof PendingDelay delay) {
             state.put(delay);
+          } else if (entity instanceof ZoneDrain drain) {
+            state.put(drain);
           } else if (entity instanceof HostDrain drain) {
             state.put(drain);
           } else if (entity instanceof PeerAgreement agreement) {

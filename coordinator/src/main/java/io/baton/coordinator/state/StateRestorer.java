@@ -13,6 +13,7 @@ import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.HomeZones;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.ArrayList;
@@ -104,11 +105,13 @@ public final class StateRestorer {
       if (!groupInfo.spec().mode().hasSlotPerMember()) {
         group.slots().values().stream()
             .filter(slot -> slot.index() < groupInfo.spec().slots())
-            .forEach(slot -> kept.add(freed(old, slot)));
+            .forEach(
+                slot -> kept.add(freed(old, slot).withHome(HomeZones.afterRestore(group, slot))));
       }
     }
     old.pendingDelays().stream().filter(delay -> survivesRestore(old, delay)).forEach(kept::add);
     kept.addAll(old.hostDrains().values());
+    kept.addAll(old.zoneDrains().values());
     kept.addAll(old.historyRetentions().values());
     kept.add(old.access());
     old.jobs().all().forEach(kept::add);

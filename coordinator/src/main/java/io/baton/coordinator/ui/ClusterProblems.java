@@ -1,5 +1,6 @@
 package io.baton.coordinator.ui;
 
+import io.baton.health.ZoneHealth;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.ListCoordinatorsResponse;
@@ -39,6 +40,11 @@ final class ClusterProblems {
       String safeHost = host.matches("\\w[\\w.:-]*") ? host : "HOST";
       problems.add(
           Problem.warning("host " + host + " is drained", "baton undrain --host " + safeHost));
+    }
+    for (String zone : status.getDrainedZonesList()) {
+      problems.add(
+          Problem.warning(
+              "zone " + zone + " is drained", "baton undrain --zone " + ZoneHealth.argument(zone)));
     }
     return problems;
   }

@@ -2,6 +2,8 @@ package io.baton.coordinator.ui;
 
 import io.baton.health.GroupHealth;
 import io.baton.health.ReplicationHealth;
+import io.baton.health.ZoneHealth;
+import io.baton.proto.v1.CrossZoneWait;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
@@ -67,6 +69,10 @@ public final class GroupProblems {
   }
 
   private void checkOperatorActions() {
+    for (CrossZoneWait wait : ZoneHealth.waits(group)) {
+      problems.add(
+          Problem.warning(ZoneHealth.describe(wait), ZoneHealth.command(group.getName(), wait)));
+    }
     if (GroupHealth.waitsForOperator(group)) {
       warn("is waiting for an operator to fail it over", "failover");
     }

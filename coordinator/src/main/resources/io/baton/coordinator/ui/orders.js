@@ -34,10 +34,16 @@ export async function confirmSwitchover(group, members) {
 
 export function confirmDrain(group, member) {
   const undrain = Boolean(member.drained);
-  const host = member.site?.host;
+  const { host, zone } = member.site ?? {};
   const verb = undrain ? 'Undrain' : 'Drain';
-  const scopes = [['member', `${member.id}, in ${group.name} only`], host && ['host', `all members on host ${host}, in all groups`]];
-  if (undrain && state.cluster.drainedHosts.includes(host)) scopes.reverse();
+  const scopes = [
+    ['member', `${member.id}, in ${group.name} only`],
+    host && ['host', `all members on host ${host}, in all groups`],
+    zone && ['zone', `all members in zone ${zone}, in all groups`],
+  ];
+  if (undrain && state.cluster.drainedZones?.includes(zone)) scopes.reverse();
+  else if (undrain && state.cluster.drainedHosts.includes(host)) scopes.unshift(...scopes.splice(1, 1));
+  const targets = { member: { group: group.name, member: member.id }, host, zone };
   openDialog({
     title: `${verb} ${member.id}?`,
     effect: undrain
@@ -46,8 +52,8 @@ export function confirmDrain(group, member) {
     fields: choice('Scope', 'scope', scopes.filter(Boolean)),
     verb,
     method: 'Drain',
-    request: ({ scope }) => ({ undrain, ...(scope === 'host' ? { host } : { member: { group: group.name, member: member.id } }) }),
-    outcome: (_, { scope }) => `${verb} requested for ${scope === 'host' ? `host ${host}` : member.id}.`,
+    request: ({ scope }) => ({ undrain, [scope]: targets[scope] }),
+    outcome: (_, { scope }) => `${verb} requested for ${scope === 'member' ? member.id : `${scope} ${targets[scope]}`}.`,
   });
 }
 

@@ -21,6 +21,7 @@ import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HomeZone;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.ReplicationProgress;
@@ -183,7 +184,8 @@ class CodecPropertiesTest {
             lease,
             records.of(Slot.Handover.class),
             records.of(Slot.Planned.class),
-            7);
+            7,
+            records.of(HomeZone.class));
 
     assertThat(EntityCodec.decode(EntityCodec.encode(slot))).isEqualTo(slot);
   }

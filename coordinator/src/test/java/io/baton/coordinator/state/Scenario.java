@@ -1,4 +1,5 @@
 package io.baton.coordinator.state;
+import io.baton.coordinator.state.policy.CrossZoneWait;
 
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
@@ -58,6 +59,7 @@ import org.jspecify.annotations.Nullable;
  * > switchover G from=M to=M slot=1 wait=5000
  * > failover G to=M            > revoke G                     > ack G
  * > drain G M                  > undrain G M                  > drain-host H  > undrain-host H
+ * > drain-zone Z               > undrain-zone Z               > abort-handover zone=Z
  * > pause G millis=60000       > pause                        > resume G      > resume
  * > over G COOL_DOWN number=0  > disconnected A G
  * > peers A G                  acknowledges the peer list that is currently offered
@@ -172,6 +174,7 @@ final class Scenario {
             + (explanation.holder().isEmpty() ? "free" : "held by " + explanation.holder())
             + (explanation.heldBack() == null ? "" : ", held back: " + explanation.heldBack()));
     explanation.candidates().forEach(c -> lines.add("  " + candidate(c)));
+CrossZoneWait.in(cluster.state(), cluster.group(words.word(1))).forEach(wait -> lines.add("  slot %d waits to leave zone '%s'%s".formatted(wait.slot(), wait.home().zone(), wait.planned() ? " by a handover" : "")));
     return lines;
   }
 
@@ -210,7 +213,8 @@ final class Scenario {
               words.word(1), words.word(2), words.verb().equals("drain"));
       case "drain-host", "undrain-host" ->
           new OperatorCommand.DrainHost(words.word(1), words.verb().equals("drain-host"));
-      case "pause" -> new OperatorCommand.Pause(words.wordOr(1, ""), words.option("millis", 0));
+      case "drain-zone", "undrain-zone" -> new OperatorCommand.DrainZone(words.word(1), words.verb().equals("drain-zone"));
+case "pause" -> new OperatorCommand.Pause(words.wordOr(1, ""), words.option("millis", 0));
       case "resume" -> new OperatorCommand.Resume(words.wordOr(1, ""));
       case "over" -> delayElapsed(words);
       case "restore" -> new ClusterCommand.Restore("c", words.option("seconds", 0), List.of());
@@ -309,7 +313,9 @@ final class Scenario {
   private static HandoverSelector selector(ScenarioWords words) {
     String host = words.option("host", "");
     String member = words.option("member", "");
-    if (!host.isEmpty()) {
+    String zone = words.option("zone", "");
+if (!zone.isEmpty()) { return new HandoverSelector.OfZone(zone); }
+if (!host.isEmpty()) {
       return new HandoverSelector.OfHost(host);
     }
     return member.isEmpty()

@@ -3,6 +3,7 @@ package io.baton.cli.doctor;
 import io.baton.cli.text.HealthStatus;
 import io.baton.cli.text.StatusDiagnosis;
 import io.baton.health.JobHealth;
+import io.baton.health.ZoneHealth;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.JobRecord;
@@ -73,6 +74,14 @@ final class ServiceCheck {
               host,
               "host " + host + " is drained",
               "baton undrain --host " + host));
+    }
+    for (String zone : status.getDrainedZonesList()) {
+      findings.add(
+          Finding.warning(
+              "zone-drained",
+              zone,
+              "zone " + zone + " is drained",
+              "baton undrain --zone " + ZoneHealth.argument(zone)));
     }
     return new CheckReport(
         "groups",

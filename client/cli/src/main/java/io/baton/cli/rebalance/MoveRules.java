@@ -1,5 +1,6 @@
 package io.baton.cli.rebalance;
 
+import io.baton.proto.v1.CrossZoneFailover;
 import io.baton.proto.v1.Failback;
 import io.baton.proto.v1.FailoverKind;
 import io.baton.proto.v1.GetStatusResponse;
@@ -129,6 +130,7 @@ final class MoveRules {
         && !holders.contains(to)
         && isEligible(target)
         && hasData(target)
+        && !needsZoneApproval(source, target)
         && !ranksBelow(target, source)
         && !wouldBlockFailback(target)
         && colocated(target, holders, from) <= colocated(source, holders, from);
@@ -141,6 +143,13 @@ final class MoveRules {
         && !member.getDrained()
         && !member.getStartFailed()
         && member.getRenewedMillisAgo() <= group.getSpec().getTtlMillis() * 2 / 3;
+  }
+
+  /** Evening out the load is not a decision to move a group to another site. */
+  private boolean needsZoneApproval(Member source, Member target) {
+    String zone = source.getSite().getZone();
+    return group.getSpec().getCrossZoneFailover() == CrossZoneFailover.CROSS_ZONE_FAILOVER_MANUAL
+        && (zone.isEmpty() || !zone.equals(target.getSite().getZone()));
   }
 
   private boolean hasData(Member member) {

@@ -1,8 +1,10 @@
 package io.baton.cli.text;
 
+import io.baton.health.ZoneHealth;
 import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Candidate;
+import io.baton.proto.v1.CrossZoneWait;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ExplainResponse;
 import java.util.List;
@@ -26,7 +28,10 @@ public final class ExplanationText {
     String decision =
         response.hasEvent()
             ? pastDecision(response.getEvent())
-            : holder(group, slot, response) + "\n" + choice(response);
+            : holder(group, slot, response)
+                + "\n"
+                + choice(response)
+                + crossZoneWait(group, response);
     return decision
         + "\n"
         + new Table<Candidate>()
@@ -137,5 +142,12 @@ public final class ExplanationText {
         + " would get it"
         + held
         + ".";
+  }
+
+  private static String crossZoneWait(String group, ExplainResponse response) {
+    CrossZoneWait wait = response.getCrossZoneWait();
+    return response.hasCrossZoneWait()
+        ? "\nThe slot " + ZoneHealth.describe(wait) + ". Try: " + ZoneHealth.command(group, wait)
+        : "";
   }
 }

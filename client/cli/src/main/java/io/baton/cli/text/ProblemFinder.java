@@ -2,8 +2,10 @@ package io.baton.cli.text;
 
 import io.baton.health.GroupHealth;
 import io.baton.health.ReplicationHealth;
+import io.baton.health.ZoneHealth;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Coordinator;
+import io.baton.proto.v1.CrossZoneWait;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
@@ -59,6 +61,10 @@ final class ProblemFinder {
     for (String host : status.getDrainedHostsList()) {
       problems.add("host " + host + " is drained. Try: baton undrain --host " + host);
     }
+    for (String zone : status.getDrainedZonesList()) {
+      problems.add(
+          "zone " + zone + " is drained. Try: baton undrain --zone " + ZoneHealth.argument(zone));
+    }
     leasesWaitingForDrain(status)
         .forEach(
             (group, leases) ->
@@ -67,7 +73,9 @@ final class ProblemFinder {
                         + " of "
                         + leases.get(0).getGroup()
                         + (leases.size() == 1 ? "" : " (and " + (leases.size() - 1) + " more)")
-                        + " is waiting: its host is drained one group at a time, and "
+                        + " is waiting: its "
+                        + drainScope(status, leases.get(0))
+                        + " is drained one group at a time, and "
                         + group
                         + " is in progress"));
     status.getGroupsList().forEach(group -> problems.addAll(ofGroup(status, group)));
@@ -75,14 +83,23 @@ final class ProblemFinder {
   }
 
   /**
-   * Returns the leases that a host drain has yet to move, keyed by the group that they are waiting
-   * for.
+   * Returns the leases that a host or zone drain has yet to move, keyed by the group that they are
+   * waiting for.
    */
   private static SortedMap<String, List<Lease>> leasesWaitingForDrain(GetStatusResponse status) {
     return status.getGroupsList().stream()
         .flatMap(group -> group.getLeasesList().stream())
         .filter(lease -> !lease.getDrainWaitsFor().isEmpty())
         .collect(Collectors.groupingBy(Lease::getDrainWaitsFor, TreeMap::new, Collectors.toList()));
+  }
+
+  private static String drainScope(GetStatusResponse status, Lease lease) {
+    return RemainingDrains.drainedZone(
+                status,
+                m -> m.getGroup().equals(lease.getGroup()) && m.getId().equals(lease.getMember()))
+            .isPresent()
+        ? "zone"
+        : "host";
   }
 
   private static String unresponsive(Coordinator coordinator, Set<String> responding) {
@@ -200,6 +217,10 @@ final class ProblemFinder {
     }
     if (GroupHealth.waitsForOperator(group)) {
       problems.add(name + " is waiting for a manual failover. Try: baton failover " + name);
+    }
+    for (CrossZoneWait wait : ZoneHealth.waits(group)) {
+      problems.add(
+          name + " " + ZoneHealth.describe(wait) + ". Try: " + ZoneHealth.command(name, wait));
     }
     for (String member : group.getDrainedList()) {
       problems.add(drained(group, member));

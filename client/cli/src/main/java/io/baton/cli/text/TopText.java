@@ -30,6 +30,9 @@ public final class TopText {
     if (status.getDrainedHostsCount() > 0) {
       parts.add("DRAINED HOSTS   " + String.join(", ", status.getDrainedHostsList()));
     }
+    if (status.getDrainedZonesCount() > 0) {
+      parts.add("DRAINED ZONES   " + String.join(", ", status.getDrainedZonesList()));
+    }
     parts.add("");
     parts.add(groups(status, display));
     List<UnfilledSlots> unfilled =

@@ -89,6 +89,8 @@ record UnfilledSlots(
               : "the cluster is paused. Try: baton resume --cluster";
       case "MANUAL", "OBSERVE" ->
           "failover is manual. Try: baton failover " + slotArguments(group, slots);
+      case "CROSS_ZONE" ->
+          "cross-zone failover is manual. Try: baton failover " + slotArguments(group, slots);
       default -> "Try: baton explain " + slotArguments(group, slots);
     };
   }

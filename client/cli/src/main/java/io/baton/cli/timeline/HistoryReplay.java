@@ -1,4 +1,5 @@
 package io.baton.cli.timeline;
+import io.baton.proto.v1.Site;
 
 import io.baton.operator.internal.StopEvents;
 import io.baton.proto.v1.Cause;
@@ -31,7 +32,7 @@ final class HistoryReplay {
   }
 
   private final String group;
-  private final Map<String, String> hosts;
+  private final Map<String, Site> sites;
   private final MemberState initialState;
   private final Map<String, MemberTrack> members = new TreeMap<>();
   private final Map<Integer, SlotTrack> slots = new TreeMap<>();
@@ -39,6 +40,7 @@ final class HistoryReplay {
   private final List<ActiveChange> changes = new ArrayList<>();
   private final Set<String> drainedMembers = new HashSet<>();
   private final Set<String> drainedHosts = new HashSet<>();
+private final Set<String> drainedZones = new HashSet<>();
   private final Set<Long> epochsWithEvents;
   private final long compacted;
   private final long begin;
@@ -46,7 +48,7 @@ final class HistoryReplay {
 
   HistoryReplay(Timeline.History history) {
     this.group = history.group();
-    this.hosts = history.hosts();
+    this.sites = history.sites();
     this.initialState = history.isComplete() ? MemberState.ABSENT : MemberState.UNKNOWN;
     this.begin = history.begin();
     this.now = begin;
@@ -124,7 +126,9 @@ final class HistoryReplay {
       case "MEMBER_UNDRAINED" -> drainedMembers.remove(event.getMember());
       case "HOST_DRAINED" -> drainedHosts.add(event.getDetailsOrDefault("host", ""));
       case "HOST_UNDRAINED" -> drainedHosts.remove(event.getDetailsOrDefault("host", ""));
-      case "GROUP_REMOVED" -> drainedMembers.clear();
+      case "ZONE_DRAINED" -> drainedZones.add(event.getDetailsOrDefault("zone", ""));
+case "ZONE_UNDRAINED" -> drainedZones.remove(event.getDetailsOrDefault("zone", ""));
+case "GROUP_REMOVED" -> drainedMembers.clear();
       case "LEASE_GRANTED" -> granted(event);
       case "LEASE_STARTED", "LEASE_RELEASE_ABORTED" ->
           member(event.getMember()).advance(event.getSlot(), MemberState.ACTIVE);
@@ -147,7 +151,8 @@ final class HistoryReplay {
   }
 
   private boolean isDrained(String id) {
-    return drainedMembers.contains(id) || drainedHosts.contains(hosts.getOrDefault(id, ""));
+Site site = sites.getOrDefault(id, Site.getDefaultInstance());
+    return drainedMembers.contains(id) || drainedHosts.contains(site.getHost()) || drainedZones.contains(site.getZone());
   }
 
   private void granted(Event event) {

@@ -1,4 +1,5 @@
 package io.baton.cli.timeline;
+import io.baton.proto.v1.Site;
 
 import io.baton.proto.v1.Event;
 import java.util.EnumMap;
@@ -29,13 +30,13 @@ public record Timeline(
    * @param events at least the events of the group and of the cluster, oldest first; events of
    *     other groups only show how far back the history reaches
    * @param compactedRevision the revision up to which the history has been compacted
-   * @param hosts the known hosts, keyed by member id; needed to apply host drains
+   * @param sites the known locations, keyed by member id; needed to apply host and zone drains
    */
   public record History(
-      String group, List<Event> events, long compactedRevision, Map<String, String> hosts) {
+      String group, List<Event> events, long compactedRevision, Map<String, Site> sites) {
     public History {
       events = List.copyOf(events);
-      hosts = Map.copyOf(hosts);
+      sites = Map.copyOf(sites);
     }
 
     /** Returns whether none of the group's events are missing. */

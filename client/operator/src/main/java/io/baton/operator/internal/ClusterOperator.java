@@ -189,11 +189,20 @@ public final class ClusterOperator implements Operator {
   }
 
   @Override
+  public void verifyZone(String zone) {
+    ZoneCheck.verify(zone, groups().members(""), status().getGroupsList());
+  }
+
+  @Override
   public DrainResponse undrain(DrainRequest request) {
     return send(request.toBuilder().setUndrain(true).build());
   }
 
   private DrainResponse send(DrainRequest request) {
+    if (request.hasZone()) {
+      FeatureLevels.requireLevel3(
+          request.getUndrain() ? "undrain a zone" : "drain a zone", clients.get());
+    }
     DrainRequest requestWithActor =
         request.toBuilder().setActor(withActor(request.getActor())).build();
     return clients

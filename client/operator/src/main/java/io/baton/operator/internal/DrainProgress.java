@@ -31,6 +31,9 @@ public final class DrainProgress {
    * can be appended.
    */
   public static String command(DrainRequest request) {
+    if (request.hasZone()) {
+      return "baton drain --zone " + request.getZone();
+    }
     return "baton drain "
         + (request.hasHost()
             ? "--host " + request.getHost()
@@ -112,6 +115,9 @@ public final class DrainProgress {
   }
 
   private String name() {
+    if (request.hasZone()) {
+      return "Zone " + request.getZone();
+    }
     return request.hasHost()
         ? "Host " + request.getHost()
         : RemainingLeases.holder(request.getMember().getGroup(), request.getMember().getMember());

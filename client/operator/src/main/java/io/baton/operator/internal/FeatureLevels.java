@@ -1,6 +1,7 @@
 package io.baton.operator.internal;
 
 import io.baton.operator.ExitCode;
+import io.baton.proto.v1.CrossZoneFailover;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.GroupSpec;
@@ -31,6 +32,10 @@ public record FeatureLevels(int current, int latest) {
    * request unless a spec has such a setting.
    */
   public static void requireSupportFor(Collection<GroupSpec> specs, ClusterClient cluster) {
+    if (specs.stream()
+        .anyMatch(s -> s.getCrossZoneFailover() == CrossZoneFailover.CROSS_ZONE_FAILOVER_MANUAL)) {
+      requireLevel3("set cross-zone-failover", cluster);
+    }
     boolean replicates =
         specs.stream()
             .anyMatch(
@@ -72,6 +77,15 @@ public record FeatureLevels(int current, int latest) {
               + action
               + ": this requires coordinators newer than 0.2.0; upgrade them, then run"
               + " baton cluster raise-level");
+    }
+  }
+
+  /** Throws, with the remedy in the message, if the cluster is below feature level 3. */
+  static void requireLevel3(String action, ClusterClient cluster) {
+    FeatureLevels levels = of(cluster);
+    if (!levels.hasReleaseRequests()) {
+      throw new CommandFailure(
+          ExitCode.PRECONDITION, "cannot " + action + ": " + levels.releaseRequestsMissing());
     }
   }
 

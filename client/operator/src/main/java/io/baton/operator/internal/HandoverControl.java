@@ -31,6 +31,9 @@ final class HandoverControl {
 
   /** Selects every lease that a drain request covers. */
   static HandoverSelector selector(DrainRequest drain) {
+    if (drain.hasZone()) {
+      return HandoverSelector.newBuilder().setZone(drain.getZone()).build();
+    }
     return drain.hasHost()
         ? HandoverSelector.newBuilder().setHost(drain.getHost()).build()
         : HandoverSelector.newBuilder().setMember(drain.getMember()).build();

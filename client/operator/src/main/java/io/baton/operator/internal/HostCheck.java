@@ -3,9 +3,11 @@ package io.baton.operator.internal;
 import io.baton.operator.ExitCode;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Presence;
+import io.baton.proto.v1.Site;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
 /**
  * Checks that a host drain covers every lease holder that might run on the host. The coordinators
@@ -48,12 +50,7 @@ public final class HostCheck {
 
   /** Fails if a present member holds a lease and does not report where it runs. */
   public static void requireHoldersReportHosts(String host, List<Member> members) {
-    List<String> unknown =
-        members.stream()
-            .filter(member -> isPresent(member) && member.getSite().getHost().isEmpty())
-            .filter(member -> member.getEpoch() != 0 || member.getSlotsHeld() > 0)
-            .map(member -> RemainingLeases.holder(member.getGroup(), member.getId()))
-            .toList();
+    List<String> unknown = holdersWithout(Site::getHost, members);
     if (!unknown.isEmpty()) {
       throw refuse(
           host,
@@ -62,6 +59,15 @@ public final class HostCheck {
               + ". Upgrade their agents or set their host, or drain those that run on it by name:"
               + " baton drain GROUP MEMBER");
     }
+  }
+
+  /** Returns the names of the present lease holders that do not report a part of their location. */
+  static List<String> holdersWithout(Function<Site, String> part, List<Member> members) {
+    return members.stream()
+        .filter(member -> isPresent(member) && part.apply(member.getSite()).isEmpty())
+        .filter(member -> member.getEpoch() != 0 || member.getSlotsHeld() > 0)
+        .map(member -> RemainingLeases.holder(member.getGroup(), member.getId()))
+        .toList();
   }
 
   /** Returns the distinct host names that present members report, in sorted order. */
@@ -106,7 +112,7 @@ public final class HostCheck {
     return member.getPresence() != Presence.PRESENCE_GONE;
   }
 
-  private static String abbreviate(List<String> names) {
+  static String abbreviate(List<String> names) {
     String first = String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())));
     return names.size() > MAX_NAMES
         ? first + " and " + (names.size() - MAX_NAMES) + " more"

@@ -7,6 +7,7 @@ import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.DrainResponse;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.Site;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -136,10 +137,10 @@ final class RunningDrain implements Drain {
 
   private RemainingLeases remaining(PagedLister lister) {
     Set<String> drained =
-        request.getHost().isEmpty()
+        request.hasMember()
             ? Set.of(member())
             : lister.members("").stream()
-                .filter(member -> member.getSite().getHost().equals(request.getHost()))
+                .filter(member -> covers(member.getSite()))
                 .map(member -> RemainingLeases.holder(member.getGroup(), member.getId()))
                 .collect(Collectors.toSet());
     List<Lease> leases = drained.isEmpty() ? List.of() : leases(lister);
@@ -156,6 +157,12 @@ final class RunningDrain implements Drain {
               .force(HandoverControl.selector(request), request.getActor());
     }
     return remaining;
+  }
+
+  private boolean covers(Site site) {
+    return request.hasZone()
+        ? site.getZone().equals(request.getZone())
+        : site.getHost().equals(request.getHost());
   }
 
   private List<Lease> leases(PagedLister lister) {

@@ -8,7 +8,7 @@ import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.policy.HostDrainOrder;
+import io.baton.coordinator.state.policy.DrainOrder;
 import io.baton.coordinator.state.spec.OnDemoteDeadline;
 import io.baton.proto.v1.PendingRelease;
 
@@ -16,12 +16,12 @@ import io.baton.proto.v1.PendingRelease;
 public final class LeaseCodec {
   private final StateView view;
   private final GroupScope scope;
-  private final HostDrainOrder hostDrains;
+  private final DrainOrder drainOrder;
 
   public LeaseCodec(StateView view, GroupScope scope) {
     this.scope = scope;
     this.view = view;
-    this.hostDrains = new HostDrainOrder(view.state());
+    this.drainOrder = new DrainOrder(view.state());
   }
 
   public io.baton.proto.v1.Lease encode(Group group, Lease lease) {
@@ -47,7 +47,7 @@ public final class LeaseCodec {
     if (release != null) {
       wire.setRelease(encode(group, lease, release));
     }
-    String before = hostDrains.waitsFor(group, lease);
+    String before = drainOrder.waitsFor(group, lease);
     if (before != null) {
       wire.setDrainWaitsFor(scope.redact(before));
     }

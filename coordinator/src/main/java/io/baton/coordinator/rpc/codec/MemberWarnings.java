@@ -6,6 +6,7 @@ import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.spec.CrossZoneFailover;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.OnDemoteDeadline;
@@ -52,6 +53,7 @@ final class MemberWarnings {
     MemberWarnings check = new MemberWarnings(state, group, spec);
     return Stream.of(
             check.zones(),
+            check.crossZoneFailover(),
             check.spread(),
             check.maxLag(),
             check.replication(),
@@ -76,6 +78,19 @@ final class MemberWarnings {
             "zones: no present member is in "
                 + names(empty)
                 + "; set the members' zones, or correct the list");
+  }
+
+  private Optional<String> crossZoneFailover() {
+    if (CrossZoneFailover.of(spec) != CrossZoneFailover.MANUAL) {
+      return Optional.empty();
+    }
+    List<String> without = ids(member -> member.site().zone().isEmpty());
+    return warn(
+        !without.isEmpty(),
+        () ->
+            "cross-zone-failover: no slot moves automatically to or from members without a zone: "
+                + names(without)
+                + "; set their zones");
   }
 
   private Optional<String> spread() {

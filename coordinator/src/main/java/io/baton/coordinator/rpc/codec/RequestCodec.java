@@ -101,8 +101,12 @@ public final class RequestCodec {
           case HOST ->
               new OperatorCommand.DrainHost(
                   FieldValidation.requiredText("host", request.getHost()), drained);
+          case ZONE ->
+              new OperatorCommand.DrainZone(
+                  FieldValidation.requiredText("zone", request.getZone()), drained);
           case WHAT_NOT_SET ->
-              throw InvalidRequestException.field("what", "is missing; specify a member or a host");
+              throw InvalidRequestException.field(
+                  "what", "is missing; specify a member, a host or a zone");
         };
     return request(request.getId(), request.getActor(), command);
   }
@@ -134,9 +138,12 @@ public final class RequestCodec {
       case HOST ->
           new HandoverSelector.OfHost(
               FieldValidation.requiredText("selector.host", selector.getHost()));
+      case ZONE ->
+          new HandoverSelector.OfZone(
+              FieldValidation.requiredText("selector.zone", selector.getZone()));
       case LEASES_NOT_SET ->
           throw InvalidRequestException.field(
-              "selector", "is missing; specify a slot, a member or a host");
+              "selector", "is missing; specify a slot, a member, a host or a zone");
     };
   }
 

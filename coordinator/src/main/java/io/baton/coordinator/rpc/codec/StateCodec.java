@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc.codec;
 
 import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.service.StateView;
+import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.model.FailoverRule;
@@ -13,6 +14,7 @@ import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.CrossZoneWait;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.proto.v1.HeldBack;
 import io.baton.proto.v1.Noted;
@@ -58,6 +60,7 @@ public final class StateCodec {
     wire.addAllWarnings(SpecWarnings.of(view.state(), info.name(), info.spec(), safeTtlMillis));
     encode(info.operating(), wire);
     heldBack(group).forEach(wire::addHeldBack);
+    wire.addAllCrossZoneWaits(crossZoneWaits(view.state(), group));
     ReplicationCodec.encode(group).ifPresent(wire::setReplication);
     PeerAgreement agreement = view.state().agreement(info.name());
     if (agreement != null && agreement.hasAcknowledgedPeers()) {
@@ -206,5 +209,22 @@ public final class StateCodec {
             .filter(Objects::nonNull)
             .filter(lease -> lease.member().equals(member.id()))
             .toList();
+  }
+
+  /** Encodes the slots that wait for an operator to move them to another zone. */
+  public static List<io.baton.proto.v1.CrossZoneWait> crossZoneWaits(
+      ClusterState state, Group group) {
+    return CrossZoneWait.in(state, group).stream()
+        .map(
+            wait ->
+                io.baton.proto.v1.CrossZoneWait.newBuilder()
+                    .setSlot(wait.slot())
+                    .setZone(wait.home().zone())
+                    .setUnverified(wait.home().unverified())
+                    .setHolder(wait.holder())
+                    .setPlanned(wait.planned())
+                    .setSharded(group.info().spec().mode().isSharded())
+                    .build())
+        .toList();
   }
 }

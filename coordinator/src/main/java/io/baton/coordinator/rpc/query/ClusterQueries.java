@@ -99,6 +99,7 @@ public final class ClusterQueries {
             .setAppliedIndex(log.appliedIndex())
             .setReadOnly(view.readOnly())
             .addAllDrainedHosts(state.hostDrains().keySet())
+            .addAllDrainedZones(state.zoneDrains().keySet())
             .setFeatureLevel(state.cluster().featureLevel())
             .setGroupsOfOldCopy(countRolledBackGroups(state, scope))
             .setLatestLevel(FeatureLevel.LATEST);

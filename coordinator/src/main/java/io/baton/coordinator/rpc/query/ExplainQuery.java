@@ -7,6 +7,7 @@ import io.baton.coordinator.rpc.codec.EventCodec;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.LeaseCodec;
 import io.baton.coordinator.rpc.codec.ReplicationCodec;
+import io.baton.coordinator.rpc.codec.StateCodec;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.command.Outcome;
@@ -125,6 +126,9 @@ public final class ExplainQuery {
               lease(view, scope, group, explanation.slot()).ifPresent(response::setLease);
               ReplicationCodec.encode(view.state().requireGroup(group))
                   .ifPresent(response::setReplication);
+              StateCodec.crossZoneWaits(view.state(), view.state().requireGroup(group)).stream()
+                  .filter(wait -> wait.getSlot() == slot)
+                  .forEach(response::setCrossZoneWait);
               FailoverRule heldBack = explanation.heldBack();
               if (heldBack != null) {
                 response.setHeldBack(heldBack.name()).putRules(heldBack.name(), heldBack.text());

@@ -10,4 +10,7 @@ public sealed interface HandoverSelector {
 
   /** Every lease of the members on one host, in all groups. */
   record OfHost(String host) implements HandoverSelector {}
+
+  /** Every lease of the members in one zone, in all groups. */
+  record OfZone(String zone) implements HandoverSelector {}
 }

@@ -99,6 +99,19 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
+  /** Drains or undrains all members in a zone. Their leases move one group at a time. */
+  record DrainZone(String zone, boolean drained) implements OperatorCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.THIRD;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.drainZone(this);
+    }
+  }
+
   /**
    * Pauses automatic failover and other automatic moves.
    *
@@ -168,6 +181,8 @@ public sealed interface OperatorCommand extends Command {
     R drainMember(DrainMember command);
 
     R drainHost(DrainHost command);
+
+    R drainZone(DrainZone command);
 
     R pause(Pause command);
 

@@ -9,10 +9,10 @@ import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.DrainOrder;
+import io.baton.coordinator.state.policy.DrainScope;
 import io.baton.coordinator.state.policy.GroupRules;
-import io.baton.coordinator.state.policy.HostDrainOrder;
 import io.baton.coordinator.state.policy.LeaseMoves;
-import io.baton.coordinator.state.policy.Placement;
 import io.baton.coordinator.state.policy.ShardRebalancer;
 import io.baton.coordinator.state.policy.SlotGrant;
 import java.util.List;
@@ -36,25 +36,25 @@ public final class FollowUpDecisions {
 
   /** Returns the next follow-up events of a group. Applying them can lead to further events. */
   public List<Event> of(String groupName) {
-    return of(groupName, "");
+    return of(groupName, DrainScope.NONE);
   }
 
   /**
-   * Returns the next events that host drains cause in the given groups. Call this only when there
-   * are no other follow-up events.
+   * Returns the next events that host and zone drains cause in the given groups. Call this only
+   * when there are no other follow-up events.
    *
-   * <p>A host is drained one group at a time, and the group that may move its leases next is said
-   * to have the <em>turn</em> (see {@link HostDrainOrder}). This method returns the events of at
-   * most one group, the first by name, because applying them can change which group is next.
+   * <p>A host or a zone is drained one group at a time, and the group that may move its leases next
+   * is said to have the <em>turn</em> (see {@link DrainOrder}). This method returns the events of
+   * at most one group, the first by name, because applying them can change which group is next.
    */
-  public List<Event> ofHostDrains(SortedSet<String> groupNames) {
-    if (state.hostDrains().isEmpty()) {
+  public List<Event> ofOrderedDrains(SortedSet<String> groupNames) {
+    if (state.hostDrains().isEmpty() && state.zoneDrains().isEmpty()) {
       return List.of();
     }
-    HostDrainOrder drains = new HostDrainOrder(state);
+    DrainOrder drains = new DrainOrder(state);
     for (String name : groupNames) {
-      for (String host : drains.drainedHostsWithLeases(name)) {
-        List<Event> next = drains.isTurnOf(name, host) ? of(name, host) : List.of();
+      for (DrainScope scope : drains.drainedScopesWithLeases(name)) {
+        List<Event> next = drains.isTurnOf(name, scope) ? of(name, scope) : List.of();
         if (!next.isEmpty()) {
           return next;
         }
@@ -63,7 +63,7 @@ public final class FollowUpDecisions {
     return List.of();
   }
 
-  private List<Event> of(String groupName, String drainingHost) {
+  private List<Event> of(String groupName, DrainScope drainingScope) {
     Group group = state.group(groupName);
     if (group == null) {
       return List.of();
@@ -80,14 +80,14 @@ public final class FollowUpDecisions {
     if (restarted != null) {
       return List.of(restarted);
     }
-    GroupRules rules = new GroupRules(state, group, drainingHost);
+    GroupRules rules = new GroupRules(state, group, drainingScope);
     // Withdraw the release requests whose reason no longer applies.
     List<Event> withdrawals = ObsoleteReleases.findObsolete(rules);
     if (!withdrawals.isEmpty()) {
       return withdrawals;
     }
     if (rules.spec().mode().isSharded()) {
-      return new ShardRebalancer(rules).next();
+      return ShardRebalancer.next(rules);
     }
     Event grant = fillFreeSlot(rules);
     if (grant != null) {
@@ -102,12 +102,12 @@ public final class FollowUpDecisions {
     if (rules.group().members().isEmpty()) {
       return null;
     }
-    Placement placement = new Placement(rules);
+
     if (rules.spec().mode().hasSlotPerMember()) {
-      return SlotGrant.of(rules, placement, rules.lowestFreeSlot());
+      return SlotGrant.of(rules, rules.lowestFreeSlot());
     }
     for (Slot slot : rules.group().slots().values()) {
-      Event event = slot.lease() == null ? SlotGrant.of(rules, placement, slot) : null;
+      Event event = slot.lease() == null ? SlotGrant.of(rules, slot) : null;
       if (event != null) {
         return event;
       }

@@ -51,8 +51,8 @@ final class HandoverDecisions {
   }
 
   /**
-   * Aborting the handovers of a member or a host also pins the leases that its drain has not
-   * reached yet. Otherwise the drain would request those in the same round.
+   * Aborting the handovers of a member, a host or a zone also pins the leases that its drain has
+   * not reached yet. Otherwise the drain would request those in the same round.
    */
   Decision abort(HandoverSelector selector) {
     Decision selectorRejection = selectorRejection(selector);
@@ -99,10 +99,11 @@ final class HandoverDecisions {
               state.requireGroup(member.group()), holder -> holder.id().equals(member.member()))
           .toList();
     }
-    String host = ((HandoverSelector.OfHost) selector).host();
-    return state.groups().values().stream()
-        .flatMap(group -> leasesOf(group, holder -> holder.site().host().equals(host)))
-        .toList();
+    Predicate<Member> selected =
+        selector instanceof HandoverSelector.OfZone zone
+            ? holder -> holder.site().zone().equals(zone.zone())
+            : holder -> holder.site().host().equals(((HandoverSelector.OfHost) selector).host());
+    return state.groups().values().stream().flatMap(group -> leasesOf(group, selected)).toList();
   }
 
   /** Returns the leases that the selected members of a group hold. */
@@ -143,7 +144,9 @@ final class HandoverDecisions {
               "group " + member.group() + " has no member " + member.member());
     }
     Outcome.Rejected invalid =
-        InputValidation.host("selector.host", ((HandoverSelector.OfHost) selector).host());
+        selector instanceof HandoverSelector.OfZone zone
+            ? InputValidation.zone("selector.zone", zone.zone())
+            : InputValidation.host("selector.host", ((HandoverSelector.OfHost) selector).host());
     return invalid == null ? null : new Decision.Reject(invalid);
   }
 }

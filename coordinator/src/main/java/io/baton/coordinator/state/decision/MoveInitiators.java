@@ -9,6 +9,7 @@ import io.baton.coordinator.state.model.HostDrain;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.model.ZoneDrain;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the operator who is responsible for the move of a lease. */
@@ -49,6 +50,10 @@ public final class MoveInitiators {
     DrainRecord memberDrain = group.info().operating().drained().get(id);
     Member member = group.member(id);
     HostDrain host = member == null ? null : state.hostDrains().get(member.site().host());
-    return memberDrain != null ? memberDrain.actor() : host == null ? null : host.drain().actor();
+    ZoneDrain zone = member == null ? null : state.zoneDrains().get(member.site().zone());
+    if (memberDrain != null) {
+      return memberDrain.actor();
+    }
+    return zone != null ? zone.drain().actor() : host == null ? null : host.drain().actor();
   }
 }

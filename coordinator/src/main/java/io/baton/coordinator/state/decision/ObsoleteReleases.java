@@ -9,6 +9,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.policy.GroupRules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -41,9 +42,10 @@ public final class ObsoleteReleases {
    * Returns the withdrawals that keep a group active after its last candidate has gone. After these
    * moves the holder could not get its slot back, as it can after a switchover or a failback.
    */
-  public static Stream<Event> withoutSuccessor(GroupRules rules) {
+  public static Stream<Event> withoutSuccessor(GroupRules rules, Predicate<Lease> lacksCandidate) {
     return rules.releasingLeases().stream()
         .filter(ObsoleteReleases::needsSuccessor)
+        .filter(lacksCandidate)
         .map(lease -> new ReleaseEvent.ReleaseAborted(lease, AbortReason.NO_SUCCESSOR));
   }
 

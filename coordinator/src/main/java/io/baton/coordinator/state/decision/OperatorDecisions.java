@@ -21,6 +21,7 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.GroupRules;
+import io.baton.coordinator.state.policy.HomeZones;
 import io.baton.coordinator.state.policy.Placement;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.InputValidation;
@@ -229,7 +230,9 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
         return noCandidate(group);
       }
       List<Event> events = new ArrayList<>(holderDeadEvents);
-      events.add(new LeaseEvent.FailoverApproved(command.group(), command.slot(), command.to()));
+      for (Slot each : HomeZones.approvedTogether(group, slot)) {
+        events.add(new LeaseEvent.FailoverApproved(command.group(), each.index(), command.to()));
+      }
       events.addAll(DataLossDecisions.override(rules, command));
       return Decision.accept(Outcome.Done.DONE, events);
     }
@@ -331,7 +334,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
         new Outcome.HandoverBegun(revision, lease.member(), to, lease.epoch()), events);
   }
 
-  // ------------------------------------------------------------------ members and hosts
+  // ------------------------------------------------------------------ drains
 
   @Override
   public Decision drainMember(OperatorCommand.DrainMember command) {
@@ -390,6 +393,33 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
         ? precondition(
             "host", "the limit of " + StateLimits.MAX_DRAINED + " drained hosts is reached")
         : Decision.accept(new ClusterEvent.HostDrained(command.host()));
+  }
+
+  @Override
+  public Decision drainZone(OperatorCommand.DrainZone command) {
+    Outcome.Rejected wrong = InputValidation.zone("zone", command.zone());
+    if (wrong != null) {
+      return new Decision.Reject(wrong);
+    }
+    boolean drained = state.zoneDrains().containsKey(command.zone());
+    if (drained
+        && command.drained()
+        && state.groups().values().stream()
+            .anyMatch(
+                group ->
+                    hasPinnedLease(group, holder -> holder.site().zone().equals(command.zone())))) {
+      return Decision.accept(new ClusterEvent.ZoneDrained(command.zone()));
+    }
+    if (drained == command.drained()) {
+      return Decision.noChange();
+    }
+    if (!command.drained()) {
+      return Decision.accept(new ClusterEvent.ZoneUndrained(command.zone()));
+    }
+    return state.zoneDrains().size() >= StateLimits.MAX_DRAINED
+        ? precondition(
+            "zone", "the limit of " + StateLimits.MAX_DRAINED + " drained zones is reached")
+        : Decision.accept(new ClusterEvent.ZoneDrained(command.zone()));
   }
 
   /**

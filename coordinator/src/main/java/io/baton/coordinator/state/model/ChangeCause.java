@@ -38,7 +38,7 @@ public enum ChangeCause {
   DISCONNECTED(true),
   /** The holder's health checks failed, and a healthier member was available. */
   UNHEALTHY(true),
-  /** An operator drained the member or its host. */
+  /** An operator drained the member, its host or its zone. */
   DRAINED,
   /** An operator revoked the lease. */
   REVOKED,

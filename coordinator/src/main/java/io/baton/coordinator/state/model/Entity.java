@@ -14,6 +14,7 @@ public sealed interface Entity
         StoredResponse,
         PendingDelay,
         HostDrain,
+        ZoneDrain,
         PeerAgreement,
         HistoryRetention,
         AccessControl,
@@ -41,13 +42,14 @@ public sealed interface Entity
     CLAIM,
     LOCK_EPOCH,
     JOB,
-    REPLICATION
+    REPLICATION,
+    ZONE_DRAIN
   }
 
   /**
    * The key of an entity. Components that the kind does not use are empty or 0.
    *
-   * @param name the group, coordinator, host or client
+   * @param name the group, coordinator, host, zone or client
    * @param part the member or job within a group, or the kind of a delay
    * @param number the slot, session, request sequence number, delay number or claim epoch
    */

@@ -10,9 +10,9 @@ public enum FailoverRule {
   SYNCING(Kind.EXCLUDES, "it is still syncing its data, or it resigned recently"),
   NOT_ITS_TURN(
       Kind.EXCLUDES,
-      "its host is drained, so it gets no new lease; it keeps its current lease while another"
+      "its host or zone is drained, so it gets no new lease; it keeps its current lease while another"
           + " group is moving"),
-  DRAINED(Kind.EXCLUDES, "an operator drained it or its host"),
+  DRAINED(Kind.EXCLUDES, "an operator drained it, its host or its zone"),
   NEVER(Kind.EXCLUDES, "its priority is negative"),
   HOLDS_A_LEASE(Kind.EXCLUDES, "it already holds a lease in this group"),
   NOT_IN_LIST(
@@ -25,6 +25,8 @@ public enum FailoverRule {
   UNKNOWN_DATA(Kind.EXCLUDES, "its data is not known to be a copy of any primary's data"),
   BEHIND_FINAL_POSITION(Kind.EXCLUDES, "it is not known to have all writes of the previous holder"),
   LAGS(Kind.EXCLUDES, "its position lags by more than max-lag"),
+  OTHER_ZONE(
+      Kind.EXCLUDES, "cross-zone failover is manual, and it is not known to be in the slot's zone"),
 
   // ------------------------------------------------------------------ rules that block a grant
   OLD_COPY(Kind.HOLDS_BACK, "the coordinators' data was rolled back, so epochs could repeat"),
@@ -59,6 +61,9 @@ public enum FailoverRule {
   GATHERING(
       Kind.HOLDS_BACK,
       "the group is new or restarting, and waits until gather has passed or another member joins"),
+  CROSS_ZONE(
+      Kind.HOLDS_BACK,
+      "no candidate is known to be in the slot's zone, and only an operator may cross zones"),
 
   // ------------------------------------------------------------------ rules that choose a member
   TARGET(

@@ -202,7 +202,11 @@ public record HistoryEvent(
      */
     CATCH_UP_TIMED_OUT,
     /** An operator chose a primary regardless of the writes that it may lack. */
-    DATA_LOSS_ACCEPTED;
+    DATA_LOSS_ACCEPTED,
+    /** An operator drained a zone, which applies to all members in it. */
+    ZONE_DRAINED(ViewPart.MEMBERS_OF_ZONE, "Zone {zone} was marked as drained."),
+    /** An operator undrained a zone. */
+    ZONE_UNDRAINED(ViewPart.MEMBERS_OF_ZONE, "Zone {zone} is no longer drained.");
 
     private final ViewPart viewPart;
     private final String sentence;
@@ -247,6 +251,7 @@ public record HistoryEvent(
     SLOT,
     MEMBER,
     MEMBERS_OF_HOST,
+    MEMBERS_OF_ZONE,
     NOTHING
   }
 }

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param planned a switchover that is waiting for its target, or null if there is none
  * @param withheldRevision the revision at which a withheld failover of this slot was recorded, or 0
  *     if none was
+ * @param home the zone of the current or last holder, or null if the slot has never been held or
+ *     the group's cross-zone failover is automatic
  */
 public record Slot(
     String group,
@@ -18,7 +20,8 @@ public record Slot(
     @Nullable Lease lease,
     @Nullable Handover handover,
     @Nullable Planned planned,
-    long withheldRevision)
+    long withheldRevision,
+    @Nullable HomeZone home)
     implements Entity {
 
   /**
@@ -82,7 +85,7 @@ public record Slot(
 
   /** Creates a slot that has never been held. */
   public static Slot fresh(String group, int index) {
-    return new Slot(group, index, null, null, null, 0);
+    return new Slot(group, index, null, null, null, 0, null);
   }
 
   /** Returns the intended next holder, or an empty string if there is none. */
@@ -144,11 +147,11 @@ public record Slot(
   }
 
   public Slot grant(Lease next) {
-    return new Slot(group, index, next, handover, null, 0);
+    return new Slot(group, index, next, handover, null, 0, home);
   }
 
   public Slot start(Lease started) {
-    return new Slot(group, index, started, null, planned, withheldRevision);
+    return new Slot(group, index, started, null, planned, withheldRevision, home);
   }
 
   /**
@@ -156,23 +159,27 @@ public record Slot(
    * switchover.
    */
   public Slot leave(Lease leaving) {
-    return new Slot(group, index, leaving, handover, null, 0);
+    return new Slot(group, index, leaving, handover, null, 0, home);
   }
 
   public Slot with(Lease changed) {
-    return new Slot(group, index, changed, handover, planned, withheldRevision);
+    return new Slot(group, index, changed, handover, planned, withheldRevision, home);
   }
 
   public Slot free(Handover nextHandover) {
-    return new Slot(group, index, null, nextHandover, null, 0);
+    return new Slot(group, index, null, nextHandover, null, 0, home);
   }
 
   public Slot plan(@Nullable Planned next) {
-    return new Slot(group, index, lease, handover, next, withheldRevision);
+    return new Slot(group, index, lease, handover, next, withheldRevision, home);
   }
 
   public Slot withhold(long revision) {
-    return new Slot(group, index, lease, handover, planned, revision);
+    return new Slot(group, index, lease, handover, planned, revision, home);
+  }
+
+  public Slot withHome(@Nullable HomeZone next) {
+    return new Slot(group, index, lease, handover, planned, withheldRevision, next);
   }
 
   @Override

@@ -12,7 +12,9 @@ import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,36 +36,108 @@ public final class GroupRules {
   private final GroupSpec spec;
   private final MemberRules members;
 
+  /** The rules for each zone limit that has been used. All of those rules share this map. */
+  private final Map<ZoneLimit, GroupRules> byZoneLimit;
+
   /** The sessions that have an uncounted failover, or null if not computed yet. */
   private @Nullable Set<Long> uncountedSessions;
 
   private @Nullable Boolean isGathering;
+  private @Nullable Boolean hasCandidate;
   private @Nullable List<Lease> releasingLeases;
 
   public GroupRules(ClusterState state, Group group) {
-    this(state, group, "");
+    this(state, group, DrainScope.NONE);
   }
 
   /**
-   * Creates the rules for a decision in which a host drain may begin to move the group's leases.
+   * Creates the rules for a decision in which a host or zone drain may begin to move the group's
+   * leases.
    *
-   * @param drainingHost the host whose drain may begin, or empty for none
+   * @param drainingScope the host or zone whose drain may begin
    */
-  public GroupRules(ClusterState state, Group group, String drainingHost) {
-    this(state, group, drainingHost, state.agreement(group.info().name()));
+  public GroupRules(ClusterState state, Group group, DrainScope drainingScope) {
+    this(state, group, drainingScope, state.agreement(group.info().name()));
   }
 
   /** Creates the rules that apply once the group's peer agreement has ended. */
   public static GroupRules withoutAgreement(ClusterState state, Group group) {
-    return new GroupRules(state, group, "", null);
+    return new GroupRules(state, group, DrainScope.NONE, null);
   }
 
   private GroupRules(
-      ClusterState state, Group group, String drainingHost, @Nullable PeerAgreement agreement) {
+      ClusterState state,
+      Group group,
+      DrainScope drainingScope,
+      @Nullable PeerAgreement agreement) {
     this.state = state;
     this.group = group;
-    this.members = new MemberRules(state, group, drainingHost, agreement);
+    this.members = new MemberRules(state, group, drainingScope, agreement);
     this.spec = group.info().spec();
+    this.byZoneLimit = new HashMap<>();
+    byZoneLimit.put(ZoneLimit.NONE, this);
+  }
+
+  private GroupRules(GroupRules other, ZoneLimit limit) {
+    this.state = other.state;
+    this.group = other.group;
+    this.members = new MemberRules(other.members, limit);
+    this.spec = other.spec;
+    this.byZoneLimit = other.byZoneLimit;
+  }
+
+  /**
+   * Returns the rules for a slot's next grant, under which only members within its {@link
+   * ZoneLimit} are candidates. Every automatic choice must use them. Slots with the same limit get
+   * the same instance.
+   */
+  GroupRules forSlot(Slot slot) {
+    return HomeZones.applyTo(group)
+        ? within(ZoneLimit.of(state, group, slot, limit -> within(limit).hasCandidate()))
+        : this;
+  }
+
+  GroupRules forAllZones() {
+    return within(ZoneLimit.NONE);
+  }
+
+  private GroupRules within(ZoneLimit limit) {
+    return byZoneLimit.computeIfAbsent(limit, first -> new GroupRules(this, limit));
+  }
+
+  /** Returns the distinct results of {@link #forSlot} for all slots. */
+  List<GroupRules> forEachZone() {
+    return HomeZones.applyTo(group)
+        ? group.slots().values().stream().map(this::forSlot).distinct().toList()
+        : List.of(this);
+  }
+
+  private boolean hasCandidate() {
+    if (hasCandidate == null) {
+      hasCandidate = members.hasCandidate();
+    }
+    return hasCandidate;
+  }
+
+  /** Returns whether the group has candidates, but the slot's zone limit excludes all of them. */
+  boolean hasCandidatesOnlyElsewhere(Slot slot) {
+    return HomeZones.applyTo(group)
+        && !forSlot(slot).hasCandidate()
+        && forAllZones().hasCandidate();
+  }
+
+  Slot slotOf(Lease lease) {
+    return Objects.requireNonNull(group.slots().get(lease.slot()));
+  }
+
+  /** Returns whether the slot could take one of the candidates of these rules. */
+  boolean competesForCandidates(Slot slot) {
+    if (!HomeZones.applyTo(group)) {
+      return true;
+    }
+    MemberRules other = forSlot(slot).members;
+    return group.nonSyncingMembers().stream()
+        .anyMatch(member -> other.isInAllowedZone(member) && members.isCandidate(member));
   }
 
   public Group group() {
@@ -87,8 +161,8 @@ public final class GroupRules {
     if (replicas == null || group.hasLeases()) {
       return null;
     }
-    return new SuccessionRules(
-        group, Objects.requireNonNull(group.slots().get(0)), members, replicas);
+    Slot slot = Objects.requireNonNull(group.slots().get(0));
+    return new SuccessionRules(group, slot, forSlot(slot).members, replicas);
   }
 
   public Preference preference() {
@@ -246,7 +320,14 @@ public final class GroupRules {
       return replicationRule;
     }
     FailoverRule operatorRule = operatorBlockingRule(slot);
-    return operatorRule != null ? operatorRule : reservationRule(slot);
+    FailoverRule rule = operatorRule != null ? operatorRule : reservationRule(slot);
+    return rule == null && mustCrossZones(slot) ? FailoverRule.CROSS_ZONE : rule;
+  }
+
+  /** Returns whether only members in other zones could get the slot, even as a last resort. */
+  private boolean mustCrossZones(Slot slot) {
+    return hasCandidatesOnlyElsewhere(slot)
+        && new Placement(forSlot(slot), 1).chooseIgnoringBlocks(slot).chosen() == null;
   }
 
   /**
@@ -356,14 +437,20 @@ public final class GroupRules {
     if (!slot.isHandoverDecided()) {
       return false;
     }
-    return lease == null ? isLockDelayed(slot.index()) || members.hasCandidate() : !lease.started();
+    return lease == null
+        ? isLockDelayed(slot.index()) || forSlot(slot).hasCandidate()
+        : !lease.started();
   }
 
-  /** Returns the number of slots without a holder, whether or not their grant is blocked. */
+  /**
+   * Returns the number of free slots that compete for these candidates, whether or not their grant
+   * is blocked.
+   */
   int countFreeSlots() {
     return (int)
         group.slots().values().stream()
             .filter(slot -> slot.lease() == null && slot.index() < spec.slots())
+            .filter(this::competesForCandidates)
             .count();
   }
 
@@ -376,6 +463,7 @@ public final class GroupRules {
         - (int)
             group.slots().values().stream()
                 .filter(each -> each.index() != slot && needsHolder(each))
+                .filter(this::competesForCandidates)
                 .count();
   }
 

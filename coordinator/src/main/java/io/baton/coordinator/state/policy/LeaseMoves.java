@@ -48,10 +48,16 @@ public final class LeaseMoves {
   private @Nullable Event automaticMove() {
     int moving = rules.countMovingSlots();
     if (moving == 0) {
-      return findFirstMove(this::moveIfRequired);
+      return findFirstMove((slot, lease) -> inZoneOf(slot).moveIfRequired(slot, lease));
     }
     // A graceful release can take hours, and must not delay the failover of another slot.
-    return moving == rules.releasingLeases().size() ? findFirstMove(this::moveIfUnhealthy) : null;
+    return moving == rules.releasingLeases().size()
+        ? findFirstMove((slot, lease) -> inZoneOf(slot).moveIfUnhealthy(slot, lease))
+        : null;
+  }
+
+  private LeaseMoves inZoneOf(Slot slot) {
+    return new LeaseMoves(rules.forSlot(slot));
   }
 
   /**
@@ -60,10 +66,14 @@ public final class LeaseMoves {
    */
   private @Nullable Event withdrawal() {
     boolean tooFew =
-        !rules.releasingLeases().isEmpty()
-            && rules.countActive() < rules.spec().minActive()
-            && !rules.members().hasCandidate();
-    return tooFew ? ObsoleteReleases.withoutSuccessor(rules).findFirst().orElse(null) : null;
+        !rules.releasingLeases().isEmpty() && rules.countActive() < rules.spec().minActive();
+    return tooFew
+        ? ObsoleteReleases.withoutSuccessor(rules, this::lacksCandidate).findFirst().orElse(null)
+        : null;
+  }
+
+  private boolean lacksCandidate(Lease lease) {
+    return !rules.forSlot(rules.slotOf(lease)).members().hasCandidate();
   }
 
   /**
@@ -176,7 +186,12 @@ public final class LeaseMoves {
     }
     int candidates = rules.members().countCandidates();
     boolean enough = rules.countActive() + candidates > spec.minActive();
-    long reserved = rules.releasingLeases().stream().filter(Lease::needsNewHolder).count();
+    long reserved =
+        rules.releasingLeases().stream()
+            .filter(Lease::needsNewHolder)
+            .map(rules::slotOf)
+            .filter(rules::competesForCandidates)
+            .count();
     return candidates > rules.countFreeSlots() + reserved || (candidates > 0 && enough);
   }
 

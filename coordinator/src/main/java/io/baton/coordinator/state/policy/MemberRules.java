@@ -30,26 +30,52 @@ public final class MemberRules {
   private final @Nullable PeerAgreement agreement;
   private final @Nullable ReplicaRules replicas;
   private final long highestPosition;
-  private final String drainingHost;
-  private @Nullable Set<String> drainingHosts;
+  private final ZoneLimit zoneLimit;
+  private final DrainScope drainingScope;
+  private @Nullable Set<DrainScope> drainingScopes;
 
   MemberRules(
-      ClusterState state, Group group, String drainingHost, @Nullable PeerAgreement agreement) {
+      ClusterState state,
+      Group group,
+      DrainScope drainingScope,
+      @Nullable PeerAgreement agreement) {
     this.state = state;
     this.group = group;
-    this.drainingHost = drainingHost;
+    this.drainingScope = drainingScope;
     this.agreement = agreement;
     this.spec = group.info().spec();
     ReplicatedData data = group.replication();
     this.replicas =
         data == null ? null : new ReplicaRules(state, group, data, this::isAllowedByAgreement);
     this.highestPosition = spec.preference().maxLag() == Preference.ANY_LAG ? 0 : highestPosition();
+    this.zoneLimit = ZoneLimit.NONE;
+  }
+
+  /** Creates a copy that also excludes the members outside the limit. */
+  MemberRules(MemberRules all, ZoneLimit zoneLimit) {
+    this.state = all.state;
+    this.group = all.group;
+    this.drainingScope = all.drainingScope;
+    this.agreement = all.agreement;
+    this.spec = all.spec;
+    this.replicas = all.replicas;
+    this.highestPosition = all.highestPosition;
+    this.zoneLimit = zoneLimit;
   }
 
   /**
    * Returns the rule that excludes the member from the candidates, or null if it is a candidate.
    */
   public @Nullable FailoverRule exclusionRule(Member member) {
+    FailoverRule rule = exclusionRuleInAnyZone(member);
+    return rule != null || isInAllowedZone(member) ? rule : FailoverRule.OTHER_ZONE;
+  }
+
+  boolean isInAllowedZone(Member member) {
+    return zoneLimit.allows(member);
+  }
+
+  private @Nullable FailoverRule exclusionRuleInAnyZone(Member member) {
     FailoverRule hard = hardExclusionRule(member);
     if (hard != null) {
       return hard;
@@ -133,6 +159,7 @@ public final class MemberRules {
             m ->
                 m.readiness() != MemberReadiness.UNHEALTHY
                     && !isDrained(m)
+                    && isInAllowedZone(m)
                     && isAllowedByAgreement(m)
                     && spec.preference().priority(m) >= 0);
   }
@@ -144,6 +171,7 @@ public final class MemberRules {
   boolean isLastResort(Member member) {
     return exclusionRule(member) == FailoverRule.UNHEALTHY
         && !member.hasYieldedSinceJoin()
+        && isInAllowedZone(member)
         && replicas == null;
   }
 
@@ -153,6 +181,7 @@ public final class MemberRules {
 
   public static boolean isDrained(ClusterState state, Group group, Member member) {
     return isDrainedIndividually(group, member)
+        || state.zoneDrains().containsKey(member.site().zone())
         || (!member.site().host().isEmpty()
             && state.hostDrains().containsKey(member.site().host()));
   }
@@ -162,30 +191,30 @@ public final class MemberRules {
   }
 
   /**
-   * Returns whether a drain may take the member's leases now. A host is drained one group at a
-   * time, so a host drain may do so only in this group's turn (see {@link HostDrainOrder}).
+   * Returns whether a drain may take the member's leases now. A host or a zone is drained one group
+   * at a time, so its drain may do so only in this group's turn (see {@link DrainOrder}).
    */
   boolean mayBeTakenByDrain(Member holder) {
     return isDrained(holder)
-        && (!HostDrainOrder.leavesInTurn(state, group, holder)
-            || drainingHosts().contains(holder.site().host()));
+        && (!DrainOrder.leavesInTurn(state, group, holder)
+            || drainingScopes().contains(DrainScope.of(state, holder)));
   }
 
   /**
-   * Returns the hosts whose drains may take leases of this group: the host passed to the
+   * Returns the hosts and zones whose drains may take leases of this group: the one passed to the
    * constructor, and those whose drains have already begun in this group, unless another group is
    * also moving from them.
    */
-  private Set<String> drainingHosts() {
-    if (drainingHosts == null) {
-      drainingHosts = HostDrainOrder.hostsWithMovingLeases(state, group);
-      if (!drainingHosts.isEmpty()) {
-        HostDrainOrder drains = new HostDrainOrder(state);
-        drainingHosts.removeIf(host -> !drains.isTurnOf(group.info().name(), host));
+  private Set<DrainScope> drainingScopes() {
+    if (drainingScopes == null) {
+      drainingScopes = DrainOrder.scopesWithMovingLeases(state, group);
+      if (!drainingScopes.isEmpty()) {
+        DrainOrder drains = new DrainOrder(state);
+        drainingScopes.removeIf(scope -> !drains.isTurnOf(group.info().name(), scope));
       }
-      drainingHosts.add(drainingHost);
+      drainingScopes.add(drainingScope);
     }
-    return drainingHosts;
+    return drainingScopes;
   }
 
   boolean holdsLease(Member member) {

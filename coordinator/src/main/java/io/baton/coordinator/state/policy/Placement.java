@@ -10,6 +10,7 @@ import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -312,16 +313,23 @@ public final class Placement {
         : Integer.compare(preference.zoneRank(one), preference.zoneRank(other));
   }
 
-  /** Returns the best candidate for a held slot, or null if no candidate can be spared for it. */
+  /**
+   * Returns the best candidate for a switchover of a held slot, or null if no candidate can be
+   * spared for it. Candidates in the slot's home zone come first.
+   */
   public @Nullable Member bestSpareCandidate(int slot) {
     if (rules.countSpareCandidates(slot) <= 0) {
       return null;
     }
     Set<String> otherTargets = rules.targetsOfOtherSlots(slot);
+    MemberRules home =
+        rules.forSlot(Objects.requireNonNull(rules.group().slots().get(slot))).members();
     return members()
         .filter(rules.members()::isCandidate)
         .filter(m -> !otherTargets.contains(m.id()))
-        .min(Criterion.orderOf(criteria(slot, null)))
+        .min(
+            Comparator.comparing((Member m) -> !home.isInAllowedZone(m))
+                .thenComparing(Criterion.orderOf(criteria(slot, null))))
         .orElse(null);
   }
 

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param heldBack the rule that would block granting the slot to the best candidate, or null if
  *     there is none
  * @param candidates all members, with the chosen one first
- * @param waitsFor the group that a host drain must finish before it takes the holder's lease, or
- *     null if there is none
+ * @param waitsFor the group that a host or zone drain must finish before it takes the holder's
+ *     lease, or null if there is none
  */
 public record PlacementExplanation(
     int slot,
@@ -52,7 +52,7 @@ public record PlacementExplanation(
     }
     GroupRules rules = new GroupRules(state, group);
     return slot(rules, index)
-        .map(slot -> of(rules, slot, new HostDrainOrder(state).waitsFor(group, slot.lease())));
+        .map(slot -> of(rules, slot, new DrainOrder(state).waitsFor(group, slot.lease())));
   }
 
   private static Optional<Slot> slot(GroupRules rules, int index) {
@@ -75,7 +75,7 @@ public record PlacementExplanation(
     return all;
   }
 
-  /** Returns whether a member is drained, either individually or through its host. */
+  /** Returns whether a member is drained, either individually or through its host or zone. */
   public static boolean isDrained(ClusterState state, Group group, Member member) {
     return MemberRules.isDrained(state, group, member);
   }
@@ -92,7 +92,7 @@ public record PlacementExplanation(
   }
 
   private static PlacementExplanation of(GroupRules rules, Slot slot, @Nullable String waitsFor) {
-    Placement.Choice choice = choice(rules, slot);
+    Placement.Choice choice = choice(rules.forSlot(slot), slot);
     Lease lease = slot.lease();
     String holder = lease == null ? "" : lease.member();
     Member chosen = choice.chosen();

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,24 +23,31 @@ import org.jspecify.annotations.Nullable;
  * <p>A move has two phases: the holder is instructed to give up the slot, and only after it has
  * done so is the slot granted to another member. Each step is derived from the state, so a lost
  * message cannot strand a slot.
+ *
+ * <p>If cross-zone failover is manual, each {@link ZoneLimit} has its own instance, which
+ * distributes the slots with that limit among the members within it.
  */
 public final class ShardRebalancer {
-  /** The plan lets a member keep its first slots, so those that cannot move must come first. */
-  private static final Comparator<Slot> PINNED_FIRST =
-      Comparator.comparing(slot -> slot.lease() == null || !slot.lease().isPinned());
 
   private final GroupRules rules;
   private final List<Member> members = new ArrayList<>();
   private final Map<String, Integer> memberIndexes = new HashMap<>();
   private final SlotReleases releases;
 
-  public ShardRebalancer(GroupRules rules) {
+  private final List<Slot> pool = new ArrayList<>();
+  private int[] plan = {};
+
+  ShardRebalancer(GroupRules rules) {
+    this(rules, new SlotReleases(rules.forAllZones()));
+  }
+
+  private ShardRebalancer(GroupRules rules, SlotReleases releases) {
     this.rules = rules;
     for (Member member : eligibleMembers()) {
       memberIndexes.put(member.id(), members.size());
       members.add(member);
     }
-    releases = new SlotReleases(rules);
+    this.releases = releases;
   }
 
   /**
@@ -58,8 +66,25 @@ public final class ShardRebalancer {
   }
 
   /** Returns all events that can be applied now, in slot order. */
-  public List<Event> next() {
-    List<Slot> pool = new ArrayList<>();
+  public static List<Event> next(GroupRules rules) {
+    SlotReleases releases = new SlotReleases(rules);
+    List<ShardRebalancer> zones =
+        rules.forEachZone().stream().map(zone -> new ShardRebalancer(zone, releases)).toList();
+    List<Event> grants = firstOf(zones, ShardRebalancer::planAndGrant);
+    return grants.isEmpty() ? firstOf(zones, ShardRebalancer::moves) : grants;
+  }
+
+  private static List<Event> firstOf(
+      List<ShardRebalancer> zones, Function<ShardRebalancer, List<Event>> step) {
+    return zones.stream()
+        .map(step)
+        .filter(events -> !events.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  /** Returns the events that must precede any move. If there are none, the plan is complete. */
+  private List<Event> planAndGrant() {
     List<Event> events = new ArrayList<>();
     for (Slot slot : rules.group().slots().values()) {
       Event blockedEvent = eventForBlockedSlot(slot);
@@ -76,12 +101,22 @@ public final class ShardRebalancer {
       return events;
     }
     if (members.isEmpty()) {
-      return ObsoleteReleases.withoutSuccessor(rules).toList();
+      return ObsoleteReleases.withoutSuccessor(rules, lease -> isOwn(rules.slotOf(lease))).toList();
     }
-    pool.sort(PINNED_FIRST);
-    int[] plan = plan(pool.stream().mapToInt(this::owner));
-    List<Event> grants = grants(pool, plan);
-    return grants.isEmpty() ? moves(pool, plan) : grants;
+    pool.sort(immovableFirst());
+    plan = plan(pool.stream().mapToInt(this::owner));
+    return grants();
+  }
+
+  /** Returns whether this instance decides where the slot goes. */
+  private boolean isOwn(Slot slot) {
+    return rules.forSlot(slot).equals(rules);
+  }
+
+  /** The plan lets a member keep its first slots, so those that cannot move must come first. */
+  private Comparator<Slot> immovableFirst() {
+    return Comparator.comparing(
+        slot -> isOwn(slot) && (slot.lease() == null || !slot.lease().isPinned()));
   }
 
   private int[] plan(IntStream owners) {
@@ -95,17 +130,17 @@ public final class ShardRebalancer {
    */
   private List<Event> withheldFailovers() {
     List<Slot> slots = new ArrayList<>(rules.group().slots().values());
-    if (slots.stream().noneMatch(releases::shouldRecordWithheld)) {
+    if (slots.stream().noneMatch(this::shouldRecordWithheld)) {
       return List.of();
     }
-    slots.removeIf(slot -> !isInPool(slot) && !releases.shouldRecordWithheld(slot));
-    int[] plan = plan(slots.stream().mapToInt(this::owner));
+    slots.removeIf(slot -> !isInPool(slot) && !shouldRecordWithheld(slot));
+    int[] owners = plan(slots.stream().mapToInt(this::owner));
     Placement placement = new Placement(rules);
     List<Event> events = new ArrayList<>();
-    for (int i = 0; i < plan.length; i++) {
+    for (int i = 0; i < owners.length; i++) {
       Lease lease = slots.get(i).lease();
-      if (lease != null && releases.shouldRecordWithheld(slots.get(i))) {
-        Placement.Choice choice = placement.shardChoice(slots.get(i), members.get(plan[i]));
+      if (lease != null && shouldRecordWithheld(slots.get(i))) {
+        Placement.Choice choice = placement.shardChoice(slots.get(i), members.get(owners[i]));
         events.add(SlotGrant.withheld(slots.get(i), lease.member(), ChangeCause.UNHEALTHY, choice));
         placement = new Placement(rules, 1);
       }
@@ -119,14 +154,14 @@ public final class ShardRebalancer {
    * within the flap window), which determines whether the next failover is allowed. The slots of a
    * failover have the same candidates, so only its first grant lists them.
    */
-  private List<Event> grants(List<Slot> pool, int[] plan) {
+  private List<Event> grants() {
     List<Event> grants = new ArrayList<>();
     Placement onlyChosen = new Placement(rules, 1);
     boolean candidatesListed = false;
     long failedSession = 0;
     for (int i = 0; i < plan.length; i++) {
       Slot slot = pool.get(i);
-      if (slot.lease() != null) {
+      if (slot.lease() != null || !isOwn(slot)) {
         continue;
       }
       long session = rules.isUncounted(slot) ? slot.failedSession() : 0;
@@ -151,7 +186,10 @@ public final class ShardRebalancer {
    * Returns the moves that rebalance the group. Call this only after all free slots have been
    * granted, because a grant may start a cool-down.
    */
-  private List<Event> moves(List<Slot> pool, int[] plan) {
+  private List<Event> moves() {
+    if (members.isEmpty()) {
+      return List.of();
+    }
     if (rules.group().slots().values().stream().anyMatch(releases::triggersFlapping)) {
       return List.of(new GroupEvent.GroupFlapping(rules.group().info().name()));
     }
@@ -167,7 +205,7 @@ public final class ShardRebalancer {
               && !lease.isLeaving()
               && (moves > 0
                   || (moves + rules.releasingLeases().size() > 0 && releases.isUrgent(lease)));
-      if (lease != null && mayMove && !lease.member().equals(owner.id())) {
+      if (lease != null && mayMove && isOwn(slot) && !lease.member().equals(owner.id())) {
         Event release = releases.release(lease, owner.id());
         if (release != null) {
           events.add(release);
@@ -183,13 +221,21 @@ public final class ShardRebalancer {
    * withheld failover for the history. Returns null if there is none.
    */
   private @Nullable Event eventForBlockedSlot(Slot slot) {
-    if (slot.lease() != null || rules.blockingRuleFor(slot) == null) {
+    if (slot.lease() != null || !isOwn(slot) || rules.blockingRuleFor(slot) == null) {
       return null;
     }
-    return SlotGrant.of(rules, new Placement(rules), slot);
+    return SlotGrant.of(rules, slot);
+  }
+
+  private boolean shouldRecordWithheld(Slot slot) {
+    return releases.shouldRecordWithheld(slot) && isOwn(slot) && !members.isEmpty();
   }
 
   private boolean isInPool(Slot slot) {
+    if (!isOwn(slot)) {
+      // The slot still counts toward the share of the member that holds it or is about to.
+      return slot.lease() != null && owner(slot) != ShardPlan.NO_OWNER;
+    }
     Lease lease = slot.lease();
     if (lease == null) {
       return rules.blockingRuleFor(slot) == null;
@@ -234,15 +280,15 @@ public final class ShardRebalancer {
     if (members.isEmpty()) {
       return null;
     }
-    List<Slot> pool =
+    List<Slot> slots =
         rules.group().slots().values().stream()
             .filter(s -> s.index() == free.index() || isInPool(s))
-            .sorted(PINNED_FIRST)
+            .sorted(immovableFirst())
             .toList();
-    int[] plan =
+    int[] owners =
         plan(
-            pool.stream()
+            slots.stream()
                 .mapToInt(s -> s.index() == free.index() ? memberIndex(s.target()) : owner(s)));
-    return members.get(plan[pool.indexOf(free)]);
+    return members.get(owners[slots.indexOf(free)]);
   }
 }

@@ -15,11 +15,14 @@ public final class SlotGrant {
   private SlotGrant() {}
 
   /** Returns the next event for a free slot, or null if there is none. */
-  public static @Nullable Event of(GroupRules rules, Placement placement, Slot slot) {
+  public static @Nullable Event of(GroupRules rules, Slot slot) {
+    Placement placement = new Placement(rules.forSlot(slot));
     Placement.Choice choice = placement.choose(slot);
     Member chosen = choice.chosen();
     if (chosen == null) {
-      return withheld(placement, slot, choice.blockedBy());
+      boolean crossesZones = choice.blockedBy() == FailoverRule.CROSS_ZONE;
+      return withheld(
+          crossesZones ? new Placement(rules.forAllZones()) : placement, slot, choice.blockedBy());
     }
     if (rules.wouldFlap(slot)) {
       return new GroupEvent.GroupFlapping(slot.group());
@@ -59,8 +62,11 @@ public final class SlotGrant {
   private static @Nullable Event withheld(
       Placement placement, Slot slot, @Nullable FailoverRule blockedBy) {
     Slot.Handover handover = slot.handover();
-    if ((blockedBy != FailoverRule.MANUAL && blockedBy != FailoverRule.OBSERVE)
+    if ((blockedBy != FailoverRule.MANUAL
+            && blockedBy != FailoverRule.OBSERVE
+            && blockedBy != FailoverRule.CROSS_ZONE)
         || handover == null
+        || (blockedBy == FailoverRule.CROSS_ZONE && handover.from().isEmpty())
         || slot.withheldRevision() != 0) {
       return null;
     }

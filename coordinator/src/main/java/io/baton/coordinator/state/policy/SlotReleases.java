@@ -175,7 +175,8 @@ final class SlotReleases {
   private Set<String> leavingMembers() {
     Map<Long, Lease> oldestKeptLeases = oldestKeptLeases();
     Set<Long> givingUp = sessionsWith(Lease::isLeaving);
-    Set<Long> movable = sessionsWith(lease -> !lease.isPinned());
+    Set<Long> movable = sessionsWith(lease -> !lease.isPinned() && !isStranded(lease));
+    List<GroupRules> zones = rules.forEachZone();
     List<String> drained = new ArrayList<>();
     List<String> begun = new ArrayList<>();
     List<String> others = new ArrayList<>();
@@ -183,7 +184,10 @@ final class SlotReleases {
     int spare = -rules.spec().minActive();
     for (Member member : rules.group().members().values()) {
       Lease lease = oldestKeptLeases.get(member.session());
-      spare += lease != null || rules.members().isCandidate(member) ? 1 : 0;
+      spare +=
+          lease != null || zones.stream().anyMatch(zone -> zone.members().isCandidate(member))
+              ? 1
+              : 0;
       boolean isMovable = movable.contains(member.session());
       if (isMovable && waitsForDrain(member)) {
         // A member that is releasing all of its slots was not counted above, so it needs no spare.
@@ -192,7 +196,9 @@ final class SlotReleases {
                 ? 1
                 : 0;
         drained.add(member.id());
-      } else if (lease != null && mayLeave(member, lease, hasCandidate, isMovable)) {
+      } else if (lease != null
+          && !isStranded(lease)
+          && mayLeave(member, lease, hasCandidate, isMovable)) {
         boolean hasBegun = rules.hasCounted(lease) || givingUp.contains(member.session());
         (hasBegun ? begun : others).add(member.id());
       }
@@ -201,6 +207,11 @@ final class SlotReleases {
         .flatMap(ids -> ids)
         .limit(Math.max(0, spare))
         .collect(Collectors.toSet());
+  }
+
+  /** A lease that only an operator can move must not hold up the members of other zones. */
+  private boolean isStranded(Lease lease) {
+    return rules.hasCandidatesOnlyElsewhere(rules.slotOf(lease));
   }
 
   /** Returns, for each session, its oldest lease that is neither revoked nor being released. */

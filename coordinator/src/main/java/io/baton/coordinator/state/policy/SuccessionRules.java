@@ -128,7 +128,7 @@ public final class SuccessionRules {
     if (last.offset().isEmpty() || !replicas.isFinalPositionRequired()) {
       return false;
     }
-    if (target != null && mayBecomeCandidate(target)) {
+    if (target != null && mayBecomeCandidate(target) && members.isInAllowedZone(target)) {
       return !isEligibleTarget(target);
     }
     return successors(last.lease().member()).noneMatch(members::isCandidate)
@@ -137,7 +137,8 @@ public final class SuccessionRules {
 
   private Stream<Member> successors(String former) {
     return group.members().values().stream()
-        .filter(member -> !member.id().equals(former) && !member.startFailed());
+        .filter(member -> !member.id().equals(former) && !member.startFailed())
+        .filter(members::isInAllowedZone);
   }
 
   /**
@@ -146,7 +147,7 @@ public final class SuccessionRules {
    */
   @Nullable Member returningHolder() {
     Member former = replicas.formerHolder();
-    if (former == null || !replicas.canReturnTo(former)) {
+    if (former == null || !replicas.canReturnTo(former) || !members.isInAllowedZone(former)) {
       return null;
     }
     // Members whose promotions have failed take turns, so that none of them blocks the others.

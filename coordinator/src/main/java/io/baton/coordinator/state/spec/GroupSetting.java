@@ -75,7 +75,15 @@ public enum GroupSetting {
       2_000,
       100,
       StateLimits.MAX_POLICY_MILLIS,
-      EnumSet.of(GroupMode.ACTIVE_PASSIVE));
+      EnumSet.of(GroupMode.ACTIVE_PASSIVE)),
+  /** Who decides that a slot moves to another zone, a {@link CrossZoneFailover}. */
+  CROSS_ZONE_FAILOVER(
+      "cross_zone_failover",
+      FeatureLevel.THIRD,
+      1,
+      1,
+      2,
+      EnumSet.complementOf(EnumSet.of(GroupMode.ALL_ACTIVE)));
 
   private final String field;
   private final int level;

@@ -54,6 +54,10 @@ public final class InputValidation {
     return host.isEmpty() ? invalid(field, "must not be empty") : site(field, host);
   }
 
+  public static @Nullable Rejected zone(String field, String zone) {
+    return host(field, zone);
+  }
+
   private static @Nullable Rejected site(String field, String text) {
     return text.length() > StateLimits.MAX_SITE_CHARS
         ? invalid(field, "must not be longer than " + StateLimits.MAX_SITE_CHARS + " characters")

@@ -7,7 +7,7 @@ import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.Peer;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.Slot;
-import io.baton.coordinator.state.policy.HostDrainOrder;
+import io.baton.coordinator.state.policy.DrainOrder;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
@@ -67,7 +67,7 @@ public final class SimAdministrator {
     if (group.info().operating().isFlapping()) {
       cluster.operator().sendWithRetries(new OperatorCommand.Acknowledge(name));
     }
-    HostDrainOrder drains = new HostDrainOrder(state);
+    DrainOrder drains = new DrainOrder(state);
     if (group.slots().values().stream().anyMatch(s -> drains.waitsFor(group, s.lease()) != null)) {
       cluster.coverage().recordRule(FailoverRule.NOT_ITS_TURN);
     }

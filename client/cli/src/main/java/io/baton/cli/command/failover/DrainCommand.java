@@ -23,22 +23,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Implements {@code baton drain}, which moves all leases off a member or a host. */
+/** Implements {@code baton drain}, which moves all leases off a member, a host or a zone. */
 @Command(
     name = "drain",
     description = {
-      "Move all leases off a member or a host, and wait until they have moved.",
-      "%n  baton drain GROUP MEMBER%n  baton drain --host HOST%n",
+      "Move all leases off a member, a host or a zone, and wait until they have moved.",
+      "%n  baton drain GROUP MEMBER%n  baton drain --host HOST%n  baton drain --zone ZONE%n",
       "A drained member hands over its leases, and is granted none until it is undrained. The"
-          + " members of a host hand over one after another. A drain never reduces a group's active"
-          + " members below its min-active."
+          + " members of a host or zone hand over one after another. A drain never reduces a group's active"
+          + " members below its min-active. A zone drain also moves groups whose cross-zone failover is manual."
     },
     footer = {
       "",
       "--timeout limits the whole wait. By default the command waits as long as a holder is "
           + "finishing its work (up to its group's demote-deadline), and gives up after 1m without "
           + "progress. After a timeout (exit code 7) or Ctrl-C the drain continues. An aborted "
-          + "handover exits with 1, a host that cannot be verified with 5, a forced stop with 0.",
+          + "handover exits with 1, a host or zone that cannot be verified with 5, a forced stop with 0.",
       "",
       "In a group with replication, the command also waits until a successor has caught up and started, and exits with 1 if the role returns to the drained member."
     })
@@ -56,7 +56,7 @@ public final class DrainCommand extends ClusterSubcommand {
 
   @Option(
       names = "--abort",
-      description = "Abort the pending handovers, and undrain the member or host.")
+      description = "Abort the pending handovers, and undrain the member, host or zone.")
   boolean abort;
 
   @Option(
@@ -64,6 +64,12 @@ public final class DrainCommand extends ClusterSubcommand {
       description =
           "Drain the host even if no member reports it, or if a lease holder reports no host.")
   boolean skipHostCheck;
+
+  @Option(
+      names = "--skip-zone-check",
+      description =
+          "Drain the zone even if its name is unknown, or if a lease holder reports no zone.")
+  boolean skipZoneCheck;
 
   @Option(
       names = "--no-wait",
@@ -93,6 +99,10 @@ public final class DrainCommand extends ClusterSubcommand {
     if (target.isHost()) {
       target.useHost(check.before(target.host), request, context);
     }
+    ZoneDrainCheck zoneCheck = new ZoneDrainCheck(context, operator, skipZoneCheck);
+    if (target.isZone()) {
+      zoneCheck.before(target.zone);
+    }
     DrainRequest drainRequest = request.build();
     Drain drain = force ? operator.forceDrain(drainRequest) : operator.drain(drainRequest);
     if (!wait) {
@@ -109,6 +119,9 @@ public final class DrainCommand extends ClusterSubcommand {
     if (target.isHost()) {
       check.after(target.host);
     }
+    if (target.isZone()) {
+      zoneCheck.after(target.zone);
+    }
     report(drain, stops);
     return ExitCode.OK;
   }
@@ -119,6 +132,9 @@ public final class DrainCommand extends ClusterSubcommand {
     }
     if (skipHostCheck && !target.isHost()) {
       throw new CommandFailure(ExitCode.USAGE, "--skip-host-check requires --host");
+    }
+    if (skipZoneCheck && !target.isZone()) {
+      throw new CommandFailure(ExitCode.USAGE, "--skip-zone-check requires --zone");
     }
   }
 

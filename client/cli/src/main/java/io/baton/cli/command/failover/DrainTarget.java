@@ -12,7 +12,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The target of a drain or an undrain: one member, or a host with all its members. */
+/** The target of a drain or an undrain: one member, or a host or a zone with all its members. */
 final class DrainTarget {
   @Parameters(
       index = "0",
@@ -32,6 +32,12 @@ final class DrainTarget {
               + " name matches a fully qualified one.")
   String host = "";
 
+  @Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      description = "Select every member that reports exactly this zone, in all groups.")
+  String zone = "";
+
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
@@ -39,8 +45,15 @@ final class DrainTarget {
     return !host.isEmpty();
   }
 
+  boolean isZone() {
+    return !zone.isEmpty();
+  }
+
   /** Returns the target's name for use at the start of a sentence. */
   String name() {
+    if (isZone()) {
+      return "Zone " + zone;
+    }
     return isHost() ? "Host " + host : member + " of " + group;
   }
 
@@ -62,24 +75,30 @@ final class DrainTarget {
 
   /** Explains why undraining the target does not let it become active; empty if it does. */
   Optional<String> stillDrained(GetStatusResponse before) {
+    if (isZone()) {
+      return RemainingDrains.zone(before, zone);
+    }
     return isHost()
         ? RemainingDrains.host(before, host)
         : RemainingDrains.member(before, group, member);
   }
 
   /**
-   * Builds the request. Throws {@link CommandFailure} unless the arguments name either one member
-   * or one host.
+   * Builds the request. Throws {@link CommandFailure} unless the arguments name one member, one
+   * host or one zone.
    */
   DrainRequest.Builder request(CliContext context) {
-    boolean oneMember = !group.isEmpty() && !member.isEmpty() && host.isEmpty();
-    boolean allOfAHost = group.isEmpty() && !host.isEmpty();
-    if (!oneMember && !allOfAHost) {
+    boolean oneMember = !group.isEmpty() && !member.isEmpty() && !isHost() && !isZone();
+    boolean hostOrZone = group.isEmpty() && isHost() != isZone();
+    if (!oneMember && !hostOrZone) {
       throw new CommandFailure(
           ExitCode.USAGE,
-          "specify either GROUP and MEMBER, or --host, which applies to all groups");
+          "specify either GROUP and MEMBER, or one of --host and --zone, which apply to all groups");
     }
     DrainRequest.Builder request = DrainRequest.newBuilder().setActor(context.actor(reason));
+    if (isZone()) {
+      return request.setZone(zone);
+    }
     return isHost()
         ? request.setHost(host)
         : request.setMember(MemberName.newBuilder().setGroup(group).setMember(member));

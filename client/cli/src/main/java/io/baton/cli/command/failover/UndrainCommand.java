@@ -16,8 +16,8 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "undrain",
     description = {
-      "Allow a drained member, or the members of a drained host, to become active again.",
-      "%n  baton undrain GROUP MEMBER%n  baton undrain --host HOST"
+      "Allow a drained member, or the members of a drained host or zone, to become active again.",
+      "%n  baton undrain GROUP MEMBER%n  baton undrain --host HOST%n  baton undrain --zone ZONE"
     })
 public final class UndrainCommand extends ClusterSubcommand {
   @Mixin DrainTarget target = new DrainTarget();

@@ -1,6 +1,7 @@
 package io.baton.cli.command.group;
 
 import io.baton.files.Quantities;
+import io.baton.proto.v1.CrossZoneFailover;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.OnDemoteDeadline;
 import io.baton.proto.v1.Replication;
@@ -39,6 +40,13 @@ final class SpecOptions {
   OnDemoteDeadline onDemoteDeadline = OnDemoteDeadline.ON_DEMOTE_DEADLINE_UNSPECIFIED;
 
   @Option(
+      names = "--cross-zone-failover",
+      paramLabel = "MODE",
+      converter = CrossZoneConverter.class,
+      description = "How a slot moves to another zone: automatic, or manual (only by an operator).")
+  CrossZoneFailover crossZoneFailover = CrossZoneFailover.CROSS_ZONE_FAILOVER_UNSPECIFIED;
+
+  @Option(
       names = "--replication",
       paramLabel = "MODE",
       converter = ReplicationConverter.class,
@@ -64,6 +72,20 @@ final class SpecOptions {
       description =
           "How long a synchronous standby may hold up writes before it leaves the in-sync set.")
   Duration syncTimeout = Duration.ZERO;
+
+  /** Accepts the same words as a group file. */
+  static final class CrossZoneConverter implements ITypeConverter<CrossZoneFailover> {
+    @Override
+    public CrossZoneFailover convert(String text) {
+      return choice(
+          text,
+          Map.of(
+              "automatic",
+              CrossZoneFailover.CROSS_ZONE_FAILOVER_AUTOMATIC,
+              "manual",
+              CrossZoneFailover.CROSS_ZONE_FAILOVER_MANUAL));
+    }
+  }
 
   /** Accepts the same words as a group file. */
   static final class ActionConverter implements ITypeConverter<OnDemoteDeadline> {
@@ -111,6 +133,9 @@ final class SpecOptions {
     GroupSpec.Builder spec = GroupSpec.newBuilder();
     if (onDemoteDeadline != OnDemoteDeadline.ON_DEMOTE_DEADLINE_UNSPECIFIED) {
       spec.setOnDemoteDeadline(onDemoteDeadline);
+    }
+    if (crossZoneFailover != CrossZoneFailover.CROSS_ZONE_FAILOVER_UNSPECIFIED) {
+      spec.setCrossZoneFailover(crossZoneFailover);
     }
     if (replication != Replication.REPLICATION_UNSPECIFIED) {
       spec.setReplication(replication);

@@ -1,4 +1,7 @@
 package io.baton.cli.command.inspect;
+import java.util.Set;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Site;
 
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
@@ -80,7 +83,7 @@ public final class TimelineCommand extends ClusterSubcommand {
         HistoryPages.readForTimeline(context.operator(cluster).history(), read.local, group);
     List<Event> events = withDrains(cluster, all);
     History history =
-        new History(group, events, all.getCompactedRevision(), hosts(cluster, events));
+        new History(group, events, all.getCompactedRevision(), sites(cluster, events));
     if (!history.containsGroup()) {
       GetGroupRequest request =
           GetGroupRequest.newBuilder().setLocal(read.local).setName(group).build();
@@ -91,7 +94,7 @@ public final class TimelineCommand extends ClusterSubcommand {
   }
 
   /**
-   * Adds a synthetic {@code HOST_DRAINED} event for each drained host whose own event has been
+   * Adds a synthetic event for each drained host or zone whose own event has been
    * compacted.
    */
   private List<Event> withDrains(ClusterClient cluster, ListEventsResponse all) {
@@ -102,24 +105,16 @@ public final class TimelineCommand extends ClusterSubcommand {
       return events;
     }
     GetStatusRequest request = GetStatusRequest.newBuilder().setLocal(read.local).build();
-    for (String host :
-        context.operator(cluster).cluster().overview(request).getDrainedHostsList()) {
-      if (events.stream().noneMatch(event -> isDrainOf(event, host))) {
-        events.add(
-            firstUncompacted,
-            Event.newBuilder()
-                .setType("HOST_DRAINED")
-                .putDetails("host", host)
-                .setAtMillis(events.get(firstUncompacted).getAtMillis())
-                .build());
-      }
-    }
-    return events;
-  }
+    GetStatusResponse status = context.operator(cluster).cluster().overview(request);
+status.getDrainedHostsList().forEach(host -> addIfMissing(events, firstUncompacted, "HOST_DRAINED", "host", host));
+status.getDrainedZonesList().forEach(zone -> addIfMissing(events, firstUncompacted, "ZONE_DRAINED", "zone", zone));
+return events;
+}
 
-  private static boolean isDrainOf(Event event, String host) {
-    return event.getType().equals("HOST_DRAINED")
-        && event.getDetailsOrDefault("host", "").equals(host);
+private static void addIfMissing(List<Event> events, int index, String type, String detail, String name) {
+if (events.stream().noneMatch(e -> e.getType().equals(type) && e.getDetailsOrDefault(detail, "").equals(name))) {
+events.add(index, Event.newBuilder().setType(type).putDetails(detail, name).setAtMillis(events.get(index).getAtMillis()).build());
+}
   }
 
   private void validateOptions() {
@@ -148,18 +143,18 @@ public final class TimelineCommand extends ClusterSubcommand {
     return all.toBuilder().clearEvents().addAllEvents(events).build();
   }
 
-  /** Returns the host of each member. The members are fetched only if a host was drained. */
-  private Map<String, String> hosts(ClusterClient cluster, List<Event> events) {
-    Map<String, String> hosts = new HashMap<>();
-    if (events.stream().noneMatch(event -> event.getType().equals("HOST_DRAINED"))) {
-      return hosts;
+  /** Returns the location of each member. The members are fetched only if a host or zone was drained. */
+  private Map<String, Site> sites(ClusterClient cluster, List<Event> events) {
+    Map<String, Site> sites = new HashMap<>();
+    if (events.stream().map(Event::getType).noneMatch(Set.of("HOST_DRAINED", "ZONE_DRAINED")::contains)) {
+      return sites;
     }
     ListMembersRequest request = ListMembersRequest.newBuilder().setLocal(read.local).build();
     for (Member member : context.operator(cluster).groups().members(request).getMembersList()) {
       if (member.getGroup().equals(group)) {
-        hosts.put(member.getId(), member.getSite().getHost());
+        sites.put(member.getId(), member.getSite());
       }
     }
-    return hosts;
+    return sites;
   }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * Tests the order in which groups leave a drained host, which is always derived from the current
  * state. The {@code policy-drain-*} scenarios cover more cases.
  */
-final class HostDrainOrderTest {
+final class DrainOrderTest {
   private static final Path RECORDED = Path.of("src/test/resources/recorded/level-1.log");
   private static final int GROUPS = 1_000;
 
@@ -40,7 +40,8 @@ final class HostDrainOrderTest {
       state.apply(round);
       drained += state.hostDrains().isEmpty() ? 0 : 1;
 
-      assertThat(new FollowUpDecisions(state).ofHostDrains(new TreeSet<>(state.groups().keySet())))
+      assertThat(
+              new FollowUpDecisions(state).ofOrderedDrains(new TreeSet<>(state.groups().keySet())))
           .as("after %s", round)
           .isEmpty();
     }

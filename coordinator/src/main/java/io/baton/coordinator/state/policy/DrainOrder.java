@@ -16,10 +16,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines which group a host drain may move next. A host is drained one group at a time: the
- * drain takes no lease from a group while a lease that it took in another group is still moving. A
- * group has its <em>turn</em> when the drain may take its leases. Each host is ordered
- * independently, and an unhealthy member does not wait for its group's turn.
+ * Determines which group the drain of a host or a zone may move next. Such a {@link DrainScope} is
+ * drained one group at a time: the drain takes no lease from a group while a lease that it took in
+ * another group is still moving. A group has its <em>turn</em> when the drain may take its leases.
+ * Each scope is ordered independently, and an unhealthy member does not wait for its group's turn.
  *
  * <p>A lease is moving until it has ended. If the slot passes to another member immediately or
  * after its lock delay, the move lasts until that member is active or fails. Each step has a
@@ -28,30 +28,30 @@ import org.jspecify.annotations.Nullable;
  * <p>The order is derived from the state. An instance scans all groups on first use and caches the
  * result.
  */
-public final class HostDrainOrder {
+public final class DrainOrder {
   /** The delays during which a free slot still counts as moving. */
   public static final List<PendingDelay.Kind> GRANT_DELAYS =
       List.of(
           PendingDelay.Kind.LOCK_DELAY, PendingDelay.Kind.POSITIONS, PendingDelay.Kind.CATCH_UP);
 
   private final ClusterState state;
-  private @Nullable Map<String, SortedSet<String>> movingGroupsByHost;
+  private @Nullable Map<DrainScope, SortedSet<String>> movingGroupsByScope;
 
   /** Creates an instance that is valid until the state changes. */
-  public HostDrainOrder(ClusterState state) {
+  public DrainOrder(ClusterState state) {
     this.state = state;
   }
 
-  /** Returns the hosts from which a drain is currently moving a lease of the group. */
-  static SortedSet<String> hostsWithMovingLeases(ClusterState state, Group group) {
-    SortedSet<String> hosts = new TreeSet<>();
+  /** Returns the scopes from which a drain is currently moving a lease of the group. */
+  static SortedSet<DrainScope> scopesWithMovingLeases(ClusterState state, Group group) {
+    SortedSet<DrainScope> scopes = new TreeSet<>();
     for (Slot slot : group.slots().values()) {
       String from = slot.drainedFrom();
       if (from != null && (slot.lease() != null || isDelayed(state, slot))) {
-        hosts.add(hostOf(group, from));
+        scopes.add(scopeOf(state, group, from));
       }
     }
-    return hosts;
+    return scopes;
   }
 
   private static boolean isDelayed(ClusterState state, Slot slot) {
@@ -61,61 +61,61 @@ public final class HostDrainOrder {
                 state.pendingDelay(PendingDelay.keyOf(slot.group(), kind, slot.index())) != null);
   }
 
-  /** Returns the drained hosts on which the group still has a lease to give up. */
-  public SortedSet<String> drainedHostsWithLeases(String groupName) {
+  /** Returns the drained scopes in which the group still has a lease to give up. */
+  public SortedSet<DrainScope> drainedScopesWithLeases(String groupName) {
     Group group = state.group(groupName);
     if (group == null) {
       return Collections.emptySortedSet();
     }
-    SortedSet<String> hosts = new TreeSet<>();
+    SortedSet<DrainScope> scopes = new TreeSet<>();
     for (Slot slot : group.slots().values()) {
       Member holder = holder(group, slot.lease());
       if (holder != null && leavesInTurn(state, group, holder)) {
-        hosts.add(holder.site().host());
+        scopes.add(DrainScope.of(state, holder));
       }
     }
-    return hosts;
+    return scopes;
   }
 
-  /** Returns whether the drain of the host may take leases of the group now. */
-  public boolean isTurnOf(String group, String host) {
-    return otherMovingGroup(group, host) == null;
+  /** Returns whether the drain of the scope may take leases of the group now. */
+  public boolean isTurnOf(String group, DrainScope scope) {
+    return otherMovingGroup(group, scope) == null;
   }
 
   /**
-   * Returns the group that the host drain must finish before it takes this lease, or null if the
-   * lease is not waiting for another group.
+   * Returns the group that the drain must finish before it takes this lease, or null if the lease
+   * is not waiting for another group.
    */
   public @Nullable String waitsFor(Group group, @Nullable Lease lease) {
     Member holder = holder(group, lease);
     return holder != null && leavesInTurn(state, group, holder)
-        ? otherMovingGroup(group.info().name(), holder.site().host())
+        ? otherMovingGroup(group.info().name(), DrainScope.of(state, holder))
         : null;
   }
 
-  private @Nullable String otherMovingGroup(String group, String host) {
-    SortedSet<String> all = movingGroupsByHost().getOrDefault(host, Collections.emptySortedSet());
+  private @Nullable String otherMovingGroup(String group, DrainScope scope) {
+    SortedSet<String> all = movingGroupsByScope().getOrDefault(scope, Collections.emptySortedSet());
     return all.stream().filter(name -> !name.equals(group)).findFirst().orElse(null);
   }
 
-  /** Returns, for each host, the groups that have a lease moving away from it. */
-  private Map<String, SortedSet<String>> movingGroupsByHost() {
-    if (movingGroupsByHost == null) {
-      movingGroupsByHost = new TreeMap<>();
+  /** Returns, for each scope, the groups that have a lease moving away from it. */
+  private Map<DrainScope, SortedSet<String>> movingGroupsByScope() {
+    if (movingGroupsByScope == null) {
+      movingGroupsByScope = new TreeMap<>();
       for (Group group : state.groups().values()) {
-        for (String host : hostsWithMovingLeases(state, group)) {
-          movingGroupsByHost
-              .computeIfAbsent(host, first -> new TreeSet<>())
+        for (DrainScope scope : scopesWithMovingLeases(state, group)) {
+          movingGroupsByScope
+              .computeIfAbsent(scope, first -> new TreeSet<>())
               .add(group.info().name());
         }
       }
     }
-    return movingGroupsByHost;
+    return movingGroupsByScope;
   }
 
   /**
-   * Returns whether the holder gives up its leases in its group's turn of a host drain. A member
-   * that is drained individually or is unhealthy does not wait for a turn.
+   * Returns whether the holder gives up its leases in its group's turn of a drain. A member that is
+   * drained individually or is unhealthy does not wait for a turn.
    */
   static boolean leavesInTurn(ClusterState state, Group group, Member holder) {
     return MemberRules.isDrained(state, group, holder)
@@ -128,9 +128,9 @@ public final class HostDrainOrder {
     return lease == null || lease.isLeaving() || lease.isPinned() ? null : group.holder(lease);
   }
 
-  private static String hostOf(Group group, String id) {
+  private static DrainScope scopeOf(ClusterState state, Group group, String id) {
     Member present = group.member(id);
     Member member = present != null ? present : group.formerMember(id);
-    return member == null ? "" : member.site().host();
+    return member == null ? DrainScope.NONE : DrainScope.of(state, member);
   }
 }

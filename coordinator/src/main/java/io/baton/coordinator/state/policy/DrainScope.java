@@ -1,0 +1,24 @@
+package io.baton.coordinator.state.policy;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.model.Member;
+
+/** A host or a zone whose leases a drain moves one group at a time. See {@link DrainOrder}. */
+public record DrainScope(boolean isZone, String name) implements Comparable<DrainScope> {
+  /** The scope of a member that reports no host. It is never drained. */
+  public static final DrainScope NONE = new DrainScope(false, "");
+
+  /** Returns the member's zone if that is drained, and otherwise its host. */
+  static DrainScope of(ClusterState state, Member member) {
+    return state.zoneDrains().containsKey(member.site().zone())
+        ? new DrainScope(true, member.site().zone())
+        : new DrainScope(false, member.site().host());
+  }
+
+  @Override
+  public int compareTo(DrainScope other) {
+    return isZone == other.isZone
+        ? name.compareTo(other.name)
+        : Boolean.compare(isZone, other.isZone);
+  }
+}
