@@ -100,7 +100,10 @@ final class GroupMeters {
         "baton_group_flapping",
         "Whether the group has exhausted its flap budget and is waiting for an operator.",
         () -> group.get().flapping());
-meters.gauge("baton_group_cross_zone_waits", "Slots that are waiting for an operator to move them to another zone.", () -> group.get().crossZoneWaits());
+    meters.gauge(
+        "baton_group_cross_zone_waits",
+        "Slots that are waiting for an operator to move them to another zone.",
+        () -> group.get().crossZoneWaits());
     meters.counter(
         "baton_group_failovers_total",
         "Failovers completed while this coordinator was the leader, counted per slot.",

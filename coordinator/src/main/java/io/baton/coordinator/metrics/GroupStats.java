@@ -1,5 +1,4 @@
 package io.baton.coordinator.metrics;
-import io.baton.coordinator.state.policy.CrossZoneWait;
 
 import io.baton.coordinator.metrics.HandoverCounters.GroupFailovers;
 import io.baton.coordinator.state.ClusterState;
@@ -10,6 +9,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.CrossZoneWait;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.health.GroupHealth;
@@ -43,7 +43,7 @@ record GroupStats(
     int standbys,
     boolean paused,
     boolean flapping,
-int crossZoneWaits,
+    int crossZoneWaits,
     GroupFailovers failovers,
     Optional<ReplicationStats> replication) {
 
@@ -88,7 +88,7 @@ int crossZoneWaits,
         GroupHealth.standbys(mode.isSharded(), mode.hasSlotPerMember(), held, candidates),
         info.operating().pause() != null || state.cluster().pause() != null,
         info.operating().isFlapping(),
-CrossZoneWait.in(state, group).size(),
+        CrossZoneWait.in(state, group).size(),
         failovers,
         ReplicationStats.of(group));
   }

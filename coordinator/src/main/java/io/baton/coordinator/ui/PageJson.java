@@ -143,35 +143,27 @@ final class PageJson {
       ListCoordinatorsResponse coordinators,
       long atMillis) {
     return GSON.toJson(
-        Map.ofEntries(Map.entry("name",
-            local.getClusterName()),
-Map.entry("self",
-            local.getCoordinatorId()),
-Map.entry("version",
-            local.getVersion()),
-Map.entry("revision",
-            local.getRevision()),
-Map.entry("atMillis",
-            atMillis),
-Map.entry("leader",
-            coordinators.getLeaderId()),
-Map.entry("term",
-            coordinators.getTerm()),
-Map.entry("drainedHosts",
-            List.copyOf(status.getDrainedHostsList())),
-Map.entry("drainedZones",
-            List.copyOf(status.getDrainedZonesList())),
-Map.entry("coordinators",
-            coordinators.getCoordinatorsList().stream()
-                .map(
-                    item ->
-                        Map.of(
-                            "id", item.getId(),
-                            "role", item.getRaftRole().toLowerCase(Locale.ROOT),
-                            "http", item.getHttpAddress()))
-                .toList()),
-Map.entry("concerns",
-            ClusterProblems.of(status, coordinators))));
+        Map.ofEntries(
+            Map.entry("name", local.getClusterName()),
+            Map.entry("self", local.getCoordinatorId()),
+            Map.entry("version", local.getVersion()),
+            Map.entry("revision", local.getRevision()),
+            Map.entry("atMillis", atMillis),
+            Map.entry("leader", coordinators.getLeaderId()),
+            Map.entry("term", coordinators.getTerm()),
+            Map.entry("drainedHosts", List.copyOf(status.getDrainedHostsList())),
+            Map.entry("drainedZones", List.copyOf(status.getDrainedZonesList())),
+            Map.entry(
+                "coordinators",
+                coordinators.getCoordinatorsList().stream()
+                    .map(
+                        item ->
+                            Map.of(
+                                "id", item.getId(),
+                                "role", item.getRaftRole().toLowerCase(Locale.ROOT),
+                                "http", item.getHttpAddress()))
+                    .toList()),
+            Map.entry("concerns", ClusterProblems.of(status, coordinators))));
   }
 
   static String of(Object object) {

@@ -1,5 +1,4 @@
 package io.baton.coordinator.state;
-import io.baton.coordinator.state.policy.CrossZoneWait;
 
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
@@ -27,6 +26,7 @@ import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.model.WithheldFailovers;
+import io.baton.coordinator.state.policy.CrossZoneWait;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
@@ -174,7 +174,15 @@ final class Scenario {
             + (explanation.holder().isEmpty() ? "free" : "held by " + explanation.holder())
             + (explanation.heldBack() == null ? "" : ", held back: " + explanation.heldBack()));
     explanation.candidates().forEach(c -> lines.add("  " + candidate(c)));
-CrossZoneWait.in(cluster.state(), cluster.group(words.word(1))).forEach(wait -> lines.add("  slot %d waits to leave zone '%s'%s".formatted(wait.slot(), wait.home().zone(), wait.planned() ? " by a handover" : "")));
+    CrossZoneWait.in(cluster.state(), cluster.group(words.word(1)))
+        .forEach(
+            wait ->
+                lines.add(
+                    "  slot %d waits to leave zone '%s'%s"
+                        .formatted(
+                            wait.slot(),
+                            wait.home().zone(),
+                            wait.planned() ? " by a handover" : "")));
     return lines;
   }
 
@@ -213,8 +221,9 @@ CrossZoneWait.in(cluster.state(), cluster.group(words.word(1))).forEach(wait -> 
               words.word(1), words.word(2), words.verb().equals("drain"));
       case "drain-host", "undrain-host" ->
           new OperatorCommand.DrainHost(words.word(1), words.verb().equals("drain-host"));
-      case "drain-zone", "undrain-zone" -> new OperatorCommand.DrainZone(words.word(1), words.verb().equals("drain-zone"));
-case "pause" -> new OperatorCommand.Pause(words.wordOr(1, ""), words.option("millis", 0));
+      case "drain-zone", "undrain-zone" ->
+          new OperatorCommand.DrainZone(words.word(1), words.verb().equals("drain-zone"));
+      case "pause" -> new OperatorCommand.Pause(words.wordOr(1, ""), words.option("millis", 0));
       case "resume" -> new OperatorCommand.Resume(words.wordOr(1, ""));
       case "over" -> delayElapsed(words);
       case "restore" -> new ClusterCommand.Restore("c", words.option("seconds", 0), List.of());
@@ -314,8 +323,10 @@ case "pause" -> new OperatorCommand.Pause(words.wordOr(1, ""), words.option("mil
     String host = words.option("host", "");
     String member = words.option("member", "");
     String zone = words.option("zone", "");
-if (!zone.isEmpty()) { return new HandoverSelector.OfZone(zone); }
-if (!host.isEmpty()) {
+    if (!zone.isEmpty()) {
+      return new HandoverSelector.OfZone(zone);
+    }
+    if (!host.isEmpty()) {
       return new HandoverSelector.OfHost(host);
     }
     return member.isEmpty()

@@ -1,9 +1,9 @@
 package io.baton.cli.timeline;
-import io.baton.proto.v1.Site;
 
 import io.baton.operator.internal.StopEvents;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
+import io.baton.proto.v1.Site;
 import io.baton.proto.v1.StopKind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,7 +40,7 @@ final class HistoryReplay {
   private final List<ActiveChange> changes = new ArrayList<>();
   private final Set<String> drainedMembers = new HashSet<>();
   private final Set<String> drainedHosts = new HashSet<>();
-private final Set<String> drainedZones = new HashSet<>();
+  private final Set<String> drainedZones = new HashSet<>();
   private final Set<Long> epochsWithEvents;
   private final long compacted;
   private final long begin;
@@ -127,8 +127,8 @@ private final Set<String> drainedZones = new HashSet<>();
       case "HOST_DRAINED" -> drainedHosts.add(event.getDetailsOrDefault("host", ""));
       case "HOST_UNDRAINED" -> drainedHosts.remove(event.getDetailsOrDefault("host", ""));
       case "ZONE_DRAINED" -> drainedZones.add(event.getDetailsOrDefault("zone", ""));
-case "ZONE_UNDRAINED" -> drainedZones.remove(event.getDetailsOrDefault("zone", ""));
-case "GROUP_REMOVED" -> drainedMembers.clear();
+      case "ZONE_UNDRAINED" -> drainedZones.remove(event.getDetailsOrDefault("zone", ""));
+      case "GROUP_REMOVED" -> drainedMembers.clear();
       case "LEASE_GRANTED" -> granted(event);
       case "LEASE_STARTED", "LEASE_RELEASE_ABORTED" ->
           member(event.getMember()).advance(event.getSlot(), MemberState.ACTIVE);
@@ -151,8 +151,10 @@ case "GROUP_REMOVED" -> drainedMembers.clear();
   }
 
   private boolean isDrained(String id) {
-Site site = sites.getOrDefault(id, Site.getDefaultInstance());
-    return drainedMembers.contains(id) || drainedHosts.contains(site.getHost()) || drainedZones.contains(site.getZone());
+    Site site = sites.getOrDefault(id, Site.getDefaultInstance());
+    return drainedMembers.contains(id)
+        || drainedHosts.contains(site.getHost())
+        || drainedZones.contains(site.getZone());
   }
 
   private void granted(Event event) {

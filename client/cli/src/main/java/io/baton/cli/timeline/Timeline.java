@@ -1,7 +1,7 @@
 package io.baton.cli.timeline;
-import io.baton.proto.v1.Site;
 
 import io.baton.proto.v1.Event;
+import io.baton.proto.v1.Site;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

@@ -6,6 +6,7 @@ import io.baton.cli.text.Display;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
+import io.baton.proto.v1.Site;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -175,6 +176,20 @@ class TimelineTest {
   }
 
   @Test
+  void aDrainedZoneDrainsItsMembers() {
+    created();
+    joined("a", "READY").joined("b", "READY");
+    at(10);
+    events.add(event("ZONE_DRAINED", "").setGroup("").putDetails("zone", "west").build());
+    at(20);
+    events.add(event("ZONE_UNDRAINED", "").setGroup("").putDetails("zone", "west").build());
+
+    assertThat(rows(0, 30, 60))
+        .containsExactly(
+            "a        ------------------------------", "b        ----------dddddddddd----------");
+  }
+
+  @Test
   void ignoresOtherGroups() {
     created();
     joined("a", "READY");
@@ -300,9 +315,14 @@ class TimelineTest {
   // Rendering it
 
   private Timeline timeline(long now) {
-    Map<String, String> hosts = Map.of("a", "h1", "b", "h2");
+    Map<String, Site> sites =
+        Map.of(
+            "a",
+            Site.newBuilder().setHost("h1").build(),
+            "b",
+            Site.newBuilder().setHost("h2").setZone("west").build());
     return Timeline.of(
-        new Timeline.History("scheduler", events, compacted, hosts), START + now * MINUTE);
+        new Timeline.History("scheduler", events, compacted, sites), START + now * MINUTE);
   }
 
   private String diagram(long minutes, long now, int width, boolean blocks) {

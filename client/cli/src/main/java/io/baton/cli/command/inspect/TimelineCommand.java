@@ -1,7 +1,4 @@
 package io.baton.cli.command.inspect;
-import java.util.Set;
-import io.baton.proto.v1.GetStatusResponse;
-import io.baton.proto.v1.Site;
 
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
@@ -17,15 +14,18 @@ import io.baton.operator.internal.CommandFailure;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GetStatusRequest;
+import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Site;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -93,10 +93,7 @@ public final class TimelineCommand extends ClusterSubcommand {
     return ExitCode.OK;
   }
 
-  /**
-   * Adds a synthetic event for each drained host or zone whose own event has been
-   * compacted.
-   */
+  /** Adds a synthetic event for each drained host or zone whose own event has been compacted. */
   private List<Event> withDrains(ClusterClient cluster, ListEventsResponse all) {
     List<Event> events = new ArrayList<>(all.getEventsList());
     long compacted = all.getCompactedRevision();
@@ -106,15 +103,28 @@ public final class TimelineCommand extends ClusterSubcommand {
     }
     GetStatusRequest request = GetStatusRequest.newBuilder().setLocal(read.local).build();
     GetStatusResponse status = context.operator(cluster).cluster().overview(request);
-status.getDrainedHostsList().forEach(host -> addIfMissing(events, firstUncompacted, "HOST_DRAINED", "host", host));
-status.getDrainedZonesList().forEach(zone -> addIfMissing(events, firstUncompacted, "ZONE_DRAINED", "zone", zone));
-return events;
-}
+    status
+        .getDrainedHostsList()
+        .forEach(host -> addIfMissing(events, firstUncompacted, "HOST_DRAINED", "host", host));
+    status
+        .getDrainedZonesList()
+        .forEach(zone -> addIfMissing(events, firstUncompacted, "ZONE_DRAINED", "zone", zone));
+    return events;
+  }
 
-private static void addIfMissing(List<Event> events, int index, String type, String detail, String name) {
-if (events.stream().noneMatch(e -> e.getType().equals(type) && e.getDetailsOrDefault(detail, "").equals(name))) {
-events.add(index, Event.newBuilder().setType(type).putDetails(detail, name).setAtMillis(events.get(index).getAtMillis()).build());
-}
+  private static void addIfMissing(
+      List<Event> events, int index, String type, String detail, String name) {
+    if (events.stream()
+        .noneMatch(
+            e -> e.getType().equals(type) && e.getDetailsOrDefault(detail, "").equals(name))) {
+      events.add(
+          index,
+          Event.newBuilder()
+              .setType(type)
+              .putDetails(detail, name)
+              .setAtMillis(events.get(index).getAtMillis())
+              .build());
+    }
   }
 
   private void validateOptions() {
@@ -143,10 +153,15 @@ events.add(index, Event.newBuilder().setType(type).putDetails(detail, name).setA
     return all.toBuilder().clearEvents().addAllEvents(events).build();
   }
 
-  /** Returns the location of each member. The members are fetched only if a host or zone was drained. */
+  /**
+   * Returns the location of each member. The members are fetched only if a host or zone was
+   * drained.
+   */
   private Map<String, Site> sites(ClusterClient cluster, List<Event> events) {
     Map<String, Site> sites = new HashMap<>();
-    if (events.stream().map(Event::getType).noneMatch(Set.of("HOST_DRAINED", "ZONE_DRAINED")::contains)) {
+    if (events.stream()
+        .map(Event::getType)
+        .noneMatch(Set.of("HOST_DRAINED", "ZONE_DRAINED")::contains)) {
       return sites;
     }
     ListMembersRequest request = ListMembersRequest.newBuilder().setLocal(read.local).build();
