@@ -201,6 +201,7 @@ public final class RollingUpgrades {
       boolean allowed = setting != GroupSetting.ON_DEMOTE_DEADLINE || level >= FeatureLevel.THIRD;
       if (allowed
           && !REPLICATION_SETTINGS.contains(setting)
+          && setting != GroupSetting.CROSS_ZONE_FAILOVER
           && setting.appliesTo(spec.mode())
           && (setting == GroupSetting.SPREAD || random.nextBoolean())) {
         chosen.put(setting, randomValue(setting));
