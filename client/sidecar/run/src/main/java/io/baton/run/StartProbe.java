@@ -43,7 +43,7 @@ final class StartProbe {
       // This call also replaces a guard that has died.
       ProgramExit exit = guard.runCheck(NO_OP);
       if (!exit.isSuccess()) {
-        return "cannot start processes: " + exit.describe("/bin/sh");
+        return "cannot start processes: " + exit.describe(Program.SHELL);
       }
     } catch (IOException e) {
       return "cannot start processes: " + e.getMessage();

@@ -11,6 +11,9 @@ import java.util.Map;
  * @param variables added to the environment that {@code baton run} was started with
  */
 public record Program(List<String> arguments, Map<String, String> variables) {
+  /** The shell for command lines. In an image without one, the launcher names Baton's own. */
+  public static final String SHELL = System.getProperty("baton.shell", "/bin/sh");
+
   public Program {
     arguments = List.copyOf(arguments);
     variables = Collections.unmodifiableMap(new LinkedHashMap<>(variables));
@@ -18,6 +21,6 @@ public record Program(List<String> arguments, Map<String, String> variables) {
 
   /** Returns the program that runs a shell command line. */
   public static Program shell(String line, Map<String, String> variables) {
-    return new Program(List.of("/bin/sh", "-c", line), variables);
+    return new Program(List.of(SHELL, "-c", line), variables);
   }
 }
