@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2154 # Set by scripts/release and lib.sh.
-# Builds the tar archive and the Debian package from a distribution directory. Temporary files go to $work.
+# Builds the tar archive, the Helm chart and the Debian package from a distribution. Temporary files go to $work.
 
 # set_version COMMIT DISTRIBUTION: sets version, and SOURCE_DATE_EPOCH, which is the timestamp of all packaged files. A
 # snapshot's version contains the commit's time and hash, so that snapshots are distinct and sort in order.
@@ -21,6 +21,20 @@ reproducible_tar() {
 # make_archive DISTRIBUTION OUT
 make_archive() {
   reproducible_tar -c -C "$1" --transform "s,^\.,baton-$version,S" . | gzip -n >"$2/baton-$version.tar.gz"
+}
+
+# set_chart_version DISTRIBUTION: makes the chart refer to this release's image. Releases before 0.3.0 have no chart.
+set_chart_version() {
+  local file=$1/helm/baton/Chart.yaml chart_version=$version
+  # Semantic versioning forbids a leading zero in a numeric part, which a snapshot's hash could be.
+  [[ ! $version =~ -[0-9]{14}\. ]] || chart_version=${version%.*}.g${version##*.}
+  [[ ! -e $file ]] || sed -i "/^#/d; s/^version: .*/version: $chart_version/; s/^appVersion: .*/appVersion: $version/" "$file"
+}
+
+# make_chart DISTRIBUTION OUT: writes the layout of "helm package", but reproducibly and without Helm.
+make_chart() {
+  [[ -d $1/helm ]] || { echo "Note: version $version has no Helm chart." && return; }
+  (cd "$1/helm" && find baton -type f | sort | reproducible_tar -c -T -) | gzip -n >"$2/baton-chart-$version.tgz"
 }
 
 # make_deb DISTRIBUTION OUT
