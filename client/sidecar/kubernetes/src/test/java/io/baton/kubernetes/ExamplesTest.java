@@ -54,6 +54,7 @@ final class ExamplesTest {
   @ValueSource(
       strings = {
         "kubernetes-cold.yaml",
+        "kubernetes-embedded.yaml",
         "kubernetes-warm.yaml",
         "kubernetes-address.yaml",
         "kubernetes-coordinators.yaml"
@@ -82,7 +83,8 @@ final class ExamplesTest {
                 set.getSelector().getMatchLabels(),
                 service.getSpec().getSelector(),
                 only(PodDisruptionBudget.class, objects).getSpec().getSelector().getMatchLabels()))
-        .containsOnly(set.getTemplate().getMetadata().getLabels());
+        .containsOnly(Map.of("app", "baton"));
+    assertThat(set.getTemplate().getMetadata().getLabels()).containsEntry("app", "baton");
     assertThat(container.getPorts().stream().map(ContainerPort::getName))
         .containsAll(
             Stream.concat(
