@@ -10,17 +10,19 @@ import java.util.regex.Pattern;
  *
  * @param trials the number of trials per variant
  * @param ttl the TTL to use instead of the experiment's default
+ * @param busyLoops the number of busy loops per core that run beside the experiment
  */
-public record TrialOptions(int trials, Optional<Duration> ttl) {
+public record TrialOptions(int trials, Optional<Duration> ttl, int busyLoops) {
   private static final Pattern DURATION = Pattern.compile("([0-9]{1,6})(ms|s)");
 
   /**
-   * Parses {@code [-n N] [--ttl DURATION]}, starting at the second argument.
+   * Parses {@code [-n N] [--ttl DURATION] [--busy-loops N]}, starting at the second argument.
    *
    * @throws IllegalArgumentException if an argument is invalid
    */
   static TrialOptions parse(String[] args) {
     int trials = 20;
+    int busyLoops = 0;
     Optional<Duration> ttl = Optional.empty();
     for (int i = 1; i < args.length; i += 2) {
       if (i + 1 == args.length) {
@@ -29,10 +31,19 @@ public record TrialOptions(int trials, Optional<Duration> ttl) {
       switch (args[i]) {
         case "-n" -> trials = count(args[i + 1]);
         case "--ttl" -> ttl = Optional.of(duration(args[i + 1]));
+        case "--busy-loops" -> busyLoops = busyLoops(args[i + 1]);
         default -> throw new IllegalArgumentException("unknown option " + args[i]);
       }
     }
-    return new TrialOptions(trials, ttl);
+    return new TrialOptions(trials, ttl, busyLoops);
+  }
+
+  private static int busyLoops(String text) {
+    if (!text.matches("[0-9]{1,2}")) {
+      throw new IllegalArgumentException(
+          "--busy-loops: '" + text + "' is not a number from 0 to 99");
+    }
+    return Integer.parseInt(text);
   }
 
   private static int count(String text) {

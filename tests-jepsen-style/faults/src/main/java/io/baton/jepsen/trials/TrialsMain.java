@@ -2,6 +2,7 @@ package io.baton.jepsen.trials;
 
 import static java.util.Map.entry;
 
+import io.baton.jepsen.cluster.BusyLoops;
 import io.baton.jepsen.supervised.ContainmentOption;
 import io.baton.jepsen.trials.coordinator.CpuStarvationTrial;
 import io.baton.jepsen.trials.coordinator.DeposedLeaderTrial;
@@ -37,7 +38,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** The entry point of {@code scripts/trials EXPERIMENT [-n N] [--ttl DURATION]}. */
+/**
+ * The entry point of {@code scripts/trials EXPERIMENT [-n N] [--ttl DURATION] [--busy-loops N]}.
+ */
 public final class TrialsMain {
   private static final int EXIT_USAGE = 2;
 
@@ -87,7 +90,9 @@ public final class TrialsMain {
     Supplier<Experiment> experiment = args.length == 0 ? null : EXPERIMENTS.get(args[0]);
     if (experiment == null) {
       System.err.println(
-          "usage: trials " + String.join("|", EXPERIMENTS.keySet()) + " [-n N] [--ttl DURATION]");
+          "usage: trials "
+              + String.join("|", EXPERIMENTS.keySet())
+              + " [-n N] [--ttl DURATION] [--busy-loops N]");
       System.exit(EXIT_USAGE);
       return;
     }
@@ -99,6 +104,11 @@ public final class TrialsMain {
       System.exit(EXIT_USAGE);
       return;
     }
-    System.exit(experiment.get().run(options, System.out));
+    BusyLoops loops = BusyLoops.perCore(options.busyLoops());
+    int exitCode;
+    try (loops) {
+      exitCode = experiment.get().run(options, System.out);
+    }
+    System.exit(exitCode);
   }
 }
