@@ -34,6 +34,7 @@ import io.baton.simulation.invariant.OldCoordinatorsStayCompatible;
 import io.baton.simulation.invariant.OneHolderPerSlot;
 import io.baton.simulation.invariant.OnePrimaryAcknowledges;
 import io.baton.simulation.invariant.OnlyLaterKeepalivesConfirm;
+import io.baton.simulation.invariant.OnlyOperatorsCrossZones;
 import io.baton.simulation.invariant.OnlyTheHolderLeads;
 import io.baton.simulation.invariant.PeersKeepPromises;
 import io.baton.simulation.invariant.PolicyIsRespected;
@@ -245,6 +246,9 @@ public enum CoverageCase {
   TWO_PRIMARIES(
       OnePrimaryAcknowledges.class, "promotion while an old primary still accepted writes"),
   UNEXPECTED_PRIMARY(OnePrimaryAcknowledges.class, "primary without a lease demoted"),
+  MOVED_WITHIN_ZONE(OnlyOperatorsCrossZones.class, "slot moved within its zone"),
+  LEFT_DRAINED_ZONE(OnlyOperatorsCrossZones.class, "slot left a drained zone"),
+  CROSSED_BY_OPERATOR(OnlyOperatorsCrossZones.class, "operator moved a slot to another zone"),
   DATA_HANDED_OVER(HandoversLoseNoWrites.class, "planned handover to another copy"),
   RETURNED_TO_PRIMARY(HandoversLoseNoWrites.class, "lease returned to the former primary"),
   CATCH_UP_TIMED_OUT(HandoversLoseNoWrites.class, "successor missed catch-up-deadline"),

@@ -2,6 +2,7 @@ package io.baton.simulation;
 
 import io.baton.coordinator.service.InFlightLimit;
 import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.simulation.fault.Fault;
 import io.baton.simulation.fault.FaultMix;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -214,6 +215,12 @@ public record Scenario(
           0,
           FeatureLevel.LATEST);
 
+  /** Like {@link #EVERY_MODE}, with zone drains, and mostly with manual cross-zone failover. */
+  public static final Scenario ZONES = EVERY_MODE.withZones("--zones");
+
+  /** Like {@link #REPLICATION}, with zone drains, and mostly with manual cross-zone failover. */
+  public static final Scenario REPLICATED_ZONES = REPLICATION.withZones("--replicated-zones");
+
   /** Returns the scenario that a command-line option selects. */
   static Scenario of(String option) {
     for (Scenario each :
@@ -226,6 +233,8 @@ public record Scenario(
             LOCKS,
             HANDOVERS,
             JOBS,
+            ZONES,
+            REPLICATED_ZONES,
             REPLICATION)) {
       if (each.option.equals(option)) {
         return each;
@@ -245,7 +254,7 @@ public record Scenario(
   /** Returns a copy that excludes releases newer than the given feature level. */
   Scenario withLevel(int maxLevel) {
     int minLevel =
-        isHandoverScenario() || usesJobs() || usesReplication()
+        isHandoverScenario() || usesZones() || usesJobs() || usesReplication()
             ? FeatureLevel.THIRD
             : usesLocks() ? FeatureLevel.SECOND : FeatureLevel.FIRST;
     if (maxLevel < minLevel || maxLevel > FeatureLevel.LATEST) {
@@ -254,6 +263,22 @@ public record Scenario(
               .formatted(minLevel, FeatureLevel.LATEST, maxLevel));
     }
     return with(rounds, maxLevel);
+  }
+
+  private Scenario withZones(String newOption) {
+    return new Scenario(
+        newOption,
+        coordinators,
+        agents,
+        groups,
+        ttlMillis,
+        driftPermille,
+        meanFaultMillis,
+        oneAtATime,
+        mix.withZoneDrains(),
+        shapes,
+        rounds,
+        level);
   }
 
   private Scenario with(int maxRounds, int maxLevel) {
@@ -297,6 +322,10 @@ public record Scenario(
 
   public boolean usesLocks() {
     return option.equals(LOCKS.option) || usesJobs();
+  }
+
+  public boolean usesZones() {
+    return mix.kinds().contains(Fault.Kind.DRAIN_ZONE);
   }
 
   public boolean usesJobs() {

@@ -152,7 +152,17 @@ public final class SimulatedCluster {
     }
   }
 
+  public boolean usesZones() {
+    return scenario.usesZones();
+  }
+
   private ReportedLocation location(int number, String id) {
+    if (scenario.usesZones()) {
+      // Each host is in one zone, and the seventh agent reports no zone.
+      String zone = number == 6 ? "" : "z" + number / groups.size() % 2;
+      return new ReportedLocation(
+          zone + "h" + number % 3, zone, number < 4 ? 1 : 2, peerAddress(id));
+    }
     return scenario.shapes() == GroupShapes.PLAIN
         ? ReportedLocation.UNKNOWN
         : new ReportedLocation(

@@ -109,6 +109,7 @@ public final class SimulationObserver {
         policy.delays(),
         policy.hostDrains(),
         policy.minActive(),
+        policy.zones(),
         peers,
         suspensions,
         leaseValidity,

@@ -20,6 +20,7 @@ final class CoverageTest {
   private static final Supplier<Coverage> EVERY_MODE = Suppliers.memoize(CoverageTest::everyMode);
   private static final Supplier<Coverage> REPLICATION =
       Suppliers.memoize(CoverageTest::replication);
+  private static final Supplier<Coverage> ZONES = Suppliers.memoize(CoverageTest::zones);
 
   @Test
   void everyCoverageCaseOccurs() {
@@ -41,6 +42,7 @@ final class CoverageTest {
     }
     coverage.add(EVERY_MODE.get());
     coverage.add(REPLICATION.get());
+    coverage.add(ZONES.get());
     Set<CoverageCase> missing = EnumSet.allOf(CoverageCase.class);
     missing.removeIf(each -> coverage.count(each) > 0);
 
@@ -57,6 +59,7 @@ final class CoverageTest {
     Coverage coverage = new Coverage();
     coverage.add(EVERY_MODE.get());
     coverage.add(REPLICATION.get());
+    coverage.add(ZONES.get());
     Set<FailoverRule> missing = EnumSet.allOf(FailoverRule.class);
     missing.removeIf(each -> each.isRetired() || coverage.count(each) > 0);
     missing.removeAll(
@@ -73,6 +76,15 @@ final class CoverageTest {
     Coverage coverage = new Coverage();
     for (long seed = 1; seed <= 20; seed++) {
       coverage.add(Simulation.run(Scenario.REPLICATION, seed, SimulationTrace.OFF).coverage());
+    }
+    return coverage;
+  }
+
+  private static Coverage zones() {
+    Coverage coverage = new Coverage();
+    for (long seed = 1; seed <= 4; seed++) {
+      coverage.add(Simulation.run(Scenario.ZONES, seed, SimulationTrace.OFF).coverage());
+      coverage.add(Simulation.run(Scenario.REPLICATED_ZONES, seed, SimulationTrace.OFF).coverage());
     }
     return coverage;
   }

@@ -328,6 +328,9 @@ final class LikelyCommand {
     }
     choices.add(new OperatorCommand.DrainMember(group, dice.pick(MEMBERS), dice.oneIn(2)));
     choices.add(new OperatorCommand.DrainHost(dice.pick("h1", "h2"), dice.oneIn(3)));
+    if (state.cluster().featureLevel() >= FeatureLevel.THIRD) {
+      choices.add(new OperatorCommand.DrainZone(dice.pick("x", "y"), dice.oneIn(3)));
+    }
     choices.add(new OperatorCommand.Pause(dice.pick("", group), dice.pick(0L, 1_000L)));
     choices.add(new OperatorCommand.Resume(""));
     choices.add(new OperatorCommand.Resume(group));
@@ -454,7 +457,8 @@ final class LikelyCommand {
     boolean supported = state.cluster().featureLevel() >= FeatureLevel.SECOND;
     for (GroupSetting setting :
         EnumSet.complementOf(EnumSet.range(GroupSetting.REPLICATION, GroupSetting.SYNC_TIMEOUT))) {
-      if (setting == GroupSetting.ON_DEMOTE_DEADLINE) {
+      if (setting == GroupSetting.ON_DEMOTE_DEADLINE
+          || (setting == GroupSetting.CROSS_ZONE_FAILOVER && setting.appliesTo(mode))) {
         if (dice.oneIn(state.cluster().supportsGracefulReleases() ? 2 : 50)) {
           settings.put(setting, 2L);
         }

@@ -83,6 +83,8 @@ public record Fault(Kind kind, String target, long amount) {
     DRAIN(TargetType.AGENT, Unit.MILLIS, 3),
     /** Drains an agent's host, including all other members on that host. */
     DRAIN_HOST(TargetType.AGENT, Unit.MILLIS, 3),
+    /** Drains an agent's zone, including all other members in that zone. */
+    DRAIN_ZONE(TargetType.AGENT, Unit.MILLIS, 3),
     /** An operator pauses one group or the whole cluster. */
     HOLD_STILL(TargetType.NONE, Unit.MILLIS, 4),
     FAILOVER(TargetType.NONE, Unit.NONE, 0),

@@ -101,6 +101,7 @@ public final class FaultInjector {
       case CATCH_UP -> setReadinessFor(agent(fault.target()), Readiness.SYNCING, nanos);
       case DRAIN -> cluster.administrator().drain(agent(fault.target()), nanos);
       case DRAIN_HOST -> cluster.administrator().drainHost(agent(fault.target()), nanos);
+      case DRAIN_ZONE -> cluster.administrator().drainZone(agent(fault.target()), nanos);
       case HOLD_STILL -> cluster.administrator().pause(nanos);
       case FAILOVER -> cluster.administrator().failover();
       case REVOKE -> cluster.administrator().revoke();

@@ -70,6 +70,11 @@ public record FaultMix(List<Kind> kinds) {
           List.of(Kind.ISOLATE, Kind.ISOLATE, Kind.CRASH_DATABASE, Kind.CRASH_DATABASE),
           List.of(Kind.WIPE, Kind.WIPE));
 
+  /** Returns this mix with zone drains added. */
+  public FaultMix withZoneDrains() {
+    return of(kinds, List.of(Kind.DRAIN_ZONE, Kind.DRAIN_ZONE, Kind.DRAIN_ZONE, Kind.DRAIN_ZONE));
+  }
+
   /** Returns whether the mix includes faults that target agents. */
   public boolean hasAgentFaults() {
     return kinds.stream().anyMatch(kind -> kind.targetType() == Fault.TargetType.AGENT);

@@ -98,7 +98,10 @@ public final class RollingUpgrades {
         switch (plan) {
           case OLD -> FeatureLevel.FIRST;
           case NEW ->
-              scenario.isHandoverScenario() || scenario.usesJobs() || scenario.usesReplication()
+              scenario.isHandoverScenario()
+                      || scenario.usesZones()
+                      || scenario.usesJobs()
+                      || scenario.usesReplication()
                   ? newest
                   : randomLevel(newest, FeatureLevel.SECOND);
           case UPGRADED ->
@@ -114,6 +117,7 @@ public final class RollingUpgrades {
     if (newest == FeatureLevel.FIRST) {
       return UpgradePlan.OLD;
     } else if (scenario.usesLocks()
+        || scenario.usesZones()
         || scenario.usesReplication()
         || (scenario.isHandoverScenario() && candidate == UpgradePlan.OLD)) {
       return UpgradePlan.NEW;
@@ -206,6 +210,9 @@ public final class RollingUpgrades {
           && (setting == GroupSetting.SPREAD || random.nextBoolean())) {
         chosen.put(setting, randomValue(setting));
       }
+    }
+    if (cluster.usesZones() && GroupSetting.CROSS_ZONE_FAILOVER.appliesTo(spec.mode())) {
+      chosen.put(GroupSetting.CROSS_ZONE_FAILOVER, random.nextInt(5) == 0 ? 1L : 2L);
     }
     return spec.withSettings(chosen);
   }

@@ -47,7 +47,7 @@ public final class AbortRestoresTheHolder extends Invariant {
       case MEMBER_GONE -> ineligible.add(member);
       case MEMBER_DRAINED, MEMBER_UNDRAINED, GROUP_CHANGED, GROUP_DELETED ->
           pinned.removeIf(each -> each.group().equals(event.group()));
-      case HOST_DRAINED, HOST_UNDRAINED -> pinned.clear();
+      case HOST_DRAINED, HOST_UNDRAINED, ZONE_DRAINED, ZONE_UNDRAINED -> pinned.clear();
       case LEASE_GRANTED -> pinned.removeIf(each -> !regained && each.equals(slot));
       case LEASE_RELEASE_ABORTED -> onAborted(event, slot, cluster);
       case LEASE_RELEASE_REQUESTED -> onReleaseRequested(event, slot);

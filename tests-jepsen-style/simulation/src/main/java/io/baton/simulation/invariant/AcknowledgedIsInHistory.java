@@ -75,6 +75,9 @@ public final class AcknowledgedIsInHistory extends Invariant {
     } else if (command instanceof OperatorCommand.DrainHost drain) {
       return Set.of(
           drain.drained() ? HistoryEvent.Type.HOST_DRAINED : HistoryEvent.Type.HOST_UNDRAINED);
+    } else if (command instanceof OperatorCommand.DrainZone drain) {
+      return Set.of(
+          drain.drained() ? HistoryEvent.Type.ZONE_DRAINED : HistoryEvent.Type.ZONE_UNDRAINED);
     } else if (command instanceof OperatorCommand.Pause) {
       return Set.of(HistoryEvent.Type.GROUP_PAUSED, HistoryEvent.Type.CLUSTER_PAUSED);
     } else if (command instanceof OperatorCommand.Resume) {

@@ -2,6 +2,7 @@ package io.baton.simulation.invariant;
 
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.CrossZoneFailover;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference.MemberPreference;
@@ -132,7 +133,9 @@ public final class EnoughStayActive extends Invariant {
     if (immediately < Math.min(minActive, actives)) {
       reportTooFew(event, immediately + " members remain active", minActive);
     }
-    if (eventually < Math.min(minActive, actives + Math.min(candidates, free))) {
+    // With manual cross-zone failover, a free slot may be out of reach for these candidates.
+    if (CrossZoneFailover.of(spec) == CrossZoneFailover.AUTOMATIC
+        && eventually < Math.min(minActive, actives + Math.min(candidates, free))) {
       reportTooFew(
           event,
           eventually + " members remain active after " + candidates + " candidates take over",

@@ -4,6 +4,7 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.node.SimAgent;
 import io.baton.simulation.node.SimSlot;
 import io.baton.simulation.tracking.LeaseMoveClassifier;
 import java.util.HashMap;
@@ -16,7 +17,8 @@ import java.util.Set;
  * group's lease is still moving off the same host. A move lasts until the lease has ended and, if
  * the drain passes the slot to a successor, until the successor is active or has failed. Leases of
  * unhealthy members are taken immediately. A move is cancelled if its group is deleted, or if its
- * lease is revoked or released for another reason. The check uses only the history.
+ * lease is revoked or released for another reason. The check uses only the history. The hosts of a
+ * drained zone count as one host.
  */
 public final class HostsDrainSequentially extends Invariant {
   private final Set<String> drainedMembers = new HashSet<>();
@@ -31,6 +33,8 @@ public final class HostsDrainSequentially extends Invariant {
   /** The group that most recently left each host during the host's current drain. */
   private final Map<String, String> lastGroups = new HashMap<>();
 
+  private final Set<String> drainedZones = new HashSet<>();
+
   /**
    * Checks a history event when it is first applied.
    *
@@ -40,6 +44,8 @@ public final class HostsDrainSequentially extends Invariant {
     SimSlot slot = new SimSlot(event.group(), event.slot());
     switch (event.type()) {
       case HOST_DRAINED -> lastGroups.remove(event.details().getOrDefault("host", ""));
+      case ZONE_DRAINED -> drainedZones.add(event.details().getOrDefault("zone", ""));
+      case ZONE_UNDRAINED -> drainedZones.remove(event.details().getOrDefault("zone", ""));
       case MEMBER_DRAINED -> drainedMembers.add(member(event));
       case MEMBER_UNDRAINED -> drainedMembers.remove(member(event));
       case MEMBER_JOINED, READINESS_CHANGED -> {
@@ -81,14 +87,16 @@ public final class HostsDrainSequentially extends Invariant {
     if (!drainedMembers.contains(member(event)) && !unhealthy.contains(member(event))) {
       moving.forEach(
           (other, from) -> {
-            if (from.equals(host) && !other.group().equals(event.group())) {
+            if (scopeOf(from, cluster).equals(scopeOf(host, cluster))
+                && !other.group().equals(event.group())) {
               recordViolation(
                   slot
                       + " was moved off "
                       + host
                       + " while "
                       + other
-                      + " was still moving off that host");
+                      + " was still moving off "
+                      + (from.equals(host) ? "that host" : "its zone"));
             }
           });
       String before = lastGroups.put(host, event.group());
@@ -96,6 +104,16 @@ public final class HostsDrainSequentially extends Invariant {
           CoverageCase.LEFT_IN_TURN, before != null && !before.equals(event.group()));
     }
     moving.put(slot, host);
+  }
+
+  /** Returns the host's zone if that is drained, and otherwise the host. */
+  private String scopeOf(String host, SimulatedCluster cluster) {
+    return cluster.agents().stream()
+        .filter(agent -> agent.host().equals(host))
+        .map(SimAgent::zone)
+        .filter(drainedZones::contains)
+        .findFirst()
+        .orElse(host);
   }
 
   private static String member(HistoryEvent event) {

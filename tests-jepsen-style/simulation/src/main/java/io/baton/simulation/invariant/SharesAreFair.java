@@ -4,6 +4,7 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.spec.CrossZoneFailover;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -12,13 +13,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that, once the cluster has settled (faults have stopped and slots have had time to move),
  * each member of a sharded group is less than one slot away from its weighted share. Members with a
  * negative priority hold no slots, except for as many members as {@code min_active} requires. Those
- * keep their slots, and the remaining slots are shared.
+ * keep their slots, and the remaining slots are shared. With manual cross-zone failover, each
+ * zone's slots are shared among that zone's members.
  */
 public final class SharesAreFair {
   private SharesAreFair() {}
@@ -49,6 +52,9 @@ public final class SharesAreFair {
     for (Member member : group.members().values()) {
       (preference.priority(member) < 0 ? unwanted : wanted).add(member);
     }
+    if (CrossZoneFailover.of(spec) == CrossZoneFailover.MANUAL) {
+      return findUnfairZone(wanted, preference, held);
+    }
     unwanted.removeIf(member -> !held.containsKey(member.id()));
     if (!wanted.isEmpty() && unwanted.size() > Math.max(0, spec.minActive() - wanted.size())) {
       return unwanted.get(0).id()
@@ -60,6 +66,23 @@ public final class SharesAreFair {
       shared -= held.getOrDefault(member.id(), 0);
     }
     return findUnfairShare(wanted, preference, held, shared);
+  }
+
+  private static @Nullable String findUnfairZone(
+      List<Member> members, Preference preference, Map<String, Integer> held) {
+    Map<String, List<Member>> byZone = new TreeMap<>();
+    members.forEach(
+        member ->
+            byZone.computeIfAbsent(member.site().zone(), first -> new ArrayList<>()).add(member));
+    byZone.remove("");
+    for (List<Member> zone : byZone.values()) {
+      int shared = zone.stream().mapToInt(member -> held.getOrDefault(member.id(), 0)).sum();
+      String unfair = findUnfairShare(zone, preference, held, shared);
+      if (unfair != null) {
+        return unfair;
+      }
+    }
+    return null;
   }
 
   private static @Nullable String findUnfairShare(

@@ -19,8 +19,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates the administrator of the groups, who drains members and hosts, pauses groups, revokes
- * leases, and periodically checks whether a group is waiting for a decision.
+ * Simulates the administrator of the groups, who drains members, hosts and zones, pauses groups,
+ * revokes leases, and periodically checks whether a group is waiting for a decision.
  */
 public final class SimAdministrator {
   private static final long REVIEW_INTERVAL_NANOS = 7 * SimScheduler.SECOND;
@@ -74,7 +74,9 @@ public final class SimAdministrator {
     for (Map.Entry<Slot, FailoverRule> each :
         PlacementExplanation.heldBack(state, group).entrySet()) {
       cluster.coverage().recordRule(each.getValue());
-      if (each.getValue() == FailoverRule.MANUAL || each.getValue() == FailoverRule.OBSERVE) {
+      if (each.getValue() == FailoverRule.MANUAL
+          || each.getValue() == FailoverRule.OBSERVE
+          || each.getValue() == FailoverRule.CROSS_ZONE) {
         cluster
             .operator()
             .sendWithRetries(new OperatorCommand.Failover(name, each.getKey().index(), "", false));
@@ -120,6 +122,17 @@ public final class SimAdministrator {
 
   private void drainHost(String host, boolean drained) {
     cluster.operator().sendWithRetries(new OperatorCommand.DrainHost(host, drained));
+  }
+
+  public void drainZone(SimAgent agent, long nanos) {
+    drainZone(agent.zone(), true);
+    cluster.scheduler().after(nanos, () -> drainZone(agent.zone(), false));
+  }
+
+  private void drainZone(String zone, boolean drained) {
+    if (cluster.usesZones() && !zone.isEmpty()) {
+      cluster.operator().sendWithRetries(new OperatorCommand.DrainZone(zone, drained));
+    }
   }
 
   /**
@@ -175,12 +188,13 @@ public final class SimAdministrator {
                 force && cluster.upgrades().clusterLevel() >= FeatureLevel.THIRD));
   }
 
-  /** Undrains all members and hosts, and resumes all groups. */
+  /** Undrains all members, hosts and zones, and resumes all groups. */
   public void undoDrainsAndPauses() {
     for (SimAgent each : cluster.agents()) {
       if (!each.host().isEmpty()) {
         drain(each, false);
         drainHost(each.host(), false);
+        drainZone(each.zone(), false);
       }
     }
     cluster.groups().forEach(this::resume);

@@ -133,8 +133,12 @@ public final class SimAgent implements SimMachine {
     return setup.member;
   }
 
-  String host() {
+  public String host() {
     return setup.location.host();
+  }
+
+  public String zone() {
+    return setup.location.zone();
   }
 
   @Override

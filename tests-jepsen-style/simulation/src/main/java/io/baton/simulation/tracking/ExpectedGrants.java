@@ -4,6 +4,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.FinalPosition;
 import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.model.HomeZone;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
@@ -11,10 +12,13 @@ import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.ReplicaRecord;
 import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.spec.CrossZoneFailover;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
 import io.baton.coordinator.state.spec.ReplicationMode;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +34,22 @@ public final class ExpectedGrants {
     if (isHeldBack(state, group.info(), slot)) {
       return false;
     }
-    return group.members().values().stream().anyMatch(m -> isCandidate(state, group, m));
+    return group.members().values().stream()
+        .anyMatch(
+            m -> isCandidate(state, group, m) && isInReach(state, group.info().spec(), slot, m));
+  }
+
+  /** Returns whether the slot may go to the member's zone without a further operator command. */
+  private static boolean isInReach(ClusterState state, GroupSpec spec, Slot slot, Member member) {
+    HomeZone home = slot.home();
+    List<String> preferred = spec.preference().zones();
+    if (CrossZoneFailover.of(spec) == CrossZoneFailover.AUTOMATIC
+        || (home == null && preferred.isEmpty())) {
+      return true;
+    }
+    String zone = home == null ? preferred.get(0) : home.zone();
+    return state.zoneDrains().containsKey(zone)
+        || (!zone.isEmpty() && zone.equals(member.site().zone()));
   }
 
   /** Returns whether this member must get a slot, in a group in which every member has its own. */
@@ -104,6 +123,7 @@ public final class ExpectedGrants {
     return member.readiness() == MemberReadiness.READY
         && !group.info().operating().drained().containsKey(member.id())
         && !state.hostDrains().containsKey(member.site().host())
+        && !state.zoneDrains().containsKey(member.site().zone())
         && preference.priority(member) >= 0
         && preference.maxLag() == Preference.ANY_LAG
         && hasPromotableData(group, member)

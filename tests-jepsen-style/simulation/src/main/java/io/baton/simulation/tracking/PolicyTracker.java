@@ -12,6 +12,7 @@ import io.baton.simulation.invariant.DelaysAreRespected;
 import io.baton.simulation.invariant.EnoughStayActive;
 import io.baton.simulation.invariant.HostsDrainSequentially;
 import io.baton.simulation.invariant.Invariant;
+import io.baton.simulation.invariant.OnlyOperatorsCrossZones;
 import io.baton.simulation.invariant.PolicyIsRespected;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,6 +26,7 @@ public final class PolicyTracker {
   private final DelaysAreRespected delays = new DelaysAreRespected();
   private final HostsDrainSequentially hostDrains = new HostsDrainSequentially();
   private final EnoughStayActive minActive = new EnoughStayActive();
+  private final OnlyOperatorsCrossZones zones = new OnlyOperatorsCrossZones();
   private final Map<String, GroupSpec> specs = new HashMap<>();
 
   public Invariant grantPolicy() {
@@ -41,6 +43,10 @@ public final class PolicyTracker {
 
   public Invariant minActive() {
     return minActive;
+  }
+
+  public Invariant zones() {
+    return zones;
   }
 
   /** Forwards a command that a leader adds to a round. */
@@ -69,5 +75,6 @@ public final class PolicyTracker {
     hostDrains.onEvent(event, host, cluster);
     minActive.onEvent(event, spec, host, cluster);
     delays.onEvent(event, spec, cluster);
+    zones.onEvent(event, group, cluster);
   }
 }

@@ -149,6 +149,8 @@ final class FaultScheduleTest {
         EnumSet.range(Fault.Kind.STALL_REPLICA, Fault.Kind.REPLICATION_MODE);
     assertThat(Scenario.REPLICATION.mix().kinds()).containsAll(dataKinds);
     kinds.addAll(dataKinds);
+    assertThat(Scenario.ZONES.mix().kinds()).contains(Fault.Kind.DRAIN_ZONE);
+    kinds.add(Fault.Kind.DRAIN_ZONE);
     assertThat(kinds).containsExactlyInAnyOrder(Fault.Kind.values());
   }
 }
