@@ -17,6 +17,7 @@
     <module>simulation</module>
     <module>harness</module>
     <module>faults</module>
+    <module>kubernetes</module>
     <module>bench</module>
   </modules>
 </project>

@@ -60,13 +60,13 @@ public final class KubernetesApiServer implements AutoCloseable {
     return start(directory, LOOPBACK);
   }
 
-  /** Starts a server on a free port of a local IP address, and waits until it is ready. */
-  public static KubernetesApiServer start(Path directory, String address)
+  /** Like {@link #start(Path)}, at a local IP address and with additional flags. */
+  public static KubernetesApiServer start(Path directory, String address, String... flags)
       throws IOException, InterruptedException {
     var server = new KubernetesApiServer(Files.createDirectories(directory).toAbsolutePath());
     try {
       server.createKeys(address);
-      server.startServers(address);
+      server.startServers(address, flags);
       return server;
     } catch (IOException | InterruptedException | RuntimeException e) {
       server.close();
@@ -127,7 +127,8 @@ public final class KubernetesApiServer implements AutoCloseable {
     }
   }
 
-  private void startServers(String address) throws IOException, InterruptedException {
+  private void startServers(String address, String... flags)
+      throws IOException, InterruptedException {
     String clientUrl;
     String peerUrl;
     int port;
@@ -151,9 +152,8 @@ public final class KubernetesApiServer implements AutoCloseable {
             "--initial-cluster=default=" + peerUrl);
     // A loopback address cannot be advertised. Without a reconciler, the placeholder is not used.
     boolean loopback = address.equals(LOOPBACK);
-    Process apiServer =
-        launch(
-            "kube-apiserver",
+    Stream<String> defaults =
+        Stream.of(
             "--etcd-servers=" + clientUrl,
             "--bind-address=" + address,
             "--secure-port=" + port,
@@ -169,6 +169,8 @@ public final class KubernetesApiServer implements AutoCloseable {
             "--service-account-signing-key-file=accounts.key",
             "--service-account-issuer=https://kubernetes.default.svc",
             "--service-cluster-ip-range=198.51.100.0/24");
+    Process apiServer =
+        launch("kube-apiserver", Stream.concat(defaults, Stream.of(flags)).toArray(String[]::new));
     long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
     while (!isReady()) {
       if (apiServer.waitFor(1, TimeUnit.SECONDS) || System.nanoTime() - deadline > 0) {

@@ -90,7 +90,7 @@ public final class NamespaceNetwork implements TestNetwork {
 
   private void createHost(String host) {
     lastHostNumber++;
-    hosts.put(host, "10.77.1." + lastHostNumber);
+    hosts.put(host, "10.77." + (1 + lastHostNumber / 256) + "." + lastHostNumber % 256);
     writeHostsFile();
     run("ip", "netns", "add", host);
     run("ip", "link", "add", port(host), "type", "veth", "peer", "name", "eth0", "netns", host);

@@ -1,0 +1,36 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.baton</groupId>
+    <artifactId>baton-tests-jepsen-style</artifactId>
+    <version>0.3.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>baton-tests-kubernetes</artifactId>
+  <name>Baton: Kubernetes trial</name>
+  <description>Runs the chart and the examples on a real control plane, with a stand-in for the kubelet.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-tests-faults</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-testing</artifactId>
+      <scope>compile</scope>
+    </dependency>
+    <!-- Provides the Kubernetes client that is in the distribution. -->
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-kubernetes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-netty-shaded</artifactId>
+    </dependency>
+  </dependencies>
+</project>
