@@ -18,6 +18,7 @@ import io.baton.proto.v1.ListGroupsResponse;
 import io.baton.proto.v1.ListLeasesResponse;
 import io.baton.proto.v1.ListMembersResponse;
 import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Progress;
 import io.baton.proto.v1.Readiness;
 import io.baton.proto.v1.Role;
@@ -153,6 +154,20 @@ class GoldenOutputTest {
     assertThat(printed(reply, "members", "-o", "json"))
         .contains("\"resyncPermille\": 520")
         .contains("\"excludedBy\": \"LAGS\"");
+  }
+
+  @Test
+  void eachGroupListsItsLivingMembersFirstExceptInJson() {
+    ListMembersResponse reply =
+        ListMembersResponse.newBuilder()
+            .addMembers(Samples.member("pod-a").setPresence(Presence.PRESENCE_GONE))
+            .addMembers(Samples.member("pod-b"))
+            .addMembers(Samples.member("pod-c"))
+            .addMembers(Samples.member("pod-d").setGroup("web"))
+            .build();
+    assertThat(printed(reply, "members")).containsSubsequence("pod-b", "pod-c", "pod-a", "pod-d");
+    assertThat(printed(reply, "members", "-o", "json"))
+        .containsSubsequence("pod-a", "pod-b", "pod-c", "pod-d");
   }
 
   private static Member.Builder syncing(String id, int permille) {

@@ -10,6 +10,7 @@ import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.LockClaim;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Presence;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -61,10 +62,12 @@ public final class ListTables {
         : "has warnings: baton group describe " + group.getName();
   }
 
-  /** Returns a table with one row per member. */
+  /** Returns a table with one row per member. Within a group, departed members come last. */
   public static String members(List<Member> members, Display display) {
+    Comparator<Member> order =
+        Comparator.comparing(Member::getGroup).thenComparing(ListTables::isGone);
     return addMemberColumns(new Table<Member>().text("GROUP", Member::getGroup), "ROLE")
-        .render(members, display);
+        .render(members.stream().sorted(order).toList(), display);
   }
 
   /** Appends the member columns to a table, using the given header for the role column. */
