@@ -62,6 +62,7 @@
                         <include>.ci/run</include>
                         <include>deploy/debian/p*</include>
                         <include>deploy/src/main/dist/bin/baton</include>
+                        <include>deploy/src/main/dist/bin/baton-copy</include>
                         <include>deploy/src/main/dist/recipes/*</include>
                         <include>scripts/*</include>
                         <include>scripts/installation.d/boot</include>
