@@ -273,7 +273,8 @@ final class CoordinatorServer {
           new ClusterCommand.Restore(
               directory.restoredClusterId(),
               Instant.now().getEpochSecond(),
-              BootstrapPolicy.founders(directory.marker(), RaftWiring.coordinators(config))));
+              BootstrapPolicy.founders(directory.marker(), RaftWiring.coordinators(config)),
+              directory.restoreVouchedBy()));
     }
     return BootstrapPolicy.commands(
         bootstrapLevel,

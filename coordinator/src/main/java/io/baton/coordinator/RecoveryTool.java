@@ -5,6 +5,7 @@ import io.baton.coordinator.backup.BackupFile;
 import io.baton.coordinator.backup.BackupFormatter;
 import io.baton.coordinator.backup.BackupRestorer;
 import io.baton.coordinator.backup.DataDirectoryReader;
+import io.baton.coordinator.backup.RestoreOptions;
 import io.baton.coordinator.config.CoordinatorEntry;
 import io.baton.coordinator.config.ServerConfig;
 import io.baton.coordinator.disk.DataDirectory;
@@ -12,6 +13,9 @@ import io.baton.coordinator.disk.FileErrors;
 import io.baton.coordinator.disk.UnusableDirectoryException;
 import io.baton.coordinator.raft.PeerClients;
 import io.baton.coordinator.security.TrustSettings;
+import io.baton.coordinator.state.StateRestorer;
+import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.files.InvalidSettingsException;
 import io.baton.tls.PrivateFile;
 import java.io.IOException;
@@ -21,6 +25,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,14 +39,16 @@ import java.util.stream.Stream;
  * and {@code baton recover}. The CLI looks this tool up by name, so it does not depend on any
  * server class.
  *
- * <p>The arguments are the action, the backup file, and then the arguments of {@code baton server}.
- * An action that starts with {@code plan-} is a dry run: it prints what would happen and changes
- * nothing.
+ * <p>The arguments are the action, the backup file, optionally {@code --alone} and {@code
+ * --vouched-by=NAME}, and the arguments of {@code baton server}. An action that starts with {@code
+ * plan-} is a dry run: it prints what would happen and changes nothing.
  */
 public final class RecoveryTool implements ToolProvider {
   private static final int EXIT_FAILURE = 1;
   private static final int EXIT_USAGE = 2;
   private static final int EXIT_REFUSED = 5;
+  private static final String ALONE = "--alone";
+  private static final String VOUCHED_BY = "--vouched-by=";
 
   /** Creates the tool. Called by the service loader. */
   public RecoveryTool() {}
@@ -54,15 +61,20 @@ public final class RecoveryTool implements ToolProvider {
   @Override
   public int run(PrintWriter out, PrintWriter err, String... arguments) {
     Path file = Path.of(arguments[1]).toAbsolutePath().normalize();
-    List<String> server = List.of(arguments).subList(2, arguments.length);
+    List<String> server = new ArrayList<>(List.of(arguments).subList(2, arguments.length));
+    RestoreOptions options = takeOptions(server);
     try {
       switch (arguments[0]) {
         case "verify" -> BackupFormatter.contents(read(file)).forEach(out::println);
-        case "plan-restore" -> plan(read(file), config(server), out);
-        case "restore" -> restore(file, config(server), out);
+        case "plan-restore" -> plan(read(file), config(server), options, out);
+        case "restore" -> restore(file, config(server), options, out);
         case "plan-recover" ->
-            plan(BackupFile.read(salvage(file, config(server), out::println)), config(server), out);
-        case "recover" -> recover(file, config(server), out);
+            plan(
+                BackupFile.read(salvage(file, config(server), out::println)),
+                config(server),
+                options,
+                out);
+        case "recover" -> recover(file, config(server), options, out);
         default -> throw new IllegalArgumentException(arguments[0]);
       }
       return 0;
@@ -84,6 +96,17 @@ public final class RecoveryTool implements ToolProvider {
     }
   }
 
+  /** Removes this tool's own options from the arguments, and returns them. */
+  private static RestoreOptions takeOptions(List<String> arguments) {
+    String vouched =
+        arguments.stream()
+            .filter(each -> each.startsWith(VOUCHED_BY))
+            .findFirst()
+            .orElse(VOUCHED_BY);
+    arguments.remove(vouched);
+    return new RestoreOptions(arguments.remove(ALONE), vouched.substring(VOUCHED_BY.length()));
+  }
+
   private static ServerConfig config(List<String> arguments)
       throws ServerArguments.UsageException, InvalidSettingsException {
     return Main.load(ServerArguments.parse(arguments)).config();
@@ -97,12 +120,16 @@ public final class RecoveryTool implements ToolProvider {
     }
   }
 
-  private static void plan(Backup backup, ServerConfig config, PrintWriter out) throws IOException {
+  private static void plan(
+      Backup backup, ServerConfig config, RestoreOptions options, PrintWriter out)
+      throws IOException {
+    requireSupported(backup, options);
     requireRestorable(backup, config);
     Path data = config.node().dataDir();
     BackupFormatter.contents(backup).forEach(out::println);
-    BackupFormatter.describeRestoreEffects(backup, Instant.now().getEpochSecond())
+    BackupFormatter.describeRestoreEffects(backup, options, Instant.now().getEpochSecond())
         .forEach(out::println);
+    out.println("Voters:    " + (options.alone() ? config.node().id() + " alone" : ids(config)));
     out.println(
         "Directory: "
             + data
@@ -110,6 +137,21 @@ public final class RecoveryTool implements ToolProvider {
             + config.node().id()
             + ")"
             + (DataDirectory.holdsData(data) ? "; its current contents will be moved aside" : ""));
+  }
+
+  private static void requireSupported(Backup backup, RestoreOptions options) throws IOException {
+    int level = backup.state().cluster().featureLevel();
+    if (options.shortensWait() && level < FeatureLevel.THIRD) {
+      throw new UnusableDirectoryException(
+          "--old-cluster-is-down requires feature level 3, but the data is at level "
+              + level
+              + "; omit the option");
+    }
+    if (options.shortensWait() && StateRestorer.awaitsEarlierRestore(backup.state())) {
+      throw new UnusableDirectoryException(
+          "--old-cluster-is-down cannot shorten the wait, because the data is from a cluster that"
+              + " was still waiting after an earlier restore; omit the option");
+    }
   }
 
   /**
@@ -149,36 +191,67 @@ public final class RecoveryTool implements ToolProvider {
             "this cluster is still running at "
                 + String.join(", ", running)
                 + "; stop all of its coordinators first. If a majority still have their disks, use"
-                + " 'baton coordinator replace' instead, which loses no data");
+                + " 'baton coordinator rejoin' or 'baton coordinator replace' instead, which loses no data");
       }
     }
   }
 
-  private static void restore(Path file, ServerConfig config, PrintWriter out) throws IOException {
+  private static void restore(
+      Path file, ServerConfig config, RestoreOptions options, PrintWriter out) throws IOException {
     Backup backup = read(file);
+    requireSupported(backup, options);
     requireRestorable(backup, config);
     Path data = config.node().dataDir();
     if (DataDirectory.holdsData(data)) {
       out.println("Moved the previous contents to " + DataDirectory.setAside(data) + ".");
     }
-    BackupRestorer.restore(backup, data, config.node().id());
-    out.println(
-        "Restored "
-            + config.node().id()
-            + ". Restore the same file on every coordinator ("
-            + config.coordinators().stream()
-                .map(CoordinatorEntry::id)
-                .collect(Collectors.joining(", "))
-            + "):");
-    out.println("  baton snapshot restore " + file + " --config FILE");
-    out.println(
-        "Then start all of them. Never start a coordinator from an older data directory again.");
+    BackupRestorer.restore(backup, data, config.node().id(), options);
+    if (options.alone()) {
+      printHowToGrow(config, out);
+    } else {
+      out.println(
+          "Restored "
+              + config.node().id()
+              + ". Restore the same file on every coordinator ("
+              + ids(config)
+              + "):");
+      out.println(
+          "  baton snapshot restore "
+              + file
+              + " --config FILE"
+              + (options.shortensWait() ? " --old-cluster-is-down" : ""));
+      out.print("Then start all of them. ");
+    }
+    out.println("Never start a coordinator from an older data directory again.");
   }
 
-  private static void recover(Path file, ServerConfig config, PrintWriter out) throws IOException {
+  private static void printHowToGrow(ServerConfig config, PrintWriter out) {
+    String self = config.node().id();
+    out.println(
+        "Restored " + self + " as the only coordinator. Start it with the same configuration.");
+    if (config.coordinators().size() > 1) {
+      out.println("To add the others later, start them with empty data directories, and run:");
+    }
+    for (CoordinatorInfo other : RaftWiring.coordinators(config)) {
+      if (!other.id().equals(self)) {
+        out.printf(
+            "  baton coordinator add %s --api %s --http %s --raft %s%n",
+            other.id(), other.apiAddress(), other.httpAddress(), other.raftAddress());
+      }
+    }
+  }
+
+  private static String ids(ServerConfig config) {
+    return config.coordinators().stream()
+        .map(CoordinatorEntry::id)
+        .collect(Collectors.joining(", "));
+  }
+
+  private static void recover(
+      Path file, ServerConfig config, RestoreOptions options, PrintWriter out) throws IOException {
     byte[] bytes = salvage(file, config, line -> {});
     PrivateFile.write(file, to -> to.write(bytes));
-    restore(file, config, out);
+    restore(file, config, options, out);
   }
 
   private static byte[] salvage(Path file, ServerConfig config, Consumer<String> output)

@@ -54,7 +54,8 @@ public final class BackupFormatter {
   }
 
   /** Returns a description of what a restore loses and what happens after it. */
-  public static List<String> describeRestoreEffects(Backup backup, long unixSeconds) {
+  public static List<String> describeRestoreEffects(
+      Backup backup, RestoreOptions options, long unixSeconds) {
     ClusterState state = backup.state();
     long leases =
         state.groups().values().stream()
@@ -78,8 +79,7 @@ public final class BackupFormatter {
       lines.add(
           "Clock:     is behind the time of an earlier restore; correct it, or epochs may repeat");
     }
-    lines.add(
-        "Grants:    none for " + StateRestorer.holdMillis(state) / 1000.0 + " s after startup");
+    lines.addAll(describeWait(backup, options));
     groups(state, group -> StateRestorer.needsPause(state, group))
         .ifPresent(
             names ->
@@ -117,6 +117,24 @@ public final class BackupFormatter {
       lines.add("Level:     will be raised to " + FeatureLevel.SECOND);
     }
     return lines;
+  }
+
+  private static List<String> describeWait(Backup backup, RestoreOptions options) {
+    ClusterState state = backup.state();
+    String full = "none for " + StateRestorer.holdMillis(state) / 1000.0 + " s after startup";
+    if (!options.shortensWait()) {
+      return List.of("Grants:    " + full);
+    }
+    long longestMillis =
+        state.groups().values().stream().mapToLong(StateRestorer::shortHoldMillis).max().orElse(0);
+    return List.of(
+        "Grants:    after each group's ttl and lock-delay (at most "
+            + longestMillis / 1000.0
+            + " s); in new groups, "
+            + full,
+        "You vouch: all old coordinators are down and stay down, and no group's ttl or lock-delay"
+            + " was raised after revision "
+            + state.revision());
   }
 
   private static Optional<String> groups(ClusterState state, Predicate<Group> filter) {

@@ -14,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * Initializes a data directory from a backup. The state is written as a snapshot that precedes the
@@ -29,7 +31,8 @@ public final class BackupRestorer {
   private BackupRestorer() {}
 
   /** Restores a backup into a directory that contains no data. */
-  public static void restore(Backup backup, Path path, String coordinator) throws IOException {
+  public static void restore(Backup backup, Path path, String coordinator, RestoreOptions options)
+      throws IOException {
     ClusterState seed = StateRestorer.seed(backup.state());
     Map<Entity.Key, Optional<Entity>> retentions = new HashMap<>();
     seed.historyRetentions()
@@ -37,7 +40,12 @@ public final class BackupRestorer {
         .forEach(each -> retentions.put(each.key(), Optional.of(each)));
     try (DataDirectory directory = DataDirectory.open(path, backup.clusterName(), coordinator);
         DiskSpaceGuard disk = DiskSpaceGuard.of(path, DiskSpaceGuard.Bounds.DEFAULT)) {
-      directory.markRestored(backup.checksum(), backup.state().cluster().id());
+      directory.markRestored(backup.checksum(), backup.state().cluster().id(), options.vouchedBy());
+      if (options.alone()) {
+        // A sole founder needs no peer's agreement. The new Raft group excludes the old voters.
+        directory.assignToGroup(
+            UUID.randomUUID(), new TreeMap<>(Map.of(coordinator, directory.marker().directory())));
+      }
       try (RocksStore store = new RocksStore(path.resolve("store"), disk, THROWING)) {
         var unused = store.reload();
         store.write(1, 1, retentions, List.of(), backup.history(), seed.revision());

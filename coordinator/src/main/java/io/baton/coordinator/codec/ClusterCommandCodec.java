@@ -53,7 +53,8 @@ record ClusterCommandCodec(LogRequest.Builder request)
     RestoreCommand.Builder restore =
         RestoreCommand.newBuilder()
             .setClusterId(command.clusterId())
-            .setUnixSeconds(command.unixSeconds());
+            .setUnixSeconds(command.unixSeconds())
+            .setVouchedBy(command.vouchedBy());
     command.coordinators().forEach(c -> restore.addCoordinators(SharedTypeCodec.encode(c)));
     return request.setRestore(restore);
   }
@@ -91,7 +92,8 @@ record ClusterCommandCodec(LogRequest.Builder request)
         yield new ClusterCommand.Restore(
             c.getClusterId(),
             c.getUnixSeconds(),
-            c.getCoordinatorsList().stream().map(SharedTypeCodec::decode).toList());
+            c.getCoordinatorsList().stream().map(SharedTypeCodec::decode).toList(),
+            c.getVouchedBy());
       }
       case WITNESS ->
           new ClusterCommand.Witness(

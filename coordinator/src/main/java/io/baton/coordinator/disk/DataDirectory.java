@@ -103,7 +103,7 @@ public final class DataDirectory implements Closeable {
 
   private static List<String> readOrigin(Path file) throws IOException {
     List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of("", "");
-    if (lines.size() != 2) {
+    if (lines.size() != 2 && lines.size() != 3) {
       throw new UnusableDirectoryException(file + " is corrupt. " + rejoinAdvice());
     }
     return lines;
@@ -207,10 +207,24 @@ public final class DataDirectory implements Closeable {
     writeMarker(marker.withGroup(group, new TreeMap<>(), generation));
   }
 
-  /** Durably records the backup and the cluster that this directory is restored from. */
-  public synchronized void markRestored(String checksum, String clusterId) throws IOException {
-    DurableFiles.write(path.resolve(ORIGIN), (checksum + "\n" + clusterId + "\n").getBytes(UTF_8));
-    origin = List.of(checksum, clusterId);
+  /**
+   * Durably records the backup and the cluster that this directory is restored from.
+   *
+   * @param vouchedBy the operator who vouched that the old cluster is down, on one line, or empty
+   */
+  public synchronized void markRestored(String checksum, String clusterId, String vouchedBy)
+      throws IOException {
+    List<String> lines =
+        vouchedBy.isEmpty()
+            ? List.of(checksum, clusterId)
+            : List.of(checksum, clusterId, vouchedBy);
+    DurableFiles.write(path.resolve(ORIGIN), (String.join("\n", lines) + "\n").getBytes(UTF_8));
+    origin = lines;
+  }
+
+  /** Returns the operator who vouched that the old cluster is down, or an empty string. */
+  public String restoreVouchedBy() {
+    return origin.size() > 2 ? origin.get(2) : "";
   }
 
   /**

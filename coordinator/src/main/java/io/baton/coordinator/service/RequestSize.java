@@ -116,7 +116,7 @@ final class RequestSize {
       return found.coordinators().toString().length();
     }
     if (command instanceof ClusterCommand.Restore restore) {
-      return restore.coordinators().toString().length();
+      return restore.coordinators().toString().length() + restore.vouchedBy().length();
     }
     if (command instanceof ClusterCommand.RegisterCoordinator register) {
       return register.coordinator().toString().length();

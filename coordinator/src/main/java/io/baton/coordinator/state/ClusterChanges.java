@@ -132,6 +132,20 @@ final class ClusterChanges {
     changes.startDelay("", PendingDelay.Kind.RESTORE, 0, event.holdMillis());
   }
 
+  /** Replaces the wait of all groups with one per restored group, and one for all later groups. */
+  void restoreWaitShortened() {
+    changes.endDelay(StateRestorer.RESTORE_DELAY_KEY);
+    changes.startDelay(
+        "",
+        PendingDelay.Kind.RESTORE,
+        StateRestorer.NEW_GROUPS_DELAY,
+        StateRestorer.holdMillis(state));
+    for (Group group : state.groups().values()) {
+      changes.startDelay(
+          group.info().name(), PendingDelay.Kind.RESTORE, 0, StateRestorer.shortHoldMillis(group));
+    }
+  }
+
   /** Stops grants in the groups whose data was found to be rolled back. */
   void rollbackDetected(ClusterEvent.RollbackDetected event) {
     for (String group : event.groups()) {

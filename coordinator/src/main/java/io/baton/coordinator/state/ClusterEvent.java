@@ -201,6 +201,20 @@ public sealed interface ClusterEvent extends Event {
     }
   }
 
+  record RestoreWaitShortened(String operator) implements ClusterEvent {
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.RESTORE_WAIT_SHORTENED)
+          .cause(ChangeCause.REQUESTED)
+          .detail("operator", operator);
+    }
+
+    @Override
+    public void applyTo(ClusterChanges changes) {
+      changes.restoreWaitShortened();
+    }
+  }
+
   record RollbackDetected(long witnessed, List<String> groups) implements ClusterEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {

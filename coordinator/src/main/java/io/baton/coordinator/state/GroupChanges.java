@@ -212,7 +212,7 @@ final class GroupChanges {
     if (delay.kind() == PendingDelay.Kind.CALM) {
       changes.updateOperatingState(delay.group(), OperatingState::withoutMemberFailures);
     }
-    if (delay.kind() == PendingDelay.Kind.RESTORE) {
+    if (delay.kind() == PendingDelay.Kind.RESTORE && delay.group().isEmpty()) {
       changes.unsettleAllGroups();
     }
     changes.unsettle(delay.group());

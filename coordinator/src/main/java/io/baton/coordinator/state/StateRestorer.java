@@ -27,10 +27,17 @@ import org.jspecify.annotations.Nullable;
  * is unknown: any member may hold any lease, for up to the longest TTL, under an epoch that the
  * state does not contain. A restore therefore skips all epochs that may have been used, and grants
  * nothing for the longest TTL (protocol rule 20).
+ *
+ * <p>An operator can vouch that the unknown changes raised no TTL or lock delay. Each restored
+ * group then waits only for its own, which still outlasts the leases and locks of surviving
+ * members. A group that is created later waits in full, because the old cluster may have had it
+ * with any TTL.
  */
 public final class StateRestorer {
-  private static final Entity.Key RESTORE_DELAY_KEY =
-      PendingDelay.keyOf("", PendingDelay.Kind.RESTORE, 0);
+  /** The number of the cluster-wide delay that blocks only the groups created after it began. */
+  static final long NEW_GROUPS_DELAY = 1;
+
+  static final Entity.Key RESTORE_DELAY_KEY = PendingDelay.keyOf("", PendingDelay.Kind.RESTORE, 0);
   private static final Set<PendingDelay.Kind> KEPT_DELAY_KINDS =
       EnumSet.of(PendingDelay.Kind.PAUSE, PendingDelay.Kind.FLAP, PendingDelay.Kind.CALM);
   private static final Actor RESTORE_ACTOR =
@@ -64,7 +71,24 @@ public final class StateRestorer {
             .map(group -> group.info().spec())
             .mapToLong(spec -> spec.ttlMillis() + spec.failover().lockDelayMillis())
             .reduce(state.cluster().maxTtlMillis(), Math::max);
-    return longest + longest / 100;
+    return withDrift(longest);
+  }
+
+  /**
+   * Returns how long a group grants nothing after a restore for which an operator has vouched: the
+   * longest TTL that its members may be using, plus its lock delay, plus 1% for clock drift.
+   */
+  public static long shortHoldMillis(Group group) {
+    GroupInfo info = group.info();
+    long ttlMillis =
+        info.holds().stream()
+            .mapToLong(GroupInfo.Hold::oldTtlMillis)
+            .reduce(info.spec().ttlMillis(), Math::max);
+    return withDrift(ttlMillis + info.spec().failover().lockDelayMillis());
+  }
+
+  private static long withDrift(long millis) {
+    return millis + millis / 100;
   }
 
   /**
@@ -150,7 +174,30 @@ public final class StateRestorer {
     if (isRolledBack(state, group)) {
       return FailoverRule.OLD_COPY;
     }
-    return state.pendingDelay(RESTORE_DELAY_KEY) == null ? null : FailoverRule.RESTORED;
+    return awaitsOldLeases(state, group) ? FailoverRule.RESTORED : null;
+  }
+
+  private static boolean awaitsOldLeases(ClusterState state, String name) {
+    if (state.pendingDelay(RESTORE_DELAY_KEY) != null
+        || state.pendingDelay(PendingDelay.keyOf(name, PendingDelay.Kind.RESTORE, 0)) != null) {
+      return true;
+    }
+    PendingDelay newGroups =
+        state.pendingDelay(PendingDelay.keyOf("", PendingDelay.Kind.RESTORE, NEW_GROUPS_DELAY));
+    if (newGroups == null) {
+      return false;
+    }
+    Group group = state.group(name);
+    return group == null || group.info().createdRevision() > newGroups.revision();
+  }
+
+  /**
+   * Returns whether the state was itself restored so recently that leases of an even earlier
+   * cluster may be valid. The groups' TTLs do not bound those leases.
+   */
+  public static boolean awaitsEarlierRestore(ClusterState state) {
+    return state.pendingDelays().stream()
+        .anyMatch(delay -> delay.kind() == PendingDelay.Kind.RESTORE);
   }
 
   public static boolean isRolledBack(ClusterState state, String group) {

@@ -53,7 +53,7 @@ final class RecordedBackupTest {
       throws IOException {
     Backup backup = BackupFile.read(Files.readAllBytes(FILE));
 
-    BackupRestorer.restore(backup, data, "n1");
+    BackupRestorer.restore(backup, data, "n1", RestoreOptions.DEFAULT);
 
     try (DiskSpaceGuard disk = DiskSpaceGuard.of(data, DiskSpaceGuard.Bounds.DEFAULT);
         RocksStore store = new RocksStore(data.resolve("store"), disk, BackupRestorer.THROWING)) {

@@ -95,16 +95,25 @@ public sealed interface ClusterCommand extends Command {
   /**
    * Starts a cluster from a backup, as its first command. See {@link StateRestorer}, which
    * implements protocol rule 20.
+   *
+   * @param vouchedBy the operator who vouched that the old cluster is down and used no TTL or lock
+   *     delay above those in the backup, or empty
    */
-  record Restore(String clusterId, long unixSeconds, List<CoordinatorInfo> coordinators)
+  record Restore(
+      String clusterId, long unixSeconds, List<CoordinatorInfo> coordinators, String vouchedBy)
       implements ClusterCommand {
     public Restore {
       coordinators = List.copyOf(coordinators);
     }
 
+    /** Creates a restore for which nobody has vouched. */
+    public Restore(String clusterId, long unixSeconds, List<CoordinatorInfo> coordinators) {
+      this(clusterId, unixSeconds, coordinators, "");
+    }
+
     @Override
     public int neededLevel() {
-      return FeatureLevel.SECOND;
+      return vouchedBy.isEmpty() ? FeatureLevel.SECOND : FeatureLevel.THIRD;
     }
 
     @Override

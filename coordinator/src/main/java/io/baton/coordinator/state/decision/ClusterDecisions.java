@@ -53,6 +53,9 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
             command.clusterId(),
             StateRestorer.firstRevision(state.revision(), command.unixSeconds()),
             StateRestorer.holdMillis(state)));
+    if (!command.vouchedBy().isEmpty()) {
+      events.add(new ClusterEvent.RestoreWaitShortened(command.vouchedBy()));
+    }
     command.coordinators().forEach(c -> events.add(new ClusterEvent.CoordinatorRegistered(c)));
     events.addAll(JobDecisions.interruptRestoredRuns(state));
     return Decision.accept(Outcome.Done.DONE, events);

@@ -75,7 +75,11 @@ final class EveryReachableStateTest {
       }
     }
     // A walk never restores a backup or rolls back its data. StateRestorerTest covers both.
-    events.addAll(Set.of(HistoryEvent.Type.CLUSTER_RESTORED, HistoryEvent.Type.OLD_COPY_NOTICED));
+    events.addAll(
+        Set.of(
+            HistoryEvent.Type.CLUSTER_RESTORED,
+            HistoryEvent.Type.RESTORE_WAIT_SHORTENED,
+            HistoryEvent.Type.OLD_COPY_NOTICED));
     appliedCommands.addAll(Set.of("Restore", "Witness"));
     assertThat(events).containsExactly(HistoryEvent.Type.values());
     assertThat(appliedCommands).hasSameSizeAs(SealedRecords.of(Command.class));

@@ -6,7 +6,9 @@ import io.baton.operator.internal.CommandFailure;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
@@ -36,6 +38,21 @@ final class OfflineRecoveryCommand {
   String directory = "";
 
   @Option(
+      names = "--alone",
+      description =
+          "Make this coordinator the only one, although the configuration lists others."
+              + " Use it on one machine only, and add the others later with baton coordinator add.")
+  boolean alone;
+
+  @Option(
+      names = "--old-cluster-is-down",
+      description =
+          "Vouch that all old coordinators are down and stay down, and that the lost changes"
+              + " raised no group's ttl or lock-delay. Each group then waits for its own ttl and"
+              + " lock-delay instead of lease.max-ttl. Recorded in the history.")
+  boolean oldClusterIsDown;
+
+  @Option(
       names = "--dry-run",
       description = "Show what would be kept and lost, without changing anything.")
   boolean dryRun;
@@ -47,7 +64,7 @@ final class OfflineRecoveryCommand {
 
   /** Prints the plan, prompts for confirmation, and runs the action. */
   void confirmAndRun(CliContext context, String action, Path file) {
-    run(context, arguments("plan-" + action, file));
+    run(context, arguments(context, "plan-" + action, file));
     if (dryRun) {
       context.printText("Nothing was changed.");
       return;
@@ -62,15 +79,22 @@ final class OfflineRecoveryCommand {
             .confirm("All old coordinators must be stopped permanently. Continue?")) {
       throw new CommandFailure(ExitCode.FAILED, "nothing was changed");
     }
-    run(context, arguments(action, file));
+    run(context, arguments(context, action, file));
   }
 
-  private String[] arguments(String action, Path file) {
-    return Stream.concat(
-            Stream.of(action, file.toString(), "--config=" + config),
-            Stream.of("--node.id=" + id, "--node.data-dir=" + directory)
-                .filter(flag -> !flag.endsWith("=")))
-        .toArray(String[]::new);
+  private String[] arguments(CliContext context, String action, Path file) {
+    List<String> arguments =
+        new ArrayList<>(List.of(action, file.toString(), "--config=" + config));
+    Stream.of("--node.id=" + id, "--node.data-dir=" + directory)
+        .filter(flag -> !flag.endsWith("="))
+        .forEach(arguments::add);
+    if (alone) {
+      arguments.add("--alone");
+    }
+    if (oldClusterIsDown) {
+      arguments.add("--vouched-by=" + context.streams().user());
+    }
+    return arguments.toArray(String[]::new);
   }
 
   static void run(CliContext context, String... arguments) {
