@@ -34,6 +34,8 @@ import io.baton.jepsen.trials.member.ShardsTrial;
 import io.baton.jepsen.trials.member.SupervisedTrial;
 import io.baton.jepsen.trials.member.SwitchoverTrial;
 import io.baton.jepsen.trials.member.UnhealthyTrial;
+import io.baton.jepsen.trials.sites.DrillTrial;
+import io.baton.jepsen.trials.sites.DrillTrial.Layout;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -75,6 +77,11 @@ public final class TrialsMain {
               entry("long-stop", LongStopTrial::new),
               entry("quick-handover", QuickHandoverTrial::new),
               entry("addresses", RoutingTrial::new),
+              entry("drills", () -> new DrillTrial(Layout.values())),
+              entry("drill-three-sites", () -> new DrillTrial(Layout.THREE_SITES)),
+              entry("drill-witness", () -> new DrillTrial(Layout.WITNESS)),
+              entry("drill-two-machines", () -> new DrillTrial(Layout.TWO_MACHINES)),
+              entry("drill-two-sites", () -> new DrillTrial(Layout.TWO_SITES)),
               entry("secured", SecurityRolloutTrial::new),
               entry("restored", RestoreTrial::experiment),
               entry("replaced", ReplacementTrial::new),
