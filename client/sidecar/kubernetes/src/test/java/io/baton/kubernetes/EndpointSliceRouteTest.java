@@ -1,0 +1,132 @@
+package io.baton.kubernetes;
+
+import static io.baton.kubernetes.Views.active;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.kubernetes.RouteStatus.Result;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class EndpointSliceRouteTest extends RouteContract {
+  @BeforeEach
+  void createObjects() {
+    createService();
+  }
+
+  @Override
+  String guideSection() {
+    return "Routing by EndpointSlice";
+  }
+
+  @Override
+  ActiveRoute route(KubernetesClient client) {
+    return new EndpointSliceRoute(client, namespace, "jobs");
+  }
+
+  @Override
+  List<String> receivers() {
+    return addresses().stream().map(ip -> Map.of(A, "a", B, "b").getOrDefault(ip, ip)).toList();
+  }
+
+  @Override
+  void routeAsReleased(long revision) {
+    createSlice("jobs-baton-ipv4", "baton", Long.toString(revision));
+  }
+
+  @Override
+  void reset() {
+    slices().forEach(slice -> admin.resource(slice).delete());
+  }
+
+  @Override
+  List<String> versions() {
+    return slices().stream().map(slice -> slice.getMetadata().getResourceVersion()).toList();
+  }
+
+  private void createSlice(String name, String manager, String revision) {
+    create(
+        """
+        apiVersion: discovery.k8s.io/v1
+        kind: EndpointSlice
+        metadata:
+          name: %s
+          labels: {kubernetes.io/service-name: jobs, endpointslice.kubernetes.io/managed-by: %s}
+          annotations: {baton.io/revision: "%s"}
+        addressType: IPv4
+        endpoints: [{addresses: [%s], conditions: {ready: true}}]
+        ports: [{name: http, port: 8080}]
+        """
+            .formatted(name, manager, revision, A));
+  }
+
+  @Test
+  void usesTheAdvertisedPortAndOneSlicePerAddressType() {
+    router().update(onA(10), CLUSTER);
+    assertThat(slices().get(0).getPorts())
+        .extracting(port -> port.getName() + ":" + port.getPort())
+        .containsExactly("http:8080");
+    router().update(active(11, "c", "[2001:db8::9]:8080"), CLUSTER);
+    assertThat(router().update(active(12, "d", "[2001:db8::a]:8080"), CLUSTER)).isEqualTo(ROUTED);
+    assertThat(receivers()).containsExactly("2001:db8::a");
+  }
+
+  @Test
+  void theSliceIsDeletedWithItsService() throws IOException {
+    server.startControllers("garbagecollector");
+    router().update(onA(10), CLUSTER);
+    assertThat(slices().get(0).getMetadata().getOwnerReferences()).hasSize(1);
+    admin.services().inNamespace(namespace).withName("jobs").delete();
+    eventually(() -> assertThat(slices()).isEmpty());
+    assertReports(router().update(onA(10), CLUSTER), Result.FAILED, "jobs does not exist");
+    createService();
+    assertThat(router().update(onA(10), CLUSTER)).isEqualTo(ROUTED);
+  }
+
+  @Test
+  void aReleasedSliceGetsAnOwnerIfAdmissionAllowsThatAndWorksOtherwise() {
+    routeAsReleased(5);
+    assertReports(router().update(onB(10), CLUSTER), Result.OK, "does not allow adding an owner");
+    assertThat(receivers()).containsExactly("b");
+    assertThat(router(route(admin)).update(onB(10), CLUSTER)).isEqualTo(ROUTED);
+    assertThat(slices().get(0).getMetadata().getOwnerReferences()).hasSize(1);
+  }
+
+  @Test
+  void anUnusableAddressIsReportedAndTheFormerActiveGetsNoTraffic() {
+    long revision = 10;
+    for (String host : List.of("jobs-0", "127.0.0.1")) {
+      router().update(onA(revision++), CLUSTER);
+      assertReports(
+          router().update(active(revision++, "b", host + ":80"), CLUSTER), Result.FAILED, host);
+      assertThat(receivers()).isEmpty();
+    }
+  }
+
+  @Test
+  void reportsAServiceWithASelectorBeforeAnyMemberIsActive() {
+    admin
+        .services()
+        .inNamespace(namespace)
+        .withName("jobs")
+        .patch("{\"spec\":{\"selector\":{\"app\":\"jobs\"}}}");
+    assertReports(router().update(Views.vacant(10), CLUSTER), Result.FAILED, "has a selector");
+  }
+
+  @Test
+  void warnsAboutASliceOfAnotherManagerAndLeavesItAlone() {
+    createSlice("leftover", "staff", "5");
+    assertReports(router().update(onB(10), CLUSTER), Result.OK, "EndpointSlice leftover");
+    assertThat(receivers()).containsExactlyInAnyOrder("a", "b");
+  }
+
+  @Test
+  void replacesAMalformedAnnotation() {
+    createSlice("jobs-baton-ipv4", "baton", "latest");
+    router().update(onB(10), CLUSTER);
+    assertThat(receivers()).containsExactly("b");
+  }
+}
