@@ -161,7 +161,7 @@ final class CoordinatorServer {
     PeerService peerService = new PeerService(raft, directory, store, trust);
 
     CoordinatorEntry own = config.localEntry();
-    ReadinessMonitor readiness = resources.add(new ReadinessMonitor(node, core));
+    ReadinessMonitor readiness = resources.add(new ReadinessMonitor(node, core, log::isVoter));
     AuthInterceptor auth =
         new AuthInterceptor(trust, config.limits(), node::access, AuditLog.open());
     PageAuthorizer pages =

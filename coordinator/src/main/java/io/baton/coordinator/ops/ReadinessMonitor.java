@@ -6,6 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,8 +33,8 @@ public final class ReadinessMonitor implements AutoCloseable {
    *
    * @param core the executor on which calls to {@code api} run
    */
-  public ReadinessMonitor(CoordinatorApi api, Executor core) {
-    this.probe = new ReadinessProbe(api, core);
+  public ReadinessMonitor(CoordinatorApi api, Executor core, BooleanSupplier isVoter) {
+    this.probe = new ReadinessProbe(api, core, isVoter);
   }
 
   private static Thread thread(Runnable work) {

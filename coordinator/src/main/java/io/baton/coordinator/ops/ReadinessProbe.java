@@ -10,10 +10,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /**
- * Checks whether this coordinator is ready to serve requests. It is ready if it knows a leader, and
- * applies within one second everything that was committed when the check started.
+ * Checks whether this coordinator is ready to serve requests. It is ready if it is a voter, knows a
+ * leader, and applies within one second everything that was committed when the check started.
  *
  * <p>May be called from any thread, and blocks for up to {@link #TIMEOUT_NANOS}.
  */
@@ -23,8 +24,10 @@ final class ReadinessProbe {
 
   private final CoordinatorApi api;
   private final Executor core;
+  private final BooleanSupplier isVoter;
 
-  ReadinessProbe(CoordinatorApi api, Executor core) {
+  ReadinessProbe(CoordinatorApi api, Executor core, BooleanSupplier isVoter) {
+    this.isVoter = isVoter;
     this.api = api;
     this.core = core;
   }
@@ -45,6 +48,10 @@ final class ReadinessProbe {
     }
     if (current.leader.isEmpty()) {
       return Optional.of("no coordinator leader is known");
+    }
+    // A rolling restart must not stop the next coordinator while this one cannot vote.
+    if (!isVoter.getAsBoolean()) {
+      return Optional.of("the coordinator is not a voter");
     }
     return current.applied >= first.get().committed
         ? Optional.empty()

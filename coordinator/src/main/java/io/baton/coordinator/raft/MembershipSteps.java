@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
 
@@ -29,6 +30,8 @@ record MembershipSteps(
     PeerClients peers,
     CommandProposer proposer) {
   private static final int STEP_TIMEOUT_SECONDS = 60;
+  private static final int VOTING_TIMEOUT_SECONDS = 15;
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /**
    * Returns the description of a coordinator that is about to join, if it meets the requirements.
@@ -114,6 +117,25 @@ record MembershipSteps(
     RaftClientReply reply = await(log.changeVoters(current, next));
     if (!reply.isSuccess()) {
       throw rejection(Code.CONFLICT, "", "failed to change the voters: " + reply.getException());
+    }
+  }
+
+  /**
+   * Waits until a new voter has the entry that made it one. The others can commit that entry
+   * without it, but until then it refuses to vote. Returns early if this coordinator is no longer
+   * the leader.
+   */
+  void awaitVoting(String id) throws MembershipException {
+    long index = log.division().getRaftConf().getLogEntryIndex();
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(VOTING_TIMEOUT_SECONDS);
+    while (log.status().peers().stream()
+        .anyMatch(
+            peer ->
+                peer.id().equals(id) && peer.matchIndex() < index && peer.silentMillis() >= 0)) {
+      if (Thread.currentThread().isInterrupted() || System.nanoTime() - deadline > 0) {
+        throw rejection(Code.CONFLICT, "id", id + " has become a voter, but stopped responding");
+      }
+      LockSupport.parkNanos(POLL_NANOS);
     }
   }
 

@@ -349,6 +349,11 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
                     client, server.getId(), group, callIds.incrementAndGet(), arguments)));
   }
 
+  /** Returns whether this coordinator's own log has made it a voter. The log must be started. */
+  public boolean isVoter() {
+    return division().getRaftConf().getPeer(division().getId()) != null;
+  }
+
   /** Returns the current voters according to this coordinator. */
   List<RaftPeer> voters() {
     return List.copyOf(division().getRaftConf().getCurrentPeers());

@@ -125,7 +125,12 @@ final class RatisMonitor implements AutoCloseable {
     LifeCycle.State state = division.getInfo().getLifeCycleState();
     boolean dead = state.isClosingOrClosed() || state == LifeCycle.State.EXCEPTION;
     if ((dead || server.getLifeCycleState().isClosingOrClosed()) && !monitorExecutor.isShutdown()) {
-      throw faults.fatal("raft: Ratis has stopped unexpectedly (state " + state + ")", null);
+      throw faults.fatal(
+          "raft: Ratis has stopped unexpectedly (state "
+              + state
+              + "); this coordinator may have been removed from the cluster, or its data"
+              + " directory has been replaced by a newer one",
+          null);
     }
   }
 

@@ -51,6 +51,7 @@ record VoterRejoin(
           voters,
           voters.stream().map(peer -> peer.equals(voter) ? RaftPeers.peer(next) : peer).toList());
       steps.propose(new ClusterCommand.RegisterCoordinator(next), actor);
+      steps.awaitVoting(id);
     }
   }
 

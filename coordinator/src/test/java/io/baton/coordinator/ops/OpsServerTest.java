@@ -30,7 +30,8 @@ class OpsServerTest {
   private final ExecutorService core = Executors.newSingleThreadExecutor();
   private final HttpClient client = HttpClient.newHttpClient();
   private final FakeApi api = new FakeApi();
-  private final ReadinessMonitor readiness = new ReadinessMonitor(api, core);
+  private volatile boolean voter = true;
+  private final ReadinessMonitor readiness = new ReadinessMonitor(api, core, () -> voter);
   private OpsServer server;
 
   @BeforeEach
@@ -126,6 +127,16 @@ class OpsServerTest {
     readiness.start(ready -> {});
 
     awaitReason("no coordinator leader is known");
+  }
+
+  @Test
+  void aJoiningCoordinatorIsNotReadyUntilItVotes() {
+    api.hint = new LeaderHint(3, "n2", "127.0.0.1:7000");
+    api.log = log(10, 10);
+    voter = false;
+    readiness.start(ready -> {});
+
+    awaitReason("the coordinator is not a voter");
   }
 
   @Test

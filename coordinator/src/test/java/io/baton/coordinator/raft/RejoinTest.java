@@ -48,6 +48,7 @@ class RejoinTest {
     for (String id : List.of("n1", "n2", "n3", "n1")) {
       restartEmpty(id);
       rejoin(id);
+      assertThat(cluster.nodes.get(id).log.isVoter()).isTrue();
       cluster.awaitEqualStates();
     }
     cluster.stop("n1");
