@@ -21,6 +21,7 @@ public final class CoordinatorSet {
   private final List<Integer> present = new CopyOnWriteArrayList<>();
   private final Set<Integer> unrecoverable = ConcurrentHashMap.newKeySet();
   private final Set<Integer> leaving = ConcurrentHashMap.newKeySet();
+  private final Set<Integer> rejoining = ConcurrentHashMap.newKeySet();
 
   /** Creates a set that contains all configured coordinators. */
   CoordinatorSet(LocalCluster cluster, OutageLog outages, UnexpectedExits exits) {
@@ -77,21 +78,49 @@ public final class CoordinatorSet {
   /**
    * Configures a replacement for a coordinator, without starting it, and returns the new index.
    *
-   * @throws IllegalStateException if the coordinator is already being replaced
+   * @throws IllegalStateException if the coordinator is already being replaced, or is rejoining
    */
   public int planReplacement(int index) {
+    if (rejoining.contains(index)) {
+      throw new IllegalStateException(cluster.id(index) + " is rejoining");
+    }
     if (!leaving.add(index)) {
       throw new IllegalStateException(cluster.id(index) + " is already being replaced");
     }
     return cluster.plan();
   }
 
-  /**
-   * Returns whether the other coordinators, excluding unrecoverable ones, still form a majority.
-   */
+  /** Returns whether the other coordinators with intact disks still form a majority. */
   public boolean canBeLost(int index) {
-    return present.stream().filter(i -> i != index && !unrecoverable.contains(i)).count()
+    return present.stream()
+            .filter(i -> i != index && !unrecoverable.contains(i) && !rejoining.contains(i))
+            .count()
         >= majority();
+  }
+
+  /**
+   * Counts a coordinator's disk as lost until {@link #endRejoin} is called.
+   *
+   * @throws IllegalStateException if the cluster cannot spare the disk, or if the coordinator is
+   *     already rejoining or being replaced
+   */
+  public void beginRejoin(int index) {
+    if (!canBeLost(index) || leaving.contains(index) || !rejoining.add(index)) {
+      throw new IllegalStateException(
+          "cannot wipe "
+              + cluster.id(index)
+              + " until an earlier disk loss or replacement is over");
+    }
+  }
+
+  /** Records that a coordinator votes with its new disk. */
+  public void endRejoin(int index) {
+    rejoining.remove(index);
+  }
+
+  /** Changes files in a data directory, while no other fault does so or starts a coordinator. */
+  public synchronized void changeFiles(Runnable change) {
+    change.run();
   }
 
   /** Marks a coordinator as unrecoverable, so that it is never restarted. */
@@ -109,6 +138,14 @@ public final class CoordinatorSet {
     if (cluster.isRunning(index)) {
       outages.recordKill(cluster.id(index));
       cluster.kill9(index);
+    }
+  }
+
+  /** Kills and restarts a coordinator, unless it is down or is being replaced. */
+  public synchronized void restart(int index) {
+    if (cluster.isRunning(index) && !leaving.contains(index)) {
+      kill9(index);
+      ensureRunning(index);
     }
   }
 

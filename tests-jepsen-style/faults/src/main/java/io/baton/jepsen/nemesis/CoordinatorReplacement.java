@@ -56,7 +56,7 @@ final class CoordinatorReplacement {
    * @throws IllegalStateException if a step does not succeed within four minutes
    */
   void run(BackgroundTask.StopSignal stormOver) throws InterruptedException {
-    Runnable betweenAttempts = () -> restartExited(stormOver);
+    Runnable betweenAttempts = () -> restartExited(env, stormOver);
     retry("start " + id(newIndex), this::start, betweenAttempts);
     retry("add " + id(newIndex), this::add, betweenAttempts);
     env.coordinators().add(newIndex);
@@ -65,7 +65,7 @@ final class CoordinatorReplacement {
     env.discard(oldIndex);
   }
 
-  private void restartExited(BackgroundTask.StopSignal stormOver) {
+  static void restartExited(TestEnvironment env, BackgroundTask.StopSignal stormOver) {
     if (stormOver.isRequested()) {
       env.coordinators().present().forEach(env.coordinators()::ensureRunning);
     }

@@ -34,7 +34,7 @@ final class DiskFaults {
       int victim = VictimPicker.leaderOrOther(env, random);
       SmallDisk disk = env.hosts().disk(env.cluster().id(victim)).orElseThrow();
       env.coordinators().allowExit(victim);
-      disk.fillTo(freeBytes);
+      env.coordinators().changeFiles(() -> disk.fillTo(freeBytes));
       return ActiveFault.until(
           env.cluster().id(victim),
           () -> {
@@ -46,11 +46,16 @@ final class DiskFaults {
 
   private static ActiveFault tearLogTail(TestEnvironment env, RandomGenerator random) {
     int victim = VictimPicker.running(env, random);
-    env.coordinators().kill9(victim);
-    Optional<OpenSegment> segment = OpenSegment.find(env.cluster().dataDirectory(victim));
-    segment.ifPresent(s -> s.appendTornRecord(RECORD_BYTES, 1 + random.nextInt(RECORD_BYTES - 1)));
-    return ActiveFault.until(
-        env.cluster().id(victim) + segment.map(s -> " " + s.name()).orElse(": no open segment"),
-        () -> env.coordinators().ensureRunning(victim));
+    StringBuilder detail = new StringBuilder(env.cluster().id(victim));
+    env.coordinators()
+        .changeFiles(
+            () -> {
+              env.coordinators().kill9(victim);
+              Optional<OpenSegment> segment = OpenSegment.find(env.cluster().dataDirectory(victim));
+              segment.ifPresent(
+                  s -> s.appendTornRecord(RECORD_BYTES, 1 + random.nextInt(RECORD_BYTES - 1)));
+              detail.append(segment.map(s -> " " + s.name()).orElse(": no open segment"));
+            });
+    return ActiveFault.until(detail.toString(), () -> env.coordinators().ensureRunning(victim));
   }
 }

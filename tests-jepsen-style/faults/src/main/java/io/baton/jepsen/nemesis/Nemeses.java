@@ -21,11 +21,19 @@ public final class Nemeses {
     defaults.addAll(DiskFaults.all());
     defaults.addAll(ShimFaults.all());
     defaults.add(new MembershipFaults());
+    defaults.addAll(scheduled());
     defaults.addAll(OperatorActions.all());
     defaults.addAll(PolicyActions.all());
     defaults.addAll(SlowHandovers.all());
     defaults.addAll(HealthFaults.all());
     return defaults;
+  }
+
+  /** Returns the nemeses that a run injects once in this order, in addition to random picks. */
+  public static List<Nemesis> scheduled() {
+    List<Nemesis> scheduled = new ArrayList<>(DiskWipe.all());
+    scheduled.add(new LeadershipTransfers());
+    return scheduled;
   }
 
   /** Returns the {@link #defaults} nemeses, and the one that exceeds the clock drift bound. */

@@ -53,6 +53,11 @@ final class FaultStorm {
     plan.sort(Comparator.comparingLong(PlannedFault::fromMillis));
   }
 
+  /** Adds a fault at the very start, when no other fault can prevent its injection. */
+  void openWith(Nemesis nemesis, long millis, long seed) {
+    plan.add(0, new PlannedFault(nemesis, 0, millis, seed));
+  }
+
   /**
    * Runs the storm, and blocks until its last fault has ended. Background faults may still be
    * running (see {@link #awaitBackgroundFaults}).

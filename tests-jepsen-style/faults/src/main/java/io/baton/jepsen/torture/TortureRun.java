@@ -17,16 +17,19 @@ import io.baton.jepsen.environment.OnCallOperator;
 import io.baton.jepsen.environment.TestEnvironment;
 import io.baton.jepsen.environment.Topology;
 import io.baton.jepsen.history.HistoryFile;
+import io.baton.jepsen.nemesis.Nemeses;
 import io.baton.jepsen.nemesis.Nemesis;
 import io.baton.jepsen.net.TestNetwork;
 import io.baton.jepsen.torture.TortureOptions.Workload;
 import io.baton.jepsen.workload.TargetCluster;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -79,6 +82,7 @@ public final class TortureRun {
   private final FaultLog faults;
   private final AtomicLong newest = new AtomicLong();
   private final Set<Long> reportedOverlaps = new HashSet<>();
+  private final Queue<Nemesis> scheduled = new ArrayDeque<>(Nemeses.scheduled());
   private int storms;
   private long longestRecoveryNanos;
 
@@ -100,6 +104,7 @@ public final class TortureRun {
     this.policy = policyOf(env.groupPlans());
     this.findings = new CheckerFindings(history);
     this.faults = new FaultLog(history);
+    scheduled.removeIf(each -> nemeses.stream().noneMatch(n -> n.name().equals(each.name())));
   }
 
   /**
@@ -226,6 +231,9 @@ public final class TortureRun {
     storms++;
     long millis = random.nextLong(MIN_STORM_MILLIS, MAX_STORM_MILLIS);
     FaultStorm storm = new FaultStorm(env, faults, nemeses, millis, random.split());
+    if (!scheduled.isEmpty()) {
+      storm.openWith(scheduled.remove(), millis, random.nextLong());
+    }
     injectFaults(storm);
     long stopped = System.nanoTime();
     try {

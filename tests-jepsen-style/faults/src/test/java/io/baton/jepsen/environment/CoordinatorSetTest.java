@@ -56,4 +56,22 @@ final class CoordinatorSetTest {
       assertThat(cluster.size()).isEqualTo(4);
     }
   }
+
+  @Test
+  void aWipedDiskCountsAsLostUntilItsCoordinatorHasRejoined() {
+    ClusterPlan plan =
+        new ClusterPlan(3, directory, List.of(), List.of(), CoordinatorPlacement.LOOPBACK);
+    try (LocalCluster cluster = LocalCluster.prepared(plan, directory.resolve("cluster"))) {
+      CoordinatorSet coordinators =
+          new CoordinatorSet(cluster, new OutageLog(), new UnexpectedExits());
+
+      coordinators.beginRejoin(0);
+      assertThatThrownBy(() -> coordinators.beginRejoin(0)).hasMessageContaining("cannot wipe n1");
+      assertThatThrownBy(() -> coordinators.beginRejoin(1)).hasMessageContaining("cannot wipe n2");
+      assertThatThrownBy(() -> coordinators.planReplacement(0)).hasMessage("n1 is rejoining");
+
+      coordinators.endRejoin(0);
+      assertThat(coordinators.canBeLost(1)).isTrue();
+    }
+  }
 }

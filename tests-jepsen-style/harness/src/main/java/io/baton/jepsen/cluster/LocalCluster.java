@@ -9,6 +9,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A cluster of coordinator processes on this machine, started from the distribution with {@code
@@ -284,7 +286,8 @@ public final class LocalCluster implements AutoCloseable {
         });
   }
 
-  private boolean confirmsLeadership(int index) {
+  /** Returns whether the coordinator serves a linearizable read within two seconds. */
+  public boolean confirmsLeadership(int index) {
     try {
       admin(index, Duration.ofSeconds(2)).getStatus(GetStatusRequest.getDefaultInstance());
       return true;
@@ -389,6 +392,15 @@ public final class LocalCluster implements AutoCloseable {
   /** Returns the coordinator's log file, which covers all of its starts. */
   public Path log(int index) {
     return nodes.get(index).log();
+  }
+
+  /** Counts the lines of the coordinator's log that contain the given text. */
+  public long countInLog(int index, String text) {
+    try (Stream<String> lines = Files.lines(log(index), StandardCharsets.ISO_8859_1)) {
+      return lines.filter(line -> line.contains(text)).count();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /**

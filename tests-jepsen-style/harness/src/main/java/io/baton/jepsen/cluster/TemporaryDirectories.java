@@ -53,6 +53,27 @@ public final class TemporaryDirectories {
   }
 
   /**
+   * Moves a directory's contents into another directory, which may be on another file system. The
+   * source directory remains, so it can be a mount point.
+   */
+  public static void moveContents(Path directory, Path to) {
+    try (Stream<Path> entries = Files.list(directory)) {
+      Files.createDirectories(to);
+      for (Path entry : entries.toList()) {
+        Path target = to.resolve(entry.getFileName());
+        if (Files.isDirectory(entry)) {
+          moveContents(entry, target);
+          Files.delete(entry);
+        } else {
+          Files.move(entry, target);
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
    * Returns the total size of the directory's files in bytes. Files that are deleted during the
    * scan are ignored.
    */

@@ -3,173 +3,232 @@ package io.baton.jepsen.trials.coordinator;
 import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.jepsen.trials.Experiment;
 import io.baton.jepsen.trials.ReplicaComparison;
 import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TrialLog;
-import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.proto.v1.AddCoordinatorRequest;
-import io.baton.proto.v1.RemoveCoordinatorRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /**
- * Wipes the disk of a coordinator. The coordinator must never vote again under its id, even if its
- * vote would complete a majority. After it is removed and added under a new id, it must catch up.
+ * Wipes the disks of coordinators, and brings old disks back. An empty or replaced directory must
+ * never complete a majority, a coordinator that has rejoined must count as a voter, and no
+ * acknowledged command may be lost.
  */
 public final class DiskLossTrial {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final int COMMANDS = 50;
-  private static final int WATCHED_SECONDS = 5;
 
+  /** Covers many election timeouts, and several of the leader's polls for empty directories. */
+  private static final Duration OBSERVATION = Duration.ofSeconds(7);
+
+  private static final String WAITING = "lost its disk";
+  private static final String REPLACED = "has been replaced";
+
+  private final LocalCluster cluster;
+  private final OperatorShell shell;
   private final TrialLog log;
+  private final Map<String, Long> acknowledged = new TreeMap<>();
 
-  private DiskLossTrial(TrialLog log) {
+  private DiskLossTrial(LocalCluster cluster, TrialLog log) {
+    this.cluster = cluster;
+    this.shell = OperatorShell.of(cluster);
     this.log = log;
   }
 
   public static Experiment experiment() {
     return (options, out) -> {
       TrialLog log = new TrialLog(out);
-      new DiskLossTrial(log).run();
+      try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(3))) {
+        try {
+          new DiskLossTrial(cluster, log).run();
+        } catch (IllegalStateException | CommandFailure failure) {
+          log.recordViolation("%s", failure.getMessage());
+        }
+        if (log.violationCount() > 0) {
+          cluster.keepFiles();
+          log.print("the logs are in %s", cluster.directory());
+        }
+      }
       return log.finish("wipe");
     };
   }
 
   private void run() throws InterruptedException {
-    try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(3));
-        RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints())) {
-      Map<String, Long> acknowledged = new TreeMap<>();
-      create(adminClient, "before", acknowledged);
-      int wiped = (cluster.awaitLeader(TIMEOUT) + 1) % 3;
-      int survivor = (wiped + 1) % 3;
-      int absent = (wiped + 2) % 3;
+    emptyDirectoryCompletesNoMajority();
+    rejoinByCommand();
+    oldDiskCompletesNoMajority();
+    leaderRejoinsAutomatically();
+    twoLostDisksNeedRecovery();
+  }
 
-      for (int i = 0; i < 3; i++) {
-        cluster.kill9(i);
-      }
-      TemporaryDirectories.delete(cluster.dataDirectory(wiped));
-      log.print(
-          "%s is wiped, %s is down: the vote of %s would elect %s",
-          cluster.id(wiped), cluster.id(absent), cluster.id(wiped), cluster.id(survivor));
-      cluster.start(survivor);
-      cluster.start(wiped);
-      awaitRefusal(cluster, wiped);
-      TimeUnit.SECONDS.sleep(WATCHED_SECONDS);
-      if (cluster.leader().isPresent()) {
-        log.recordViolation("%s became the leader without a majority", cluster.id(survivor));
-      }
-      cluster.start(absent);
-      cluster.awaitServing(survivor, TIMEOUT);
-      cluster.awaitServing(absent, TIMEOUT);
-      create(adminClient, "without", acknowledged);
-      cluster.start(wiped);
-      awaitRefusal(cluster, wiped);
+  private void emptyDirectoryCompletesNoMajority() throws InterruptedException {
+    cluster.kill9(1);
+    createGroups("unknown-to-n2");
+    cluster.kill9(0);
+    cluster.kill9(2);
+    shell.run("mv n1 n1-old");
+    cluster.start(1);
+    startEmpty(0, true);
+    expectNoService("n1 is empty, n3 is down, and n2 lacks acknowledged commands");
+  }
 
-      int added = replace(cluster, adminClient, wiped);
-      create(adminClient, "after", acknowledged);
-      ReplicaComparison.compare(cluster, List.of(survivor, absent, added), TIMEOUT, log);
-      cluster.start(wiped);
-      awaitRefusal(cluster, wiped);
+  private void rejoinByCommand() throws InterruptedException {
+    cluster.kill9(0);
+    cluster.start(2);
+    startEmpty(0, false);
+    createGroups("without-n1");
+    expectNever("n1 rejoined without a command", () -> knowsLeader(0));
 
-      cluster.kill9(absent);
-      create(adminClient, "with", acknowledged);
-      log.print(
-          "with %s down, %s votes and commands succeed", cluster.id(absent), cluster.id(added));
-      checkAll(adminClient, acknowledged);
-      if (log.violationCount() > 0) {
-        cluster.keepFiles();
-      }
+    long start = System.nanoTime();
+    shell.run("baton coordinator rejoin n1 --timeout 90s");
+    log.print("n1 rejoined by command in %.1f s", secondsSince(start));
+    checkReplicas();
+    cluster.kill9(2);
+    createGroups("with-new-n1");
+    log.print("with n3 down, the new disk of n1 completes a majority");
+  }
+
+  /** Runs while n3 is down and lacks acknowledged commands, so its election would lose them. */
+  private void oldDiskCompletesNoMajority() throws InterruptedException {
+    cluster.kill9(0);
+    cluster.kill9(1);
+    shell.run("mv n1 n1-new; mv n1-old n1");
+    cluster.start(0);
+    cluster.start(2);
+    Await.until("n3 to respond", TIMEOUT, () -> cluster.localStatus(2).isPresent());
+    expectNoService("n1 has its old disk, n2 is down, and n3 lacks acknowledged commands");
+
+    cluster.start(1);
+    Await.until("n1 to exit", TIMEOUT, () -> !cluster.isRunning(0));
+    int status = cluster.status(0).orElseThrow();
+    log.print("  n1 exited with status %d: %s", status, LogFiles.lastLine(cluster.log(0)));
+    if (status == 0 || cluster.countInLog(0, REPLACED) == 0) {
+      log.recordViolation("n1 did not report that its directory has been replaced");
+    }
+    shell.run("rm -r n1; mv n1-new n1");
+    cluster.start(0);
+    checkReplicas();
+  }
+
+  private void leaderRejoinsAutomatically() throws InterruptedException {
+    makeLeader(0);
+    cluster.kill9(0);
+    shell.run("rm -r n1");
+    long start = System.nanoTime();
+    cluster.configure(0, List.of("--node.auto-rejoin=true"));
+    cluster.start(0);
+    createGroups("during-rejoin");
+    try (RetryingAdminClient admin = new RetryingAdminClient(cluster.endpoints())) {
+      Await.value(
+          "the second rejoin of n1",
+          TIMEOUT,
+          Duration.ofMillis(200),
+          () ->
+              admin.events(0).stream()
+                  .filter(e -> e.getDetailsOrDefault("generation", "").equals("2"))
+                  .findAny());
+    }
+    log.print("the leader n1 was wiped, and rejoined by itself in %.1f s", secondsSince(start));
+    checkReplicas();
+  }
+
+  private void twoLostDisksNeedRecovery() throws InterruptedException {
+    makeLeader(0);
+    cluster.kill9(1);
+    cluster.kill9(2);
+    shell.run("rm -r n2 n3");
+    startEmpty(1, true);
+    startEmpty(2, true);
+    expectNoService("n2 and n3 are empty, and have node.auto-rejoin set");
+    shell.run("if baton coordinator rejoin n2 --timeout 5s; then exit 1; fi");
+
+    IntStream.range(0, 3).forEach(cluster::kill9);
+    OperatorShell.at(cluster, 0).run("baton recover --config baton.yaml --yes");
+    for (int index : List.of(1, 2)) {
+      OperatorShell.at(cluster, index)
+          .run("baton snapshot restore recovered.backup --config baton.yaml --yes");
+    }
+    cluster.startAll();
+    cluster.awaitServing();
+    createGroups("recovered");
+    log.print("after baton recover, the cluster serves again");
+    checkReplicas();
+  }
+
+  private void makeLeader(int index) throws InterruptedException {
+    if (cluster.awaitLeader(TIMEOUT) != index) {
+      shell.run("baton coordinator transfer --timeout 90s --to " + cluster.id(index));
     }
   }
 
-  private static void create(
-      RetryingAdminClient adminClient, String name, Map<String, Long> acknowledged) {
-    for (int i = 0; i < COMMANDS; i++) {
-      acknowledged.put(name + "-" + i, adminClient.create(name + "-" + i, 5_000));
-    }
-  }
-
-  private void awaitRefusal(LocalCluster cluster, int wiped) throws InterruptedException {
+  /** Starts a coordinator without data, and waits until it reports that it has to rejoin. */
+  private void startEmpty(int index, boolean autoRejoin) throws InterruptedException {
+    long reports = cluster.countInLog(index, WAITING);
+    cluster.configure(index, List.of("--node.auto-rejoin=" + autoRejoin));
+    cluster.start(index);
     Await.until(
-        cluster.id(wiped) + " to refuse to start with its empty directory",
+        cluster.id(index) + " to report that it " + WAITING,
         TIMEOUT,
-        () -> !cluster.isRunning(wiped));
-    int status = cluster.terminate(wiped);
-    String lastLine = LogFiles.lastLine(cluster.log(wiped));
-    log.print("  %s exited with status %d: %s", cluster.id(wiped), status, lastLine);
-    if (status == 0 || !lastLine.contains("coordinator " + cluster.id(wiped))) {
-      log.recordViolation(
-          "%s did not report why it refuses to start: status %d, last line: %s",
-          cluster.id(wiped), status, lastLine);
-    }
+        () -> cluster.countInLog(index, WAITING) > reports);
   }
 
-  /** Replaces the wiped coordinator, and returns the index of the new one. */
-  private int replace(LocalCluster cluster, RetryingAdminClient adminClient, int wiped)
+  private void expectNoService(String situation) throws InterruptedException {
+    expectNever(
+        "the cluster served a request although " + situation,
+        () -> IntStream.range(0, 3).anyMatch(cluster::confirmsLeadership));
+    log.print("%s: the cluster refuses to serve", situation);
+  }
+
+  private static void expectNever(String violation, BooleanSupplier condition)
       throws InterruptedException {
-    var remaining =
-        adminClient
-            .client()
-            .sendWithoutRetry(
-                stub ->
-                    stub.removeCoordinator(
-                        RemoveCoordinatorRequest.newBuilder()
-                            .setId(cluster.id(wiped))
-                            .setAllowShrink(true)
-                            .build()));
-    log.print(
-        "%s was removed; %d coordinators remain",
-        cluster.id(wiped), remaining.getCoordinatorsCount());
-    int added = cluster.plan();
-    cluster.start(added);
-    AddCoordinatorRequest request =
-        AddCoordinatorRequest.newBuilder()
-            .setId(cluster.id(added))
-            .setApiAddress(cluster.apiAddress(added))
-            .setHttpAddress(cluster.httpAddress(added))
-            .setRaftAddress(cluster.raftAddress(added))
-            .build();
-    long startNanos = System.nanoTime();
-    Await.until(cluster.id(added) + " to be added", TIMEOUT, () -> tryAdd(adminClient, request));
-    cluster.awaitServing(added, TIMEOUT);
-    log.print(
-        "%s was added and is serving after %.1f s",
-        cluster.id(added), (System.nanoTime() - startNanos) / 1e9);
-    return added;
+    long end = System.nanoTime() + OBSERVATION.toNanos();
+    do {
+      TimeUnit.MILLISECONDS.sleep(100);
+      if (condition.getAsBoolean()) {
+        throw new IllegalStateException(violation);
+      }
+    } while (System.nanoTime() - end < 0);
   }
 
-  /**
-   * Tries to add the coordinator. The request fails with a precondition error until the new
-   * coordinator can report its data directory.
-   */
-  private boolean tryAdd(RetryingAdminClient adminClient, AddCoordinatorRequest request) {
-    try {
-      adminClient.client().sendWithoutRetry(stub -> stub.addCoordinator(request));
-      return true;
-    } catch (CommandFailure refused) {
-      if (refused.code() != ExitCode.PRECONDITION) {
-        throw refused;
+  private boolean knowsLeader(int index) {
+    return cluster.localStatus(index).filter(status -> !status.getLeaderId().isEmpty()).isPresent();
+  }
+
+  private void createGroups(String prefix) {
+    try (RetryingAdminClient admin = new RetryingAdminClient(cluster.endpoints())) {
+      for (int i = 0; i < COMMANDS; i++) {
+        acknowledged.put(prefix + "-" + i, admin.create(prefix + "-" + i, 5_000));
       }
-      return false;
     }
   }
 
-  private void checkAll(RetryingAdminClient adminClient, Map<String, Long> acknowledged) {
-    var present = adminClient.groups();
-    acknowledged.forEach(
-        (group, revision) -> {
-          if (!present.containsKey(group)
-              || present.get(group).getCreatedRevision() != revision.longValue()) {
-            log.recordViolation(
-                "group %s, acknowledged at revision %d, is missing", group, revision);
-          }
-        });
-    log.print("%d acknowledged commands checked", acknowledged.size());
+  /** Checks that all coordinators have the same state, which has every acknowledged command. */
+  private void checkReplicas() throws InterruptedException {
+    cluster.awaitServing();
+    ReplicaComparison.compare(cluster, List.of(0, 1, 2), TIMEOUT, log);
+    try (RetryingAdminClient admin = new RetryingAdminClient(cluster.endpoints())) {
+      var present = admin.groups();
+      acknowledged.forEach(
+          (group, revision) -> {
+            if (!present.containsKey(group)
+                || present.get(group).getCreatedRevision() != revision.longValue()) {
+              log.recordViolation(
+                  "group %s, acknowledged at revision %d, is missing", group, revision);
+            }
+          });
+    }
+    log.print("  %d acknowledged commands checked", acknowledged.size());
+  }
+
+  private static double secondsSince(long startNanos) {
+    return (System.nanoTime() - startNanos) / 1e9;
   }
 }
