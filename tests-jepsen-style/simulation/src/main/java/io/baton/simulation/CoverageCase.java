@@ -6,10 +6,12 @@ import io.baton.simulation.invariant.BestCopyIsPromoted;
 import io.baton.simulation.invariant.CallbacksArePaired;
 import io.baton.simulation.invariant.CloseReportsNoFalseStop;
 import io.baton.simulation.invariant.CommandsTakeEffectOnce;
+import io.baton.simulation.invariant.CommittedEntriesSurvive;
 import io.baton.simulation.invariant.DelaysAreRespected;
 import io.baton.simulation.invariant.DueTimesAreAccountedFor;
 import io.baton.simulation.invariant.DueTimesAreNotFarAhead;
 import io.baton.simulation.invariant.DueTimesStartOnce;
+import io.baton.simulation.invariant.EachDiskIsOneVoter;
 import io.baton.simulation.invariant.EnoughStayActive;
 import io.baton.simulation.invariant.EpochNeverDecreases;
 import io.baton.simulation.invariant.FenceHolds;
@@ -40,6 +42,7 @@ import io.baton.simulation.invariant.PeersKeepPromises;
 import io.baton.simulation.invariant.PolicyIsRespected;
 import io.baton.simulation.invariant.PositionsAreFresh;
 import io.baton.simulation.invariant.ReleasesEndInTime;
+import io.baton.simulation.invariant.ReplacedDisksNeverCount;
 import io.baton.simulation.invariant.ReplicasAgree;
 import io.baton.simulation.invariant.RevisionHasNoGaps;
 import io.baton.simulation.invariant.SlotIsFilledInTime;
@@ -236,6 +239,18 @@ public enum CoverageCase {
   JOB_INTERRUPTED(DueTimesAreAccountedFor.class, "run reported as interrupted"),
   JOB_MISSED(DueTimesAreAccountedFor.class, "due time reported as missed"),
   JOB_FAR_AHEAD(DueTimesAreNotFarAhead.class, "request for a due time far ahead of the leader"),
+
+  MAJORITY_WIPED(CommittedEntriesSurvive.class, "majority of the disks empty at once"),
+  ELECTED_DURING_SWAP(CommittedEntriesSurvive.class, "leader elected under a joint configuration"),
+  ELECTED_AFTER_REJOIN(CommittedEntriesSurvive.class, "leader elected on a replacement disk"),
+  REJOINED(EachDiskIsOneVoter.class, "voter replaced by a new disk"),
+  REJOIN_RESUMED(EachDiskIsOneVoter.class, "interrupted rejoin resumed"),
+  WRONG_RECIPIENT(EachDiskIsOneVoter.class, "message for another disk's voter rejected"),
+  OLD_DISK_BEFORE_SWAP(
+      ReplacedDisksNeverCount.class, "old disk returned while it was still a voter"),
+  REGISTERED_LATE(ReplacedDisksNeverCount.class, "swapped disk registered by a later attempt"),
+  REJOIN_REFUSED(ReplacedDisksNeverCount.class, "rejoin refused"),
+  EXITED_AS_REPLACED(ReplacedDisksNeverCount.class, "coordinator exited on a replaced disk"),
 
   STANDBY_ADDED(InSyncMembersHaveEveryWrite.class, "standby added to the in-sync set"),
   IN_SYNC_WIPED(InSyncMembersHaveEveryWrite.class, "data of an in-sync member wiped"),

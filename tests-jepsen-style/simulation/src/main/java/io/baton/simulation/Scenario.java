@@ -221,6 +221,22 @@ public record Scenario(
   /** Like {@link #REPLICATION}, with zone drains, and mostly with manual cross-zone failover. */
   public static final Scenario REPLICATED_ZONES = REPLICATION.withZones("--replicated-zones");
 
+  /** Like {@link #STANDARD}, with coordinators that lose their disks and get old disks back. */
+  public static final Scenario REJOIN =
+      new Scenario(
+          "--rejoin",
+          3,
+          3,
+          1,
+          3_000,
+          DRIFT_BOUND_PERMILLE,
+          4_000,
+          false,
+          FaultMix.DISK_LOSS,
+          GroupShapes.PLAIN,
+          0,
+          FeatureLevel.LATEST);
+
   /** Returns the scenario that a command-line option selects. */
   static Scenario of(String option) {
     for (Scenario each :
@@ -235,6 +251,7 @@ public record Scenario(
             JOBS,
             ZONES,
             REPLICATED_ZONES,
+            REJOIN,
             REPLICATION)) {
       if (each.option.equals(option)) {
         return each;
@@ -254,7 +271,7 @@ public record Scenario(
   /** Returns a copy that excludes releases newer than the given feature level. */
   Scenario withLevel(int maxLevel) {
     int minLevel =
-        isHandoverScenario() || usesZones() || usesJobs() || usesReplication()
+        isHandoverScenario() || usesZones() || usesJobs() || usesReplication() || losesDisks()
             ? FeatureLevel.THIRD
             : usesLocks() ? FeatureLevel.SECOND : FeatureLevel.FIRST;
     if (maxLevel < minLevel || maxLevel > FeatureLevel.LATEST) {
@@ -334,6 +351,10 @@ public record Scenario(
 
   public boolean usesReplication() {
     return shapes == GroupShapes.REPLICATED;
+  }
+
+  public boolean losesDisks() {
+    return option.equals(REJOIN.option);
   }
 
   public boolean isHandoverScenario() {

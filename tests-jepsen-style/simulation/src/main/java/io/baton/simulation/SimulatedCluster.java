@@ -20,6 +20,7 @@ import io.baton.simulation.invariant.ReplicasAgree;
 import io.baton.simulation.invariant.RevisionHasNoGaps;
 import io.baton.simulation.invariant.SharesAreFair;
 import io.baton.simulation.invariant.WatchesMatchHistory;
+import io.baton.simulation.node.DiskLosses;
 import io.baton.simulation.node.JobWorkload;
 import io.baton.simulation.node.SeededHistory;
 import io.baton.simulation.node.SimAdministrator;
@@ -41,6 +42,7 @@ import io.baton.simulation.tracking.ReleaseTracker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -67,6 +69,7 @@ public final class SimulatedCluster {
   private final SimLinks links;
   private final SimNetwork network;
   private final SimRaft raft;
+  private final DiskLosses diskLosses;
   private final FaultInjector faults;
   private final SimHistory history = new SimHistory(SeededHistory.events());
   private final SimOperator operator;
@@ -102,6 +105,7 @@ public final class SimulatedCluster {
     this.replication = new ReplicationWorkload(this, scenario.usesReplication());
     this.network = new SimNetwork(this);
     this.raft = new SimRaft(this);
+    this.diskLosses = new DiskLosses(this);
     this.faults = new FaultInjector(this, scenario.hasAgentFaults());
     this.operator = new SimOperator(this, scenario);
     this.administrator = new SimAdministrator(this);
@@ -113,6 +117,7 @@ public final class SimulatedCluster {
       groups.add("group-" + g);
     }
     createAgents();
+    invariants.addAll(raft.invariants());
     invariants.addAll(observer.invariants());
     invariants.addAll(observer.releases().invariants());
     invariants.addAll(operator.invariants());
@@ -194,6 +199,9 @@ public final class SimulatedCluster {
       administrator.begin();
       replication.begin();
     }
+    if (scenario.losesDisks()) {
+      diskLosses.begin();
+    }
     agents.stream().filter(a -> !isTwin(a)).forEach(SimAgent::start);
     faults.scheduleAll(schedule);
     upgrades.begin();
@@ -208,6 +216,10 @@ public final class SimulatedCluster {
     replication.onSettled();
     long finalRevision = history.newest();
     scheduler.runUntil(end + SETTLE_NANOS);
+    Optional<String> damage = diskLosses.findDamage();
+    if (scenario.losesDisks() && damage.isPresent()) {
+      throw progressFailure(damage.get());
+    }
     jobs.tracker().checkAtEnd();
     operator.checkAtEnd(finalRevision);
     coordinators.forEach(each -> replicas.checkAtEnd(each, finalRevision));
@@ -250,6 +262,10 @@ public final class SimulatedCluster {
 
   public SimRaft raft() {
     return raft;
+  }
+
+  public DiskLosses diskLosses() {
+    return diskLosses;
   }
 
   public FaultInjector faults() {
@@ -444,7 +460,8 @@ public final class SimulatedCluster {
         });
   }
 
-  private void checkInvariants() {
+  /** Ends the run if an invariant has recorded a violation. */
+  public void checkInvariants() {
     for (Invariant invariant : invariants) {
       String violation = invariant.violation();
       if (violation != null) {

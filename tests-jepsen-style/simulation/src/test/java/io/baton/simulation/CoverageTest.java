@@ -34,6 +34,7 @@ final class CoverageTest {
       coverage.add(Simulation.run(Scenario.BEYOND_DRIFT, seed, SimulationTrace.OFF).coverage());
     }
     for (long seed = 1; seed <= 3; seed++) {
+      coverage.add(Simulation.run(Scenario.REJOIN, seed, SimulationTrace.OFF).coverage());
       coverage.add(Simulation.run(Scenario.JOBS, seed, SimulationTrace.OFF).coverage());
       coverage.add(Simulation.run(Scenario.LOCKS, seed, SimulationTrace.OFF).coverage());
     }

@@ -54,6 +54,10 @@ public record Fault(Kind kind, String target, long amount) {
     CRASH(TargetType.PROCESS, Unit.MILLIS, 3),
     /** Crashes a coordinator and also discards the unsynced tail of its log. */
     POWER_OFF(TargetType.COORDINATOR, Unit.MILLIS, 3),
+    /** Restarts a coordinator on an empty disk. */
+    WIPE_DISK(TargetType.COORDINATOR, Unit.MILLIS, 1),
+    /** Restarts a coordinator on a disk that it had earlier. */
+    OLD_DISK(TargetType.COORDINATOR, Unit.MILLIS, 1),
     CUT(TargetType.PEER_LINK, Unit.MILLIS, 2),
     UNPLUG(TargetType.AGENT_LINK, Unit.MILLIS, 2),
     RESET(TargetType.AGENT, Unit.NONE, 0),

@@ -82,6 +82,8 @@ public final class FaultInjector {
       case SUSPEND -> machine(fault).suspend(nanos);
       case CRASH -> crash(machine(fault), nanos);
       case POWER_OFF -> powerOff(coordinator(fault.target()), nanos);
+      case WIPE_DISK -> cluster.diskLosses().wipe(coordinator(fault.target()), nanos);
+      case OLD_DISK -> cluster.diskLosses().returnOldDisk(coordinator(fault.target()), nanos);
       case CUT -> cut(fault.target(), nanos);
       case UNPLUG -> unplug(fault.target(), nanos);
       case RESET -> cluster.network().reset(agent(fault.target()));
@@ -165,7 +167,8 @@ public final class FaultInjector {
     scheduler.after(crashAfterNanos + random.nextInt(1_000) * SimScheduler.MILLI, agent::restart);
   }
 
-  private void powerOff(SimCoordinator coordinator, long nanos) {
+  /** Cuts the power of a running coordinator for the given time. */
+  public void powerOff(SimCoordinator coordinator, long nanos) {
     if (coordinator.process().alive()) {
       coordinator.crash(true);
       scheduler.after(nanos, coordinator::restart);

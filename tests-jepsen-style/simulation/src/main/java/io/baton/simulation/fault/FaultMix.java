@@ -2,6 +2,7 @@ package io.baton.simulation.fault;
 
 import io.baton.simulation.fault.Fault.Kind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** The kinds of fault in a scenario. A kind is repeated to make it more frequent. */
@@ -31,6 +32,10 @@ public record FaultMix(List<Kind> kinds) {
           List.of(Kind.STALL, Kind.LAG, Kind.TTL, Kind.RESET, Kind.TWIN, Kind.TTL),
           List.of(Kind.RECREATE, Kind.TRANSFER, Kind.DEPOSE, Kind.LOSE_CLOCK, Kind.STARVE),
           List.of(Kind.RESIGN, Kind.CLOSE, Kind.BLACKOUT));
+
+  /** Everything in {@link #ALL}, plus lost and returning disks of coordinators. */
+  public static final FaultMix DISK_LOSS =
+      of(ALL.kinds, Collections.nCopies(5, Kind.WIPE_DISK), Collections.nCopies(3, Kind.OLD_DISK));
 
   /** Faults that affect only coordinators. Agents and their links stay healthy. */
   public static final FaultMix COORDINATORS =

@@ -102,6 +102,7 @@ public final class RollingUpgrades {
                       || scenario.usesZones()
                       || scenario.usesJobs()
                       || scenario.usesReplication()
+                      || scenario.losesDisks()
                   ? newest
                   : randomLevel(newest, FeatureLevel.SECOND);
           case UPGRADED ->
@@ -118,6 +119,7 @@ public final class RollingUpgrades {
       return UpgradePlan.OLD;
     } else if (scenario.usesLocks()
         || scenario.usesZones()
+        || scenario.losesDisks()
         || scenario.usesReplication()
         || (scenario.isHandoverScenario() && candidate == UpgradePlan.OLD)) {
       return UpgradePlan.NEW;

@@ -1,12 +1,10 @@
 package io.baton.simulation.node;
 
 import io.baton.simulation.platform.SimScheduler;
-import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 
-/**
- * Tracks, on the leader, each follower's log position and the time of its last response. Followers
- * are identified by their coordinator index.
- */
+/** Tracks, on the leader, each follower's log position and the time of its last response. */
 final class FollowerProgress {
   /** A follower that has not responded for this long receives only heartbeats, without entries. */
   private static final long SILENT_NANOS = 300 * SimScheduler.MILLI;
@@ -17,98 +15,89 @@ final class FollowerProgress {
    */
   private static final long QUORUM_TIMEOUT_NANOS = 1_200 * SimScheduler.MILLI;
 
-  private final int self;
-  private final long[] next;
-  private final long[] match;
-  private final long[] respondedAt;
-  private final long[] sentAt;
-
-  FollowerProgress(int count, int self) {
-    this.self = self;
-    next = new long[count];
-    match = new long[count];
-    respondedAt = new long[count];
-    sentAt = new long[count];
+  private static final class Follower {
+    long next;
+    long match = -1;
+    long respondedAt;
+    long sentAt;
   }
 
-  /**
-   * Resets the progress for a new leader, which assumes that all followers are up to date until
-   * they respond.
-   */
-  void reset(long last, long now) {
-    Arrays.fill(next, last + 1);
-    Arrays.fill(match, -1);
-    Arrays.fill(respondedAt, now);
-    Arrays.fill(sentAt, now);
+  private final SimDirectory own;
+  private final Map<Voter, Follower> followers = new HashMap<>();
+
+  FollowerProgress(SimDirectory own) {
+    this.own = own;
   }
 
-  int majority() {
-    return next.length / 2 + 1;
+  /** Starts to track a follower, which is assumed to be up to date until it responds. */
+  void reset(Voter peer, long now) {
+    followers.remove(peer);
+    onSent(peer, own.log().last(), now);
+    onResponse(peer, now);
+  }
+
+  private Follower of(Voter peer) {
+    return followers.computeIfAbsent(peer, unused -> new Follower());
   }
 
   /** Returns the index of the next entry to send to the follower. */
-  long next(int peer) {
-    return next[peer];
+  long next(Voter peer) {
+    return of(peer).next;
   }
 
   /**
    * Returns the index of the last entry that the follower is known to have synced, or -1 if it is
    * unknown.
    */
-  long match(int peer) {
-    return match[peer];
+  long match(Voter peer) {
+    return of(peer).match;
   }
 
-  void onSent(int peer, long last, long now) {
-    next[peer] = last + 1;
-    sentAt[peer] = now;
+  void onSent(Voter peer, long last, long now) {
+    of(peer).next = last + 1;
+    of(peer).sentAt = now;
   }
 
-  void onResponse(int peer, long now) {
-    respondedAt[peer] = now;
+  void onResponse(Voter peer, long now) {
+    of(peer).respondedAt = now;
   }
 
   /** Records that the follower has accepted an append request. */
-  void onAccepted(int peer, long onDisk, long inMemory) {
-    match[peer] = Math.max(match[peer], onDisk);
-    next[peer] = Math.max(next[peer], inMemory + 1);
+  void onAccepted(Voter peer, long onDisk, long inMemory) {
+    of(peer).match = Math.max(of(peer).match, onDisk);
+    of(peer).next = Math.max(of(peer).next, inMemory + 1);
   }
 
   /**
    * Rewinds the next index after the follower has rejected an append request because it lacks
    * earlier entries.
    */
-  void rewind(int peer, long last) {
-    next[peer] = Math.max(1, last + 1);
+  void rewind(Voter peer, long last) {
+    of(peer).next = Math.max(1, last + 1);
   }
 
-  long nanosSinceResponse(int peer, long now) {
-    return now - respondedAt[peer];
+  long nanosSinceResponse(Voter peer, long now) {
+    return now - of(peer).respondedAt;
   }
 
-  boolean isSilent(int peer, long now) {
+  boolean isSilent(Voter peer, long now) {
     return nanosSinceResponse(peer, now) > SILENT_NANOS;
   }
 
-  boolean isHeartbeatDue(int peer, long now, long interval) {
-    return now - sentAt[peer] >= interval;
+  boolean isHeartbeatDue(Voter peer, long now, long interval) {
+    return now - of(peer).sentAt >= interval;
   }
 
   /** Returns whether a majority, including the leader, has responded recently. */
   boolean hasQuorum(long now) {
-    int responding = 1;
-    for (int i = 0; i < next.length; i++) {
-      responding += i != self && nanosSinceResponse(i, now) <= QUORUM_TIMEOUT_NANOS ? 1 : 0;
-    }
-    return responding >= majority();
+    return now - majorityRespondedAt(now) <= QUORUM_TIMEOUT_NANOS;
   }
 
   /** Returns the latest time since which a majority, including the leader, has responded. */
   long majorityRespondedAt(long now) {
-    long[] times = respondedAt.clone();
-    times[self] = now;
-    Arrays.sort(times);
-    return times[times.length - majority()];
+    return own.log()
+        .voters()
+        .reachedByQuorum(peer -> peer.equals(own.voter()) ? now : of(peer).respondedAt);
   }
 
   /**
@@ -116,9 +105,8 @@ final class FollowerProgress {
    * index.
    */
   long majoritySyncedIndex(long ownSyncedIndex) {
-    long[] matches = match.clone();
-    matches[self] = ownSyncedIndex;
-    Arrays.sort(matches);
-    return matches[matches.length - majority()];
+    return own.log()
+        .voters()
+        .reachedByQuorum(peer -> peer.equals(own.voter()) ? ownSyncedIndex : match(peer));
   }
 }

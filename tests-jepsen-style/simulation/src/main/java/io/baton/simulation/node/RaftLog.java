@@ -2,6 +2,9 @@ package io.baton.simulation.node;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The persistent Raft state of one coordinator: its log entries, term and vote. It survives process
@@ -11,13 +14,28 @@ final class RaftLog {
   private static final int MAX_BATCH_ENTRIES = 64;
 
   private final List<LogEntry> entries = new ArrayList<>();
+  private final TreeMap<Long, VoterSet> configurations = new TreeMap<>();
   private long base;
   private long baseTerm;
   private long flushed;
   private long syncing;
   private long syncedAt = Long.MAX_VALUE;
   private long term;
-  private int votedFor = -1;
+  private @Nullable Voter votedFor;
+
+  RaftLog(VoterSet founders) {
+    configurations.put(0L, founders);
+  }
+
+  /** Returns the latest configuration. */
+  VoterSet voters() {
+    return configurations.lastEntry().getValue();
+  }
+
+  /** Returns the configuration at an index that is not below {@link #base}. */
+  VoterSet votersAt(long index) {
+    return Objects.requireNonNull(configurations.floorEntry(index)).getValue();
+  }
 
   // ------------------------------------------------------------------ term and vote
 
@@ -29,7 +47,7 @@ final class RaftLog {
   void advanceTerm(long next) {
     if (next > term) {
       term = next;
-      votedFor = -1;
+      votedFor = null;
     }
   }
 
@@ -37,11 +55,11 @@ final class RaftLog {
    * Votes for the candidate unless a vote was already cast in this term. Returns whether the
    * candidate has the vote.
    */
-  boolean vote(int candidate) {
-    if (votedFor == -1) {
+  boolean vote(Voter candidate) {
+    if (votedFor == null) {
       votedFor = candidate;
     }
-    return votedFor == candidate;
+    return votedFor.equals(candidate);
   }
 
   // ------------------------------------------------------------------ entries
@@ -76,6 +94,9 @@ final class RaftLog {
 
   void append(LogEntry entry) {
     entries.add(entry);
+    if (entry.voters() != null) {
+      configurations.put(entry.index(), entry.voters());
+    }
   }
 
   /**
@@ -105,6 +126,7 @@ final class RaftLog {
   /** Removes all entries after the given index. */
   void truncateAfter(long index) {
     entries.subList((int) (index - base), entries.size()).clear();
+    configurations.tailMap(index, false).clear();
     flushed = Math.min(flushed, index);
     syncing = Math.min(syncing, index);
   }
@@ -119,7 +141,9 @@ final class RaftLog {
   }
 
   /** Empties the log after a snapshot has been installed. */
-  void reset(long index, long indexTerm) {
+  void reset(long index, long indexTerm, VoterSet voters) {
+    configurations.clear();
+    configurations.put(voters.index(), voters);
     entries.clear();
     base = index;
     baseTerm = indexTerm;

@@ -7,12 +7,14 @@ import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.Alarm;
 import io.baton.simulation.platform.SimDisk;
-import io.baton.simulation.platform.SimLinks;
 import io.baton.simulation.platform.SimProcess;
 import io.baton.simulation.platform.SimScheduler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Entries are appended immediately and reach the disk slightly later. An entry is committed when
  * a majority has synced it, but never before the leader itself has. A candidate runs a pre-vote
- * before each election, and needs a log that is at least as up to date as those of a majority.
+ * before each election, and needs a log that is at least as up to date as those of a majority. A
+ * node votes only if its configuration contains both itself and the candidate.
  */
 public final class RaftPeer {
   private static final long ELECTION_MIN = 300 * SimScheduler.MILLI;
@@ -38,6 +41,12 @@ public final class RaftPeer {
   /** An entry that this node proposed and has not yet applied, with the time of the proposal. */
   private record Proposal(LogEntry entry, long at) {}
 
+  /**
+   * The two ends of a request. As with an RPC, the caller attributes the response to the voter that
+   * it addressed, whichever disk has responded.
+   */
+  private record Call(Voter from, Voter to) {}
+
   private enum RaftRole {
     FOLLOWER,
     CANDIDATE,
@@ -49,9 +58,12 @@ public final class RaftPeer {
   private final RandomGenerator random;
   private final SimCoordinator host;
   private final SimProcess process;
+  private final SimDirectory directory;
   private final RaftLog log;
   private final SimDisk disk;
   private final FollowerProgress followers;
+  private final VoterSwap swap;
+  private final Set<Voter> votes = new HashSet<>();
   private final Alarm election;
   private final Alarm heartbeat;
   private final Alarm syncAlarm;
@@ -64,20 +76,26 @@ public final class RaftPeer {
   private long verifiedIndex;
   private long lastContactAt;
   private long ballot;
-  private int votes;
+  private @Nullable Call leaderCall;
 
   RaftPeer(
-      SimulatedCluster cluster, SimCoordinator host, RaftLog log, SimDisk disk, long appliedIndex) {
+      SimulatedCluster cluster,
+      SimCoordinator host,
+      SimDirectory directory,
+      SimDisk disk,
+      long appliedIndex) {
     this.cluster = cluster;
     this.scheduler = cluster.scheduler();
     this.random = cluster.random();
     this.host = host;
     this.process = host.process();
-    this.log = log;
+    this.directory = directory;
+    this.log = directory.log();
     this.disk = disk;
     this.commit = appliedIndex;
     this.verifiedIndex = appliedIndex;
-    this.followers = new FollowerProgress(cluster.coordinatorCount(), host.index());
+    this.followers = new FollowerProgress(directory);
+    this.swap = new VoterSwap(log, followers);
     this.election = new Alarm(scheduler, () -> process.run(this::onElectionTimeout));
     this.heartbeat = new Alarm(scheduler, () -> process.run(this::sendHeartbeats));
     this.syncAlarm = new Alarm(scheduler, () -> process.run(this::onSynced));
@@ -102,20 +120,69 @@ public final class RaftPeer {
 
   // ------------------------------------------------------------------ messages
 
-  private void send(SimCoordinator to, Consumer<RaftPeer> message) {
-    long at = cluster.links().arrivalInOrder(host.index(), to.index());
-    SimProcess receiver = to.process();
-    if (at != SimLinks.LOST && receiver.alive()) {
-      scheduler.at(at, () -> receiver.run(() -> message.accept(to.raft())));
+  private void send(Voter to, Consumer<RaftPeer> message) {
+    SimCoordinator receiver = coordinator(to);
+    host.send(
+        receiver,
+        () -> {
+          if (receiver.directory().serves(to)) {
+            message.accept(receiver.raft());
+          } else {
+            cluster.recordCase(CoverageCase.WRONG_RECIPIENT, !receiver.directory().isEmpty());
+          }
+        });
+  }
+
+  private void request(Voter to, BiConsumer<RaftPeer, Call> message) {
+    Call call = new Call(directory.voter(), to);
+    send(to, p -> message.accept(p, call));
+  }
+
+  private void respond(Call call, Consumer<RaftPeer> message) {
+    cluster.raft().onResponse(call.to(), directory);
+    send(call.from(), message);
+  }
+
+  private SimCoordinator coordinator(Voter voter) {
+    return cluster.coordinators().get(voter.address());
+  }
+
+  private boolean isOther(Voter voter) {
+    return voter.address() != host.index();
+  }
+
+  // ------------------------------------------------------------------ membership
+
+  /** Returns the voters if this node is the leader and no change is in progress, or else null. */
+  @Nullable VoterSet committedVoters() {
+    return isLeader() && !swap.isInProgress(commit) ? log.voters() : null;
+  }
+
+  public boolean isInJointConsensus() {
+    return log.voters().isJoint();
+  }
+
+  /** Replaces a voter, if the voters are still as expected. Runs {@code then} only on success. */
+  void swapVoter(VoterSet expected, Voter incoming, Runnable then) {
+    if (expected.equals(committedVoters())) {
+      swap.begin(incoming, scheduler.now(), then);
     }
   }
 
-  private void sendAll(Consumer<RaftPeer> message) {
-    for (SimCoordinator each : cluster.coordinators()) {
-      if (each != host) {
-        send(each, message);
-      }
-    }
+  /** Returns the number of responding voters, including this leader, without the given one. */
+  int respondingWithout(Voter excluded) {
+    return 1
+        + (int)
+            log.voters().current().stream()
+                .filter(each -> isOther(each) && !each.equals(excluded) && !isSilent(each))
+                .count();
+  }
+
+  /** Returns whether the coordinator's mounted disk counts in every majority of this node. */
+  public boolean countsOn(SimCoordinator other) {
+    return log.voters().all().stream()
+        .filter(each -> each.address() == other.index())
+        .allMatch(other.directory()::serves);
   }
 
   // ------------------------------------------------------------------ proposals
@@ -129,7 +196,7 @@ public final class RaftPeer {
       fail(round.id());
       return;
     }
-    LogEntry entry = new LogEntry(log.term(), log.last() + 1, round);
+    LogEntry entry = new LogEntry(log.term(), log.last() + 1, round, null);
     proposals.add(new Proposal(entry, scheduler.now()));
     append(entry);
   }
@@ -137,8 +204,8 @@ public final class RaftPeer {
   private void append(LogEntry entry) {
     log.append(entry);
     sync();
-    for (SimCoordinator each : cluster.coordinators()) {
-      if (each != host && !isSilent(each)) {
+    for (Voter each : swap.peers()) {
+      if (isOther(each) && !isSilent(each)) {
         replicate(each);
       }
     }
@@ -180,32 +247,33 @@ public final class RaftPeer {
 
   // ------------------------------------------------------------------ the leader
 
-  private void replicate(SimCoordinator to) {
-    int index = to.index();
+  private void replicate(Voter to) {
     boolean isSilent = isSilent(to);
-    long next = followers.next(index);
+    long next = followers.next(to);
     if (next <= log.base() && !isSilent) {
       sendSnapshot(to);
       return;
     }
     long previous = Math.max(next - 1, log.base());
     List<LogEntry> entries = isSilent ? List.of() : log.batchFrom(next);
-    followers.onSent(index, next + entries.size() - 1, scheduler.now());
+    followers.onSent(to, next + entries.size() - 1, scheduler.now());
     long term = log.term();
     long previousTerm = log.term(previous);
     long committed = commit;
-    send(to, p -> p.onAppendRequest(host, term, previous, previousTerm, entries, committed));
+    request(
+        to, (p, call) -> p.onAppendRequest(call, term, previous, previousTerm, entries, committed));
   }
 
-  private boolean isSilent(SimCoordinator peer) {
-    return followers.isSilent(peer.index(), scheduler.now());
+  private boolean isSilent(Voter peer) {
+    return followers.isSilent(peer, scheduler.now());
   }
 
-  private void sendSnapshot(SimCoordinator to) {
-    SimCoordinator.Snapshot snapshot = host.snapshot();
-    followers.onSent(to.index(), snapshot.index(), scheduler.now());
+  private void sendSnapshot(Voter to) {
+    SimCoordinator.Snapshot snapshot = directory.snapshot();
+    VoterSet voters = log.votersAt(snapshot.index());
+    followers.onSent(to, snapshot.index(), scheduler.now());
     long term = log.term();
-    send(to, p -> p.onInstallSnapshot(host, term, snapshot));
+    request(to, (p, call) -> p.onInstallSnapshot(call, term, snapshot, voters));
   }
 
   private void sendHeartbeats() {
@@ -213,8 +281,8 @@ public final class RaftPeer {
       return;
     }
     long now = scheduler.now();
-    for (SimCoordinator each : cluster.coordinators()) {
-      if (each != host && followers.isHeartbeatDue(each.index(), now, HEARTBEAT / 2)) {
+    for (Voter each : swap.peers()) {
+      if (isOther(each) && followers.isHeartbeatDue(each, now, HEARTBEAT / 2)) {
         replicate(each);
       }
     }
@@ -226,16 +294,16 @@ public final class RaftPeer {
   }
 
   private void onAppendResponse(
-      SimCoordinator from, long term, boolean accepted, long onDisk, long inMemory) {
+      Voter from, long term, boolean accepted, long onDisk, long inMemory) {
     if (isStale(term)) {
       return;
     }
-    followers.onResponse(from.index(), scheduler.now());
+    followers.onResponse(from, scheduler.now());
     if (accepted) {
-      followers.onAccepted(from.index(), onDisk, inMemory);
+      followers.onAccepted(from, onDisk, inMemory);
       advanceCommit();
     } else {
-      followers.rewind(from.index(), Math.min(inMemory, log.last()));
+      followers.rewind(from, Math.min(inMemory, log.last()));
       replicate(from);
     }
   }
@@ -261,7 +329,13 @@ public final class RaftPeer {
     if (reached > commit && log.term(reached) == log.term()) {
       commit = reached;
       committedAt = scheduler.now();
+      cluster.raft().onCommit(directory, commit, each -> followers.match(each) >= reached);
       host.applyCommitted();
+    }
+    VoterSet next = swap.advance(commit, scheduler.now());
+    if (next != null) {
+      append(new LogEntry(log.term(), next.index(), null, next));
+      cluster.diskLosses().onRejoinStep(host);
     }
   }
 
@@ -278,19 +352,19 @@ public final class RaftPeer {
   // ------------------------------------------------------------------ the follower
 
   private void onAppendRequest(
-      SimCoordinator from,
+      Call call,
       long term,
       long previous,
       long previousTerm,
       List<LogEntry> entries,
       long committed) {
-    if (!acceptLeader(from, term)) {
+    if (!acceptLeader(call, term)) {
       return;
     }
     if (!log.contains(previous, previousTerm)) {
       long hint = Math.max(commit, Math.min(log.last(), previous - 1));
       long current = log.term();
-      send(from, p -> p.onAppendResponse(host, current, false, flushed(), hint));
+      respond(call, p -> p.onAppendResponse(call.to(), current, false, flushed(), hint));
       return;
     }
     entries.forEach(
@@ -308,12 +382,14 @@ public final class RaftPeer {
    * Returns whether the sender is the leader of the current term or a later one, and follows the
    * sender if so. Rejects the request otherwise.
    */
-  private boolean acceptLeader(SimCoordinator from, long term) {
+  private boolean acceptLeader(Call call, long term) {
     if (term < log.term()) {
       long current = log.term();
-      send(from, p -> p.onAppendResponse(host, current, false, 0, 0));
+      respond(call, p -> p.onAppendResponse(call.to(), current, false, 0, 0));
       return false;
     }
+    leaderCall = call;
+    SimCoordinator from = coordinator(call.from());
     if (term > log.term() || leader != from) {
       becomeFollower(term, from);
     }
@@ -334,21 +410,22 @@ public final class RaftPeer {
   }
 
   private void acknowledge() {
-    SimCoordinator to = leader;
-    if (to != null && to != host) {
+    Call call = leaderCall;
+    if (call != null && leader != null && leader != host) {
       long term = log.term();
       long onDisk = Math.min(flushed(), verifiedIndex);
       long inMemory = verifiedIndex;
-      send(to, p -> p.onAppendResponse(host, term, true, onDisk, inMemory));
+      respond(call, p -> p.onAppendResponse(call.to(), term, true, onDisk, inMemory));
     }
   }
 
-  private void onInstallSnapshot(SimCoordinator from, long term, SimCoordinator.Snapshot snapshot) {
-    if (!acceptLeader(from, term)) {
+  private void onInstallSnapshot(
+      Call call, long term, SimCoordinator.Snapshot snapshot, VoterSet voters) {
+    if (!acceptLeader(call, term)) {
       return;
     }
     if (snapshot.index() > commit) {
-      log.reset(snapshot.index(), snapshot.term());
+      log.reset(snapshot.index(), snapshot.term(), voters);
       commit = snapshot.index();
       verifiedIndex = commit;
       host.install(snapshot);
@@ -374,23 +451,36 @@ public final class RaftPeer {
    * healthy leader.
    */
   private void campaign(boolean preVote) {
+    if (!directory.serves(log.voters().current().get(host.index()))) {
+      return;
+    }
     if (!preVote) {
       log.advanceTerm(log.term() + 1);
-      log.vote(host.index());
+      log.vote(directory.voter());
       role = RaftRole.CANDIDATE;
       setLeader(null);
     }
-    votes = 1;
+    votes.clear();
+    votes.add(directory.voter());
     long ballotNumber = ++ballot;
     long term = preVote ? log.term() + 1 : log.term();
     long last = log.last();
     long lastTerm = log.lastTerm();
     election.set(scheduler.now() + ELECTION_MIN + (long) (random.nextDouble() * ELECTION_SPREAD));
-    sendAll(p -> p.onVoteRequest(host, preVote, ballotNumber, term, last, lastTerm));
+    for (Voter each : log.voters().all()) {
+      if (isOther(each)) {
+        request(
+            each, (p, call) -> p.onVoteRequest(call, preVote, ballotNumber, term, last, lastTerm));
+      }
+    }
   }
 
   private void onVoteRequest(
-      SimCoordinator candidate, boolean preVote, long number, long term, long last, long lastTerm) {
+      Call call, boolean preVote, long number, long term, long last, long lastTerm) {
+    if (!log.voters().current().contains(call.from())
+        || !log.voters().all().contains(directory.voter())) {
+      return;
+    }
     boolean upToDate =
         lastTerm > log.lastTerm() || (lastTerm == log.lastTerm() && last >= log.last());
     boolean hasLeader = role == RaftRole.LEADER || scheduler.now() - lastContactAt < ELECTION_MIN;
@@ -401,21 +491,23 @@ public final class RaftPeer {
         upToDate
             && (preVote
                 ? term > log.term() && !hasLeader
-                : term == log.term() && role == RaftRole.FOLLOWER && log.vote(candidate.index()));
+                : term == log.term() && role == RaftRole.FOLLOWER && log.vote(call.from()));
     if (granted && !preVote) {
       resetElectionTimer();
     }
     long current = log.term();
-    send(candidate, p -> p.onVoteResponse(preVote, number, current, granted));
+    respond(call, p -> p.onVoteResponse(call.to(), preVote, number, current, granted));
   }
 
-  private void onVoteResponse(boolean preVote, long number, long term, boolean granted) {
+  private void onVoteResponse(
+      Voter from, boolean preVote, long number, long term, boolean granted) {
     if (term > log.term()) {
       becomeFollower(term, null);
     } else if (granted
         && number == ballot
         && role != RaftRole.LEADER
-        && ++votes == followers.majority()) {
+        && votes.add(from)
+        && log.voters().isQuorum(votes)) {
       if (preVote) {
         campaign(false);
       } else {
@@ -428,8 +520,9 @@ public final class RaftPeer {
     ballot++;
     role = RaftRole.LEADER;
     long now = scheduler.now();
-    followers.reset(log.last(), now);
-    LogEntry first = new LogEntry(log.term(), log.last() + 1, null);
+    cluster.raft().onElected(directory, votes);
+    log.voters().all().forEach(each -> followers.reset(each, now));
+    LogEntry first = new LogEntry(log.term(), log.last() + 1, null, null);
     host.readyAt(first.index(), log.term());
     setLeader(host);
     cluster.onLeaderChanged(host);
@@ -449,6 +542,7 @@ public final class RaftPeer {
     if (wasLeader) {
       proposals.forEach(each -> fail(idOf(each.entry)));
       proposals.clear();
+      swap.abandon();
       resetElectionTimer();
     }
     setLeader(to);
@@ -482,11 +576,10 @@ public final class RaftPeer {
 
   /** Transfers leadership to the most up-to-date follower that is responding. */
   public void transferLeadership() {
-    SimCoordinator best = null;
-    for (SimCoordinator each : cluster.coordinators()) {
-      if (each != host && !isSilent(each)) {
-        boolean better =
-            best == null || followers.match(each.index()) > followers.match(best.index());
+    Voter best = null;
+    for (Voter each : log.voters().current()) {
+      if (isOther(each) && !isSilent(each)) {
+        boolean better = best == null || followers.match(each) > followers.match(best);
         best = better ? each : best;
       }
     }
@@ -521,19 +614,15 @@ public final class RaftPeer {
 
   LogStatus status(long appliedIndex) {
     List<LogStatus.PeerStatus> peers = new ArrayList<>();
-    for (SimCoordinator each : cluster.coordinators()) {
-      if (each != host) {
-        int index = each.index();
+    for (Voter each : log.voters().current()) {
+      if (isOther(each)) {
+        String id = coordinator(each).id();
         long silentMillis =
-            followers.nanosSinceResponse(index, scheduler.now()) / SimScheduler.MILLI;
+            followers.nanosSinceResponse(each, scheduler.now()) / SimScheduler.MILLI;
         boolean isLeader = role == RaftRole.LEADER;
         peers.add(
             new LogStatus.PeerStatus(
-                each.id(),
-                each.id(),
-                true,
-                isLeader ? followers.match(index) : -1,
-                isLeader ? silentMillis : -1));
+                id, id, true, isLeader ? followers.match(each) : -1, isLeader ? silentMillis : -1));
       }
     }
     return new LogStatus(

@@ -20,6 +20,7 @@ import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.Alarm;
 import io.baton.simulation.platform.DriftingClock;
 import io.baton.simulation.platform.SimDisk;
+import io.baton.simulation.platform.SimLinks;
 import io.baton.simulation.platform.SimMachine;
 import io.baton.simulation.platform.SimProcess;
 import io.baton.simulation.platform.SimScheduler;
@@ -48,7 +49,7 @@ public final class SimCoordinator implements SimMachine {
   private final String id;
   private final DriftingClock clock;
   private final SimDisk disk;
-  private final RaftLog log = new RaftLog();
+  private SimDirectory directory;
   private SimProcess process;
   private RaftPeer raft;
   private CoordinatorCore core;
@@ -61,9 +62,6 @@ public final class SimCoordinator implements SimMachine {
   private long readyIndex;
   private long readyTerm;
 
-  /** The latest snapshot on disk. */
-  private Snapshot snapshot;
-
   /** The state at a log index, and the history up to that index. */
   record Snapshot(long index, long term, List<Entity> entities, InMemoryStore store) {}
 
@@ -72,18 +70,24 @@ public final class SimCoordinator implements SimMachine {
     this.scheduler = cluster.scheduler();
     this.random = cluster.random();
     this.index = index;
-    this.id = "n" + (index + 1);
+    this.id = idOf(index);
     this.clock = clock;
     this.disk = new SimDisk(scheduler, random);
-    this.snapshot = SeededHistory.snapshot();
+    this.directory = new SimDirectory(index, "dir-" + id, cluster.coordinatorCount());
+    directory.admit(0);
+    Snapshot snapshot = directory.snapshot();
     this.process = new SimProcess(scheduler);
     this.store = snapshot.store.copy();
     this.state = ClusterState.restore(snapshot.entities.stream());
-    this.raft = new RaftPeer(cluster, this, log, disk, applied);
+    this.raft = new RaftPeer(cluster, this, directory, disk, applied);
     this.core = newCore();
     this.wire = new WireRoundTrip(core);
     this.ticks = newTickAlarm();
     publishLeaderHints();
+  }
+
+  static String idOf(int index) {
+    return "n" + (index + 1);
   }
 
   public String id() {
@@ -111,8 +115,8 @@ public final class SimCoordinator implements SimMachine {
     return applied;
   }
 
-  Snapshot snapshot() {
-    return snapshot;
+  SimDirectory directory() {
+    return directory;
   }
 
   public ClusterState state() {
@@ -190,6 +194,15 @@ public final class SimCoordinator implements SimMachine {
         });
   }
 
+  /** Runs an action in another coordinator's current process, unless the message is lost. */
+  void send(SimCoordinator to, Runnable message) {
+    long at = cluster.links().arrivalInOrder(index, to.index);
+    SimProcess receiver = to.process;
+    if (at != SimLinks.LOST && receiver.alive()) {
+      scheduler.at(at, () -> receiver.run(message));
+    }
+  }
+
   /** Sends a leader hint to all agents now and whenever the leader changes. */
   private void publishLeaderHints() {
     SimProcess owner = process;
@@ -229,7 +242,7 @@ public final class SimCoordinator implements SimMachine {
     }
     applying = true;
     while (applied < raft.commit()) {
-      apply(log.entry(applied + 1));
+      apply(directory.log().entry(applied + 1));
     }
     applying = false;
     scheduleTick();
@@ -259,10 +272,10 @@ public final class SimCoordinator implements SimMachine {
       core.ready(readyTerm);
       cluster.observer().onLeaderReady(this);
     }
-    if (applied - snapshot.index >= SNAPSHOT_EVERY) {
+    if (applied - directory.snapshot().index >= SNAPSHOT_EVERY) {
       List<Entity> entities = store.snapshotEntities(state.sessionEntities());
-      snapshot = new Snapshot(applied, entry.term(), entities, store.copy());
-      log.purge(applied - ENTRIES_KEPT);
+      directory.save(new Snapshot(applied, entry.term(), entities, store.copy()));
+      directory.log().purge(applied - ENTRIES_KEPT);
     }
   }
 
@@ -301,7 +314,7 @@ public final class SimCoordinator implements SimMachine {
   /** Installs the leader's snapshot in place of entries that this coordinator never received. */
   void install(Snapshot installed) {
     long before = state.revision();
-    snapshot = installed;
+    directory.save(installed);
     applied = installed.index;
     state = ClusterState.restore(installed.entities.stream());
     store.replaceWith(installed.store);
@@ -351,12 +364,19 @@ public final class SimCoordinator implements SimMachine {
     if (!process.alive()) {
       return;
     }
+    RaftLog log = directory.log();
     if (log.flushed(scheduler.now()) < log.last()) {
       cluster.recordCase(powerLost ? CoverageCase.TAIL_DROPPED : CoverageCase.TAIL_KEPT);
     }
     process.kill();
     log.afterCrash(powerLost, scheduler.now());
     cluster.network().coordinatorDied(this);
+  }
+
+  /** Cuts the power and changes the disk. The process stays down until {@link #restart}. */
+  void mount(SimDirectory other) {
+    crash(true);
+    directory = other;
   }
 
   /** Restarts from the latest snapshot. The log is replayed from there. */
@@ -368,10 +388,11 @@ public final class SimCoordinator implements SimMachine {
     process = new SimProcess(scheduler);
     applying = false;
     readyIndex = 0;
+    Snapshot snapshot = directory.snapshot();
     applied = snapshot.index;
     state = ClusterState.restore(snapshot.entities.stream());
     store = snapshot.store.copy();
-    raft = new RaftPeer(cluster, this, log, disk, applied);
+    raft = new RaftPeer(cluster, this, directory, disk, applied);
     core = newCore();
     wire = new WireRoundTrip(core);
     ticks = newTickAlarm();

@@ -1,20 +1,82 @@
 package io.baton.simulation.node;
 
+import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.invariant.CommittedEntriesSurvive;
+import io.baton.simulation.invariant.EachDiskIsOneVoter;
+import io.baton.simulation.invariant.Invariant;
+import io.baton.simulation.invariant.ReplacedDisksNeverCount;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A global view of the simulated Raft cluster. Identifies the leader, and verifies that committed
- * entries never change.
+ * A global view of the simulated Raft cluster. Identifies the leader, and reports elections and
+ * commits to the invariants.
  */
 public final class SimRaft {
   private final SimulatedCluster cluster;
   private final List<LogEntry> committed = new ArrayList<>();
+  private final CommittedEntriesSurvive entries = new CommittedEntriesSurvive();
+  private final EachDiskIsOneVoter identities = new EachDiskIsOneVoter();
+  private final ReplacedDisksNeverCount replaced = new ReplacedDisksNeverCount();
+  private VoterSet committedVoters;
 
   public SimRaft(SimulatedCluster cluster) {
     this.cluster = cluster;
+    this.committedVoters = VoterSet.founders(cluster.coordinatorCount());
+  }
+
+  public List<Invariant> invariants() {
+    return List.of(entries, identities, replaced);
+  }
+
+  /** Returns the latest configuration that any leader has committed. */
+  VoterSet committedVoters() {
+    return committedVoters;
+  }
+
+  /** Handles a response that its receiver will attribute to the given voter. */
+  void onResponse(Voter voter, SimDirectory by) {
+    identities.onResponse(voter.id(), by.id());
+  }
+
+  void onElected(SimDirectory leader, Set<Voter> votes) {
+    RaftLog log = leader.log();
+    identities.onResponse(leader.voter().id(), leader.id());
+    entries.onElected(leader.id(), log.term(), log::contains);
+    log.voters().all().stream()
+        .filter(votes::contains)
+        .forEach(each -> replaced.onCounted(each.id(), log.term()));
+    cluster.recordCase(CoverageCase.ELECTED_DURING_SWAP, log.voters().isJoint());
+    cluster.recordCase(CoverageCase.ELECTED_AFTER_REJOIN, leader.voterId().generation() > 0);
+    // A leader that lacks committed entries would soon crash the model.
+    cluster.checkInvariants();
+  }
+
+  void onCommit(SimDirectory leader, long index, Predicate<Voter> hasAcknowledged) {
+    RaftLog log = leader.log();
+    entries.onCommit(index, log.term());
+    for (Voter each : log.voters().all()) {
+      if (hasAcknowledged.test(each)) {
+        replaced.onCounted(each.id(), log.term());
+      }
+    }
+    VoterSet voters = log.votersAt(index);
+    if (voters.index() > committedVoters.index()) {
+      cluster.trace("raft", () -> "committed " + voters);
+      committedVoters.all().stream()
+          .filter(each -> !voters.all().contains(each))
+          .forEach(each -> replaced.onReplaced(each.id(), log.term()));
+      committedVoters = voters;
+    }
+  }
+
+  /** Handles a coordinator that exits because it considers its directory replaced. */
+  void onExitAsReplaced(SimDirectory directory) {
+    replaced.onExit(directory.voter().id(), committedVoters.current().contains(directory.voter()));
   }
 
   /**
@@ -44,8 +106,8 @@ public final class SimRaft {
       return true;
     }
     if (entry.index() > committed.size() || !committed.get((int) entry.index() - 1).equals(entry)) {
-      throw new IllegalStateException(
-          "the simulated log is inconsistent at index " + entry.index());
+      entries.onConflict(entry.index());
+      cluster.checkInvariants();
     }
     return false;
   }

@@ -151,6 +151,7 @@ final class FaultScheduleTest {
     kinds.addAll(dataKinds);
     assertThat(Scenario.ZONES.mix().kinds()).contains(Fault.Kind.DRAIN_ZONE);
     kinds.add(Fault.Kind.DRAIN_ZONE);
+    kinds.addAll(Scenario.REJOIN.mix().kinds());
     assertThat(kinds).containsExactlyInAnyOrder(Fault.Kind.values());
   }
 }
