@@ -94,7 +94,7 @@ expect_no_loss() {
   [[ -z $lost ]] || fail "acknowledged writes were lost: $lost"
 }
 
-# Purges and reinstalls n3. The data must survive, because the coordinator would refuse to start without it.
+# Purges and reinstalls n3. The data must survive, because the coordinator would otherwise have to rejoin.
 expect_data_after_purge() {
   on n3 'apt-get purge -y baton' >>"$dir/typed.log" 2>&1
   on n3 '! systemctl is-active --quiet baton-server && [ ! -e /usr/lib/baton ]' || fail "Baton is still running or installed after the purge."
