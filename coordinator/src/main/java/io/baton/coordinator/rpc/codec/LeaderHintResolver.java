@@ -12,9 +12,10 @@ import io.baton.proto.v1.LeaderAddress;
 import java.util.List;
 
 /**
- * Encodes leader hints, and adds two things from the state. The cluster id is needed because terms
- * of different clusters cannot be compared. The addresses of all coordinators let agents discover
- * replacements. Must be used on the core thread.
+ * Encodes leader hints, and adds three things from the state. The cluster id is needed because
+ * terms of different clusters cannot be compared. The addresses of all coordinators let agents
+ * discover replacements. The number of sessions tells them how to pace their reconnections. Must be
+ * used on the core thread.
  */
 final class LeaderHintResolver {
   private final CoordinatorApi api;
@@ -30,6 +31,7 @@ final class LeaderHintResolver {
             .setLeaderId(hint.leaderId())
             .setLeaderAddress(hint.apiAddress())
             .setClusterId(clusterId())
+            .setSessions(sessions())
             .setRevision(LocalRead.of(api, view -> view.state().revision(), 0L));
     wire.addAllCoordinators(LocalRead.of(api, LeaderHintResolver::coordinators, List.of()));
     return wire.build();
@@ -44,8 +46,13 @@ final class LeaderHintResolver {
     if (!detail.hasLeader()) {
       return detail;
     }
-    LeaderAddress leader = detail.getLeader().toBuilder().setClusterId(clusterId()).build();
+    LeaderAddress leader =
+        detail.getLeader().toBuilder().setClusterId(clusterId()).setSessions(sessions()).build();
     return detail.toBuilder().setLeader(leader).build();
+  }
+
+  private int sessions() {
+    return LocalRead.of(api, view -> view.state().sessions().size(), 0);
   }
 
   private String clusterId() {

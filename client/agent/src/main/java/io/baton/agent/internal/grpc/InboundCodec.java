@@ -76,7 +76,8 @@ public final class InboundCodec {
         hint.getTerm(),
         hint.getLeaderAddress(),
         hint.getRevision(),
-        coordinators);
+        coordinators,
+        hint.getSessions());
   }
 
   private static InboundMessage welcome(Welcome welcome) {
@@ -307,7 +308,12 @@ public final class InboundCodec {
 
   private static KnownLeader hint(LeaderAddress leader) {
     return new KnownLeader(
-        leader.getClusterId(), leader.getTerm(), leader.getAddress(), 0, List.of());
+        leader.getClusterId(),
+        leader.getTerm(),
+        leader.getAddress(),
+        0,
+        List.of(),
+        leader.getSessions());
   }
 
   /** Returns the error detail in the trailers, or null if there is none. */

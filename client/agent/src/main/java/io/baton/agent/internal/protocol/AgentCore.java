@@ -431,6 +431,20 @@ public final class AgentCore {
         : ReconnectPolicy.LossAtRisk.NOTHING;
   }
 
+  /**
+   * Returns whether the agent is only a standby: it has joined, and has no lease, lock or shutdown
+   * to attend to.
+   */
+  private boolean isIdle() {
+    for (GroupMemberState member : members.values()) {
+      GroupMembership membership = member.current();
+      if (membership == null || !membership.leases().isEmpty() || member.claims().isInUse()) {
+        return false;
+      }
+    }
+    return !shutdown.begun();
+  }
+
   private SessionTiming timing() {
     @Nullable SessionTiming fastest = null;
     for (GroupMemberState member : members.values()) {
@@ -484,6 +498,9 @@ public final class AgentCore {
     forEachMember(GroupMemberState::evaluate);
     members.values().forEach(member -> member.requestPromises(now, session.clusterId()));
     if (!shutdown.finished()) {
+      if (!isIdle()) {
+        stream.cancelStagger();
+      }
       stream.evaluate(at, timing(), lossAtRisk());
       members.values().forEach(member -> trackOutage(member, at));
       sendPending(at);

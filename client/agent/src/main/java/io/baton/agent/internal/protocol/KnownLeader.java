@@ -10,11 +10,23 @@ import java.util.List;
  * @param address the host:port of the leader's API, or an empty string if no leader is known
  * @param revision the revision of the state that {@code coordinators} was taken from
  * @param coordinators the API addresses of all coordinators; may be empty
+ * @param sessions the number of sessions in the cluster, or 0 if it is unknown
  */
 public record KnownLeader(
-    String clusterId, long term, String address, long revision, List<String> coordinators) {
+    String clusterId,
+    long term,
+    String address,
+    long revision,
+    List<String> coordinators,
+    int sessions) {
   public KnownLeader {
     coordinators = List.copyOf(coordinators);
+  }
+
+  /** Creates a hint without a number of sessions. */
+  public KnownLeader(
+      String clusterId, long term, String address, long revision, List<String> coordinators) {
+    this(clusterId, term, address, revision, coordinators, 0);
   }
 
   /** Creates a hint without a cluster id. */

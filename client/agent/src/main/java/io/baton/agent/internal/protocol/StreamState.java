@@ -35,6 +35,7 @@ final class StreamState {
   private final SessionState session;
   private final LeaderSelector leaders;
   private final ReconnectPolicy retries;
+  private final ReconnectStagger stagger;
   private final KeepAliveSendTimes sendTimes = new KeepAliveSendTimes();
   private Phase phase = Phase.CLOSED;
   private long streamNumber;
@@ -52,6 +53,7 @@ final class StreamState {
     this.context = context;
     this.session = session;
     this.leaders = leaders;
+    this.stagger = new ReconnectStagger(context.random());
     this.retries = new ReconnectPolicy(context.random());
   }
 
@@ -89,9 +91,18 @@ final class StreamState {
       context.effects().abandonStream(streamNumber);
       closeAndRetry(now, stake, unreachableMessage("no response for two keepalive intervals"));
     }
-    if (phase == Phase.CLOSED && now >= openAt) {
+    if (phase == Phase.CLOSED && now >= reconnectAt(timing)) {
       open(now);
     }
+  }
+
+  /** Stops waiting for other agents to reconnect first. */
+  void cancelStagger() {
+    stagger.cancel();
+  }
+
+  private long reconnectAt(SessionTiming timing) {
+    return Math.max(openAt, stagger.endsAt(timing));
   }
 
   /**
@@ -128,6 +139,7 @@ final class StreamState {
   /** Handles a Welcome. Its sender is the leader, whichever address was used to reach it. */
   void onWelcome(KnownLeader leader, long now) {
     leaders.adopt(leader);
+    stagger.cancel();
     refusals = 0;
     phase = Phase.WELCOMED;
     lastReceivedAt = now;
@@ -156,7 +168,9 @@ final class StreamState {
       leaders.onLeaderNotReady(elected.hint());
       openAt = now + retries.nextDelay(stake);
     } else if (closeReason instanceof StreamCloseReason.NotLeader notLeader) {
-      leaders.applyHint(notLeader.hint());
+      if (leaders.applyHint(notLeader.hint()) || notLeader.hint().address().isEmpty()) {
+        stagger.onLeaderLost(notLeader.hint().sessions(), now);
+      }
       scheduleReconnect(now, stake);
       reportIfPersistent(notLeaderMessage(notLeader.hint().address()), true);
     } else if (closeReason instanceof StreamCloseReason.Overloaded overloaded) {
@@ -234,8 +248,8 @@ final class StreamState {
   }
 
   /**
-   * Switches immediately to a leader with a higher term. Hints from another cluster are ignored
-   * (protocol rule 13).
+   * Switches to a leader with a higher term. Hints from another cluster are ignored (protocol rule
+   * 13).
    */
   void onLeaderHint(KnownLeader hint, long now) {
     if (session.isForeign(hint) || !leaders.applyHint(hint)) {
@@ -249,6 +263,9 @@ final class StreamState {
       context.effects().closeStream(streamNumber);
       phase = Phase.CLOSED;
       openAt = now;
+    }
+    if (phase == Phase.CLOSED) {
+      stagger.onNewLeader(hint.sessions(), now);
     }
   }
 
@@ -342,7 +359,7 @@ final class StreamState {
   long nextWake(SessionTiming timing) {
     wakeAt =
         switch (phase) {
-          case CLOSED -> openAt;
+          case CLOSED -> reconnectAt(timing);
           case OPENING -> timeoutAt(timing);
           case WELCOMED, SYNCED -> Math.min(keepAliveAt(timing), timeoutAt(timing));
         };

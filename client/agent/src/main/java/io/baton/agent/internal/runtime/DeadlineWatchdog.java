@@ -31,6 +31,12 @@ public final class DeadlineWatchdog implements AutoCloseable {
   /** The head of the linked list of alarms that are set. */
   private @Nullable Alarm first;
 
+  /**
+   * The time of the earliest alarm when a thread last went to sleep, or of an earlier one that was
+   * set since. It saves a scan of all alarms whenever one is set.
+   */
+  private long earliestAt = Long.MAX_VALUE;
+
   private int suspensions;
   private volatile boolean closed;
 
@@ -76,7 +82,6 @@ public final class DeadlineWatchdog implements AutoCloseable {
     public void setTo(long agentNanos) {
       lock.lock();
       try {
-        Alarm earliest = earliest();
         if (at == Long.MAX_VALUE && agentNanos != Long.MAX_VALUE) {
           next = first;
           first = this;
@@ -85,7 +90,8 @@ public final class DeadlineWatchdog implements AutoCloseable {
         }
         at = agentNanos;
         firing = false;
-        if (earliest == null || agentNanos < earliest.at) {
+        if (agentNanos < earliestAt) {
+          earliestAt = agentNanos;
           changed.signal();
         }
       } finally {
@@ -179,6 +185,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
       }
       due.at = now.nanos() + PAUSE_AFTER_FAILURE_NANOS;
       due.firing = true;
+      earliestAt = Long.MAX_VALUE; // this thread may stall, so the next change must wake the other
       return due;
     } finally {
       lock.unlock();
@@ -227,6 +234,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
 
   private long sleepNanos(long now) {
     Alarm earliest = earliest();
+    earliestAt = earliest == null ? Long.MAX_VALUE : earliest.at;
     return earliest == null ? MAX_SLEEP_NANOS : Math.min(MAX_SLEEP_NANOS, earliest.at - now);
   }
 

@@ -1,0 +1,65 @@
+package io.baton.agent.internal.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests which agents let the others reconnect first after a leader change. */
+class ReconnectStaggerTest {
+  private static final int MANY = 50_000;
+  private static final int KEEPALIVE_MILLIS = 2_000;
+
+  private final CoreScript script = new CoreScript().joined();
+
+  private void announceLeader(int sessions) {
+    script.core.onLeaderHint(
+        script.now(), new KnownLeader("cluster", 2, "n4:1", 0, List.of(), sessions));
+  }
+
+  private void reportNoLeader() {
+    script.core.onStreamClosed(
+        script.now(),
+        script.stream,
+        new StreamCloseReason.NotLeader(new KnownLeader("cluster", 1, "", 0, List.of(), MANY)));
+  }
+
+  @Test
+  void aStandbyWaitsForAtMostOneKeepaliveInterval() {
+    announceLeader(MANY);
+    script.advance(500);
+    assertThat(script.stream).isEqualTo(1);
+    script.advance(KEEPALIVE_MILLIS - 500);
+    assertThat(script.address).isEqualTo("n4:1");
+  }
+
+  @Test
+  void aStandbyWaitsOnlyOnceWhileNoLeaderIsKnown() {
+    reportNoLeader();
+    assertThat(script.stream).isEqualTo(1);
+    script.advance(KEEPALIVE_MILLIS);
+    reportNoLeader();
+    script.advance(100);
+    assertThat(script.stream).isEqualTo(3);
+  }
+
+  @Test
+  void aStandbyInASmallClusterDoesNotWait() {
+    announceLeader(100);
+    assertThat(script.address).isEqualTo("n4:1");
+  }
+
+  @Test
+  void aHolderDoesNotWait() {
+    script.activate(30);
+    announceLeader(MANY);
+    assertThat(script.address).isEqualTo("n4:1");
+  }
+
+  @Test
+  void aShutdownEndsTheWait() {
+    announceLeader(MANY);
+    script.core.close(script.now());
+    assertThat(script.address).isEqualTo("n4:1");
+  }
+}
