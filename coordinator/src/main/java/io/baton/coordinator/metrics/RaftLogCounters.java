@@ -117,6 +117,11 @@ public final class RaftLogCounters {
     }
 
     @Override
+    public long electionTimeoutExtensionMillis() {
+      return log.electionTimeoutExtensionMillis();
+    }
+
+    @Override
     public OptionalLong committedByLeader() {
       return log.committedByLeader();
     }

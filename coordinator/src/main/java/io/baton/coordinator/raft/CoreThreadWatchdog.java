@@ -17,7 +17,7 @@ final class CoreThreadWatchdog {
 
   private final Executor core;
   private final LongSupplier work;
-  private final long timeoutTicks;
+  private final LongSupplier timeoutTicks;
   private final Runnable onStuck;
   private volatile long lastPingAnswered;
   private long lastPingSent;
@@ -32,7 +32,8 @@ final class CoreThreadWatchdog {
    * @param timeoutTicks the number of ticks to wait for a response to a ping
    * @param onStuck called each time the timeout elapses
    */
-  CoreThreadWatchdog(Executor core, LongSupplier work, long timeoutTicks, Runnable onStuck) {
+  CoreThreadWatchdog(
+      Executor core, LongSupplier work, LongSupplier timeoutTicks, Runnable onStuck) {
     this.core = core;
     this.work = work;
     this.timeoutTicks = timeoutTicks;
@@ -49,7 +50,8 @@ final class CoreThreadWatchdog {
       core.execute(() -> lastPingAnswered = ping);
     } else if (working) {
       ticksWaited = 0;
-    } else if (++ticksWaited % timeoutTicks == 0) {
+    } else if (++ticksWaited >= timeoutTicks.getAsLong()) {
+      ticksWaited = 0;
       onStuck.run();
     }
   }

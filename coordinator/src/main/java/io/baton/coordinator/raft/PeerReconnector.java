@@ -8,12 +8,11 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
- * Resets connections to peers. A reset first closes the old connection, which takes seconds if the
- * peer's host is gone, so each peer is reset on its own thread. Must be called from a single
- * thread.
+ * Runs the checks that reconnect to peers. A check takes seconds if the peer's host is gone, so
+ * each peer is checked on its own thread. Must be called from a single thread.
  */
 final class PeerReconnector implements AutoCloseable {
-  private final Consumer<String> reset;
+  private final Consumer<String> check;
   private final Set<String> inProgress = ConcurrentHashMap.newKeySet();
   private final ExecutorService threads =
       Executors.newCachedThreadPool(DaemonThreads.named("raft-reconnect"));
@@ -21,14 +20,15 @@ final class PeerReconnector implements AutoCloseable {
   /**
    * Creates a reconnector.
    *
-   * @param reset resets the connection to the peer with the given id; may block
+   * @param check tests the connection to the peer with the given id, and replaces it if necessary;
+   *     may block
    */
-  PeerReconnector(Consumer<String> reset) {
-    this.reset = reset;
+  PeerReconnector(Consumer<String> check) {
+    this.check = check;
   }
 
   /**
-   * Starts a reset for each peer and returns immediately. Skips peers whose previous reset is still
+   * Starts a check for each peer and returns immediately. Skips peers whose previous check is still
    * running.
    */
   void reconnect(Collection<String> peers) {
@@ -37,7 +37,7 @@ final class PeerReconnector implements AutoCloseable {
         threads.execute(
             () -> {
               try {
-                reset.accept(peer);
+                check.accept(peer);
               } finally {
                 inProgress.remove(peer);
               }

@@ -48,8 +48,9 @@ final class RaftSettings {
     // Ratis pitfall 17: a leader that lost its majority does not campaign for this long.
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, millis(2_000));
     RaftServerConfigKeys.LeaderElection.setPreVote(p, true);
-    // A new coordinator has only just begun to start up when it is added as a voter.
-    RaftServerConfigKeys.setStagingTimeout(p, millis(10_000));
+    // A new coordinator has only just begun to start up when it is added as a voter, and may be
+    // short of CPU time.
+    RaftServerConfigKeys.setStagingTimeout(p, millis(30_000));
     // Growing from one coordinator to two counts as changing a majority. It is safe, because the
     // existing coordinator takes part in the change.
     RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(p, true);

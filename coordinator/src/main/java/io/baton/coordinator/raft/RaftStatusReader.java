@@ -58,7 +58,7 @@ final class RaftStatusReader {
         .findFirst();
   }
 
-  private static LogStatus.RaftRole role(@Nullable RaftPeerRole role) {
+  static LogStatus.RaftRole role(@Nullable RaftPeerRole role) {
     if (role == null) {
       return LogStatus.RaftRole.UNKNOWN;
     }

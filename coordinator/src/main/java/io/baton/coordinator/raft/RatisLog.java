@@ -83,6 +83,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
       RaftGroupId group,
       RaftServer server,
       RaftServer.Division division,
+      AdaptiveTimeouts timeouts,
       RatisStateMachine machine,
       SnapshotFetcher fetcher,
       RoundProposer proposer,
@@ -158,6 +159,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             .build();
     RaftAddressOverrides.install(server, config.raftAddressOverrides());
     RaftServer.Division division = server.getDivision(group);
+    AdaptiveTimeouts timeouts = AdaptiveTimeouts.install(config.elections(), division);
     RoundProposer proposer =
         new RoundProposer(
             division, round -> core.execute(() -> listener.proposalFailed(round)), faults);
@@ -176,6 +178,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             directory.marker(),
             server,
             division,
+            timeouts,
             () -> machine.work() + completedClientTasks.getAsLong(),
             commitIndexFile,
             snapshotScheduler,
@@ -190,6 +193,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             group,
             server,
             division,
+            timeouts,
             machine,
             fetcher,
             proposer,
@@ -265,6 +269,16 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     return started == null
         ? OptionalLong.empty()
         : RaftStatusReader.committedByLeader(started.division());
+  }
+
+  @Override
+  public long electionTimeoutExtensionMillis() {
+    return timeouts().current().maxMillis() - config.elections().maxMillis();
+  }
+
+  /** Returns the election timeouts in effect. The log must be started. */
+  AdaptiveTimeouts timeouts() {
+    return running().timeouts();
   }
 
   @Override

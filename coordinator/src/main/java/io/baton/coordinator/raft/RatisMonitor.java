@@ -9,9 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.util.LifeCycle;
 
 /**
@@ -20,7 +18,8 @@ import org.apache.ratis.util.LifeCycle;
  *
  * <ul>
  *   <li>It halts the process if Ratis has closed after an error (Ratis pitfall 5).
- *   <li>It resets peer connections while no leader is known (Ratis pitfall 8).
+ *   <li>It keeps the peer connections ready for an election (Ratis pitfall 8).
+ *   <li>It measures the scheduling delay, on which the election timeout depends.
  *   <li>It takes a snapshot when one is due (Ratis pitfall 18).
  *   <li>It copies the vote file when it changes (Ratis pitfall 7), and saves the commit index.
  *   <li>It makes the leader step down if the core thread is stuck.
@@ -31,7 +30,8 @@ import org.apache.ratis.util.LifeCycle;
  */
 final class RatisMonitor implements AutoCloseable {
   private static final long TICK_MILLIS = 100;
-  private static final long RESET_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long LEADERLESS_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long FOLLOWER_CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final RaftServer server;
   private final RaftServer.Division division;
@@ -42,7 +42,8 @@ final class RatisMonitor implements AutoCloseable {
   private final VoteFile voteFile;
   private final CommitIndexFile commitIndexFile;
   private final SnapshotScheduler snapshotScheduler;
-  private final PeerReconnector reconnector = new PeerReconnector(this::resetConnection);
+  private final PeerReconnector reconnector;
+  private final AdaptiveTimeouts timeouts;
   private final ScheduledExecutorService monitorExecutor =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-watch"));
   private final ScheduledExecutorService fileExecutor =
@@ -50,7 +51,9 @@ final class RatisMonitor implements AutoCloseable {
   private final ScheduledExecutorService snapshotExecutor =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-snapshots"));
   private boolean leaderKnown;
-  private long lastResetNanos = System.nanoTime();
+  private long lastCheckNanos;
+  private long checkedConfiguration = Long.MIN_VALUE;
+  private long lastTickNanos;
 
   RatisMonitor(
       RatisLog log,
@@ -58,6 +61,7 @@ final class RatisMonitor implements AutoCloseable {
       DirectoryMarker marker,
       RaftServer server,
       RaftServer.Division division,
+      AdaptiveTimeouts timeouts,
       LongSupplier work,
       CommitIndexFile commitIndexFile,
       SnapshotScheduler snapshotScheduler,
@@ -66,18 +70,24 @@ final class RatisMonitor implements AutoCloseable {
       FaultHandler faults) {
     this.server = server;
     this.division = division;
+    this.timeouts = timeouts;
+    this.reconnector = new PeerReconnector(new RaftConnectionCheck(server, timeouts)::run);
     this.listener = listener;
     this.core = core;
     this.faults = faults;
     this.coreWatchdog =
         new CoreThreadWatchdog(
-            core, work, config.elections().maxMillis() / TICK_MILLIS, () -> onCoreThreadStuck(log));
+            core,
+            work,
+            () -> timeouts.current().maxMillis() / TICK_MILLIS,
+            () -> onCoreThreadStuck(log));
     this.voteFile = new VoteFile(config, marker);
     this.commitIndexFile = commitIndexFile;
     this.snapshotScheduler = snapshotScheduler;
   }
 
   void start() {
+    lastTickNanos = System.nanoTime();
     runPeriodically(monitorExecutor, this::checkRatis);
     runPeriodically(fileExecutor, this::updateFiles);
     runPeriodically(snapshotExecutor, snapshotScheduler::tick);
@@ -110,8 +120,13 @@ final class RatisMonitor implements AutoCloseable {
   }
 
   private void checkRatis() {
+    long now = System.nanoTime();
+    timeouts.recordSchedulingDelay(
+        TimeUnit.NANOSECONDS.toMillis(now - lastTickNanos) - TICK_MILLIS);
+    lastTickNanos = now;
     requireRunning();
     checkLeader();
+    checkConnections(now);
     coreWatchdog.tick();
   }
 
@@ -139,15 +154,8 @@ final class RatisMonitor implements AutoCloseable {
     if (leaderKnown && !known) {
       long term = division.getInfo().getCurrentTerm();
       core.execute(() -> reportNoLeader(term));
-      // Delay the first reset, because the election that starts now needs the connections. Most
-      // elections finish within that delay.
-      lastResetNanos = System.nanoTime();
     }
     leaderKnown = known;
-    if (!known && System.nanoTime() - lastResetNanos >= RESET_INTERVAL_NANOS) {
-      lastResetNanos = System.nanoTime();
-      resetConnections();
-    }
   }
 
   /**
@@ -161,21 +169,24 @@ final class RatisMonitor implements AutoCloseable {
   }
 
   /**
-   * Resets all peer connections. Otherwise, gRPC's reconnect backoff can delay an election by up to
-   * 30 seconds.
+   * Checks the peer connections if that is due. A leader's log appenders reconnect by themselves.
    */
-  private void resetConnections() {
+  private void checkConnections(long now) {
+    long configuration = division.getRaftConf().getLogEntryIndex();
+    boolean due =
+        configuration != checkedConfiguration
+            || now - lastCheckNanos
+                >= (leaderKnown ? FOLLOWER_CHECK_NANOS : LEADERLESS_CHECK_NANOS);
+    if (!due || division.getInfo().isLeader()) {
+      return;
+    }
+    lastCheckNanos = now;
+    checkedConfiguration = configuration;
     reconnector.reconnect(
         division.getRaftConf().getAllPeers().stream()
             .map(peer -> peer.getId().toString())
             .filter(peer -> !peer.equals(division.getId().toString()))
             .toList());
-  }
-
-  private void resetConnection(String peer) {
-    if (server.getServerRpc() instanceof RaftServerRpcWithProxy<?, ?> rpc) {
-      rpc.getProxies().resetProxy(RaftPeerId.valueOf(peer));
-    }
   }
 
   @Override

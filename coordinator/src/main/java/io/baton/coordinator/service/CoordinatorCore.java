@@ -38,7 +38,6 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   private final RoundBatcher rounds;
   private final PendingTakeovers takeovers = new PendingTakeovers(renewalTimes);
   private final LeaderTasks leaderTasks;
-  private final StepDownPolicy stepDown;
   private final GroupViewPublisher views = new GroupViewPublisher();
   private final AgentStreamRegistry streams;
   private final WatchRegistry watches;
@@ -91,7 +90,6 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             settings.rounds(),
             () -> state.cluster().featureLevel());
     this.journalPublisher = new JournalPublisher(ports.log(), ports.journal());
-    this.stepDown = new StepDownPolicy(settings.electionMillisMax());
     this.leaderTasks =
         new LeaderTasks(
             settings,
@@ -210,6 +208,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   }
 
   private void checkStepDown(long now) {
+    StepDownPolicy stepDown =
+        new StepDownPolicy(
+            settings.electionMillisMax() + ports.log().electionTimeoutExtensionMillis());
     boolean recently =
         now - steppedDownNanos < TimeUnit.SECONDS.toNanos(1) && steppedDownNanos != 0;
     if (recently || !stepDown.isStalled(rounds.oldestUnappliedNanos(now))) {

@@ -29,6 +29,14 @@ public interface ReplicatedLog {
         : OptionalLong.of(status.committedIndex());
   }
 
+  /**
+   * Returns by how much the maximum election timeout currently exceeds the configured one, for
+   * example because this coordinator is short of CPU time.
+   */
+  default long electionTimeoutExtensionMillis() {
+    return 0;
+  }
+
   /** Gives up leadership without choosing a successor, and logs the reason. */
   void stepDown(String reason);
 

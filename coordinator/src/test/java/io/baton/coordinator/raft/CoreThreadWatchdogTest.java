@@ -13,7 +13,7 @@ class CoreThreadWatchdogTest {
   private int stuckReports;
   private long applied;
   private final CoreThreadWatchdog watchdog =
-      new CoreThreadWatchdog(core::add, () -> applied, TIMEOUT_TICKS, () -> stuckReports++);
+      new CoreThreadWatchdog(core::add, () -> applied, () -> TIMEOUT_TICKS, () -> stuckReports++);
 
   @Test
   void aResponsiveCoreIsNotReported() {
