@@ -185,6 +185,7 @@ final class CoordinatorServer {
             config.node().id(),
             version,
             settings.safeTtlMillis(),
+            settings.electionMillisMax(),
             mode.isTemporary());
 
     DoctorEndpoint doctor =
@@ -372,7 +373,8 @@ final class CoordinatorServer {
       TimeUnit.MILLISECONDS.sleep(SETTLE_MILLIS);
       log.transferLeadership("shutting down");
       long deadline = System.nanoTime() + TRANSFER_TIMEOUT_NANOS;
-      while (isLeader(log) && !hasNoPeers(log) && System.nanoTime() < deadline) {
+      // Stepping down is not enough: the successor may need this coordinator's vote.
+      while (!hasSuccessor(log) && !hasNoPeers(log) && System.nanoTime() < deadline) {
         TimeUnit.MILLISECONDS.sleep(10);
       }
     } catch (InterruptedException e) {
@@ -382,6 +384,11 @@ final class CoordinatorServer {
 
   private static boolean isLeader(RatisLog log) {
     return log.status().role() == LogStatus.RaftRole.LEADER;
+  }
+
+  private static boolean hasSuccessor(RatisLog log) {
+    LogStatus status = log.status();
+    return status.role() != LogStatus.RaftRole.LEADER && !status.leaderId().isEmpty();
   }
 
   private static boolean hasNoPeers(RatisLog log) {

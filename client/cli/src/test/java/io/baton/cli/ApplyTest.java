@@ -278,6 +278,18 @@ final class ApplyTest {
   }
 
   @Test
+  void theWorstCaseFailoverUsesTheClustersElectionTimeout() throws IOException {
+    coordinator.electionMaxMillis = 2_000;
+    GetGroupResponse stored = GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build();
+    coordinator.replies(stored).replies(stored).replies(updated(3_000)).replies(updated(3_000));
+    String assumptions = "assumptions: drift of 1%, election in 6s (three timeouts of 2s)";
+
+    assertThat(run("group", "describe", "a").out()).contains(assumptions, "= 8.6s");
+    assertThat(run("apply", "-f", file("group: a\nttl: 3s\n")).out())
+        .contains(assumptions, "= 7.8s");
+  }
+
+  @Test
   void replacesAnExistingGroupOnlyAtTheRevisionThatWasRead() throws IOException {
     coordinator
         .replies(GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build())

@@ -117,6 +117,9 @@ final class FakeCoordinator implements AutoCloseable {
   private volatile List<String> features = List.of("whole-specs");
   private boolean frozen;
 
+  /** The maximum election timeout that {@code Hello} reports. */
+  volatile long electionMaxMillis;
+
   /** The revision that {@code Hello} reports until the first request of another kind arrives. */
   volatile long initialRevision = 17;
 
@@ -285,6 +288,7 @@ final class FakeCoordinator implements AutoCloseable {
               .setRevision(
                   requests.stream().allMatch(HelloRequest.class::isInstance) ? initialRevision : 17)
               .addAllFeatures(features)
+              .setElectionMaxMillis(electionMaxMillis)
               .build());
       observer.onCompleted();
     }

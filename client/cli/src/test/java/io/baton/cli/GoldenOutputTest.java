@@ -71,20 +71,20 @@ class GoldenOutputTest {
     Group group = Samples.group().toBuilder().setAgreement(agreement).build();
     Group open = group.toBuilder().setAgreement(agreement.toBuilder().setOpen(true)).build();
 
-    assertThat(GroupText.describe(group)).contains("\nRelies on peers:      a relies on b, c\n");
-    assertThat(GroupText.describe(open))
+    assertThat(GroupText.describe(group, 0)).contains("\nRelies on peers:      a relies on b, c\n");
+    assertThat(GroupText.describe(open, 0))
         .contains("a may still be active while all of b, c agree\n");
   }
 
   @Test
   void aGroupThatIsOnlyObserved() {
-    assertThat(GroupText.describe(Samples.observed(0)))
+    assertThat(GroupText.describe(Samples.observed(0), 0))
         .contains("\nOnly observed:        no lease would have moved\n");
-    assertThat(GroupText.describe(Samples.observed(1)))
+    assertThat(GroupText.describe(Samples.observed(1), 0))
         .contains("a lease would have moved once at 2026-11-21T08:06:45.980Z\n");
-    assertThat(GroupText.describe(Samples.observed(2)))
+    assertThat(GroupText.describe(Samples.observed(2), 0))
         .contains("a lease would have moved 2 times, last at 2026-11-21T08:06:45.980Z\n");
-    assertThat(GroupText.describe(Samples.group())).doesNotContain("Only observed");
+    assertThat(GroupText.describe(Samples.group(), 0)).doesNotContain("Only observed");
   }
 
   @Test

@@ -24,10 +24,10 @@ public final class FailoverTime {
   /** The lease clock's tick. Deadlines are checked once per tick. */
   private static final long TICK_MILLIS = 100;
 
-  /**
-   * Three maximum Ratis election timeouts: one to detect the failure, and two election attempts.
-   */
-  private static final long ELECTION_MILLIS = 3 * 600;
+  /** The election timeouts in a leader change: one to detect the failure, and two attempts. */
+  private static final int ELECTION_TIMEOUTS = 3;
+
+  private static final long DEFAULT_ELECTION_MAX_MILLIS = 600;
 
   /** The duration of a peer's promise: two seconds, plus the drift of a slow clock. */
   private static final long PROMISE_MILLIS = 2_020;
@@ -35,19 +35,16 @@ public final class FailoverTime {
   private static final long MAX_KEEPALIVE_MILLIS = 2_000;
   private static final long RECONNECT_MILLIS = 500;
 
-  private static final String ASSUMPTIONS =
-      "  assumptions (your cluster may differ): drift of "
-          + DRIFT_PERMILLE / 10
-          + "%, election in "
-          + TimeFormats.setting(ELECTION_MILLIS)
-          + " (three timeouts of 600ms)";
-
   private FailoverTime() {}
 
-  /** Returns the calculation as lines of text. */
-  public static List<String> lines(GroupSpec spec) {
+  /**
+   * Returns the calculation as lines of text.
+   *
+   * @param electionMaxMillis the cluster's maximum election timeout, or 0 if it is unknown
+   */
+  public static List<String> lines(GroupSpec spec, long electionMaxMillis) {
     if (spec.getMode() == Mode.MODE_ALL_ACTIVE) {
-      return allActiveLines(spec);
+      return allActiveLines(spec, electionMaxMillis);
     }
     FailoverKind kind = spec.getFailover().getKind();
     if (kind == FailoverKind.FAILOVER_KIND_MANUAL || kind == FailoverKind.FAILOVER_KIND_OBSERVE) {
@@ -62,8 +59,9 @@ public final class FailoverTime {
     long granted = ttl + drift + TICK_MILLIS + delay;
     long promise = promise(spec);
     long active = granted + promise + spec.getPromoteMillis();
+    long election = electionMillis(electionMaxMillis);
     long withLeaderFailure =
-        Math.max(granted, ELECTION_MILLIS + reconnectGraceMillis(spec) + TICK_MILLIS + delay);
+        Math.max(granted, election + reconnectGraceMillis(spec) + TICK_MILLIS + delay);
     return List.of(
         "worst-case failover if the active member crashes"
             + (replicated ? " and a replica is a candidate (add up to position-wait):" : ":"),
@@ -83,22 +81,22 @@ public final class FailoverTime {
             + " lock-delay) = max("
             + TimeFormats.setting(granted)
             + ", "
-            + sum(ELECTION_MILLIS, reconnectGraceMillis(spec), TICK_MILLIS, delay)
+            + sum(election, reconnectGraceMillis(spec), TICK_MILLIS, delay)
             + ") = "
             + TimeFormats.setting(withLeaderFailure),
-        ASSUMPTIONS);
+        assumptions(electionMaxMillis));
   }
 
   /**
    * Returns the calculation for an all-active group. A slot of such a group disappears with its
    * lease, so neither a policy nor an operator moves it to another member.
    */
-  private static List<String> allActiveLines(GroupSpec spec) {
+  private static List<String> allActiveLines(GroupSpec spec, long electionMaxMillis) {
     long ttl = spec.getTtlMillis();
     long drift = ttl * DRIFT_PERMILLE / 1_000;
     long ended = ttl + drift + TICK_MILLIS;
-    long withLeaderFailure =
-        Math.max(ended, ELECTION_MILLIS + reconnectGraceMillis(spec) + TICK_MILLIS);
+    long election = electionMillis(electionMaxMillis);
+    long withLeaderFailure = Math.max(ended, election + reconnectGraceMillis(spec) + TICK_MILLIS);
     return List.of(
         "no failover: every healthy member is active, and a crashed member is not replaced",
         "  lease expiry: ttl + drift + tick = "
@@ -108,10 +106,10 @@ public final class FailoverTime {
         "  if the coordinator leader also fails: max(expiry, election + grace + tick) = max("
             + TimeFormats.setting(ended)
             + ", "
-            + sum(ELECTION_MILLIS, reconnectGraceMillis(spec), TICK_MILLIS)
+            + sum(election, reconnectGraceMillis(spec), TICK_MILLIS)
             + ") = "
             + TimeFormats.setting(withLeaderFailure),
-        ASSUMPTIONS);
+        assumptions(electionMaxMillis));
   }
 
   /**
@@ -132,6 +130,24 @@ public final class FailoverTime {
             ? Math.min(spec.getTtlMillis() / 5, MAX_KEEPALIVE_MILLIS)
             : spec.getKeepaliveMillis();
     return Math.min(spec.getTtlMillis(), 2 * keepalive + RECONNECT_MILLIS);
+  }
+
+  private static long electionMillis(long electionMaxMillis) {
+    return ELECTION_TIMEOUTS
+        * (electionMaxMillis == 0 ? DEFAULT_ELECTION_MAX_MILLIS : electionMaxMillis);
+  }
+
+  private static String assumptions(long electionMaxMillis) {
+    long election = electionMillis(electionMaxMillis);
+    return "  assumptions"
+        + (electionMaxMillis == 0 ? " (your cluster may differ)" : "")
+        + ": drift of "
+        + DRIFT_PERMILLE / 10
+        + "%, election in "
+        + TimeFormats.setting(election)
+        + " (three timeouts of "
+        + TimeFormats.setting(election / ELECTION_TIMEOUTS)
+        + ")";
   }
 
   private static String sum(long... millis) {

@@ -12,7 +12,7 @@ public final class GroupText {
   private GroupText() {}
 
   /** Returns the description, with a trailing line break. */
-  public static String describe(Group group) {
+  public static String describe(Group group, long electionMaxMillis) {
     StringBuilder text = new StringBuilder();
     line(text, "Group", group.getName() + (group.getDeleting() ? "   (being deleted)" : ""));
     line(text, "Spec revision", Long.toString(group.getSpecRevision()));
@@ -49,7 +49,8 @@ public final class GroupText {
         .lines()
         .forEach(each -> text.append("  ").append(each).append('\n'));
     text.append('\n');
-    FailoverTime.lines(group.getSpec()).forEach(each -> text.append(each).append('\n'));
+    FailoverTime.lines(group.getSpec(), electionMaxMillis)
+        .forEach(each -> text.append(each).append('\n'));
     return text.toString();
   }
 

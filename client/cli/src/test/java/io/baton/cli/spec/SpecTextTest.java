@@ -267,7 +267,7 @@ final class SpecTextTest {
             .setFailover(STORED.getFailover().toBuilder().setLockDelayMillis(2_000))
             .build();
 
-    assertThat(FailoverTime.lines(spec))
+    assertThat(FailoverTime.lines(spec, 0))
         .containsExactly(
             "worst-case failover if the active member crashes:",
             "  new lease granted: ttl + drift + tick + lock-delay = 5s + 50ms + 100ms + 2s = 7.15s",
@@ -287,7 +287,7 @@ final class SpecTextTest {
                     .setOnCoordinatorLoss(CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE))
             .build();
 
-    assertThat(FailoverTime.lines(peers))
+    assertThat(FailoverTime.lines(peers, 0))
         .contains(
             "  new member active: granted + peer promise + promote-deadline = 5.15s + 2.02s + 30s ="
                 + " 37.17s");
@@ -301,7 +301,7 @@ final class SpecTextTest {
                 STORED.getFailover().toBuilder().setKind(FailoverKind.FAILOVER_KIND_MANUAL))
             .build();
 
-    assertThat(FailoverTime.lines(manual))
+    assertThat(FailoverTime.lines(manual, 0))
         .containsExactly("worst-case failover: unbounded, until an operator runs baton failover");
   }
 
@@ -316,7 +316,7 @@ final class SpecTextTest {
             .setFailover(STORED.getFailover().toBuilder().setKind(kind).setLockDelayMillis(2_000))
             .build();
 
-    assertThat(FailoverTime.lines(all))
+    assertThat(FailoverTime.lines(all, 0))
         .containsExactly(
             "no failover: every healthy member is active, and a crashed member is not replaced",
             "  lease expiry: ttl + drift + tick = 5s + 50ms + 100ms = 5.15s",

@@ -69,6 +69,7 @@ public final class ClusterClient implements AutoCloseable {
   private final Duration timeout;
   private final Consumer<String> notices;
   private final String client = UUID.randomUUID().toString();
+  private @Nullable HelloResponse lastHello;
   private long sequence;
   private @Nullable Deadline overallDeadline;
 
@@ -191,7 +192,18 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Returns the Hello response of the first coordinator that responds. */
   public HelloResponse hello() {
-    return execute(Kind.LOCAL_READ, stub -> stub.hello(HelloRequest.getDefaultInstance()));
+    HelloResponse hello =
+        execute(Kind.LOCAL_READ, stub -> stub.hello(HelloRequest.getDefaultInstance()));
+    lastHello = hello;
+    return hello;
+  }
+
+  /**
+   * Returns the coordinators' maximum election timeout, or 0 if they are too old to report it.
+   * Sends no request if a command or a Hello request has been sent before.
+   */
+  public long electionMaxMillis() {
+    return (lastHello == null ? hello() : lastHello).getElectionMaxMillis();
   }
 
   /**

@@ -61,6 +61,11 @@ public final class GroupStore {
     return all;
   }
 
+  /** See {@link ClusterClient#electionMaxMillis}. */
+  public long electionMaxMillis() {
+    return cluster.electionMaxMillis();
+  }
+
   /** Determines whether {@code apply} changes anything. */
   public enum Mode {
     /**

@@ -65,6 +65,7 @@ public final class ClusterQueries {
         .setClusterName(identity.clusterName())
         .setCoordinatorId(identity.coordinatorId())
         .setVersion(identity.version())
+        .setElectionMaxMillis(identity.electionMaxMillis())
         .setProtocolMin(AgentMessageCodec.PROTOCOL)
         .setProtocolMax(AgentMessageCodec.PROTOCOL)
         .addFeatures(REPLACE_SPEC_FEATURE)

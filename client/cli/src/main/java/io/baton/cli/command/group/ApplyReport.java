@@ -138,7 +138,8 @@ final class ApplyReport {
         change.diff().forEach(line -> lines.add("  " + line));
       }
       if (single && !change.isEmpty()) {
-        FailoverTime.lines(change.result().getAfter()).forEach(line -> lines.add("  " + line));
+        FailoverTime.lines(change.result().getAfter(), store.electionMaxMillis())
+            .forEach(line -> lines.add("  " + line));
       }
     }
     if (!single) {

@@ -44,7 +44,8 @@ public final class GroupCreateCommand extends ClusterSubcommand {
             .setSpec(wanted)
             .build();
     CreateGroupResponse response = context.operator(cluster).groups().create(request);
-    context.print(response, () -> GroupText.describe(response.getGroup()));
+    context.print(
+        response, () -> GroupText.describe(response.getGroup(), cluster.electionMaxMillis()));
     context.printWarnings(response.getGroup());
     return ExitCode.OK;
   }

@@ -59,7 +59,8 @@ public final class GroupSetCommand extends ClusterSubcommand {
     // GroupAdmin.update would repeat the feature level check, which must precede the read above.
     UpdateGroupResponse response =
         cluster.command((stub, id) -> stub.updateGroup(request.toBuilder().setId(id).build()));
-    context.print(response, () -> GroupText.describe(response.getGroup()));
+    context.print(
+        response, () -> GroupText.describe(response.getGroup(), cluster.electionMaxMillis()));
     if (spec.ttl.toMillis() < oldTtlMillis) {
       context.notice(
           "no lease expires under the new TTL until the old TTL ("
