@@ -4,6 +4,7 @@ import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.CpuShare;
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.jepsen.trials.Experiment;
 import io.baton.jepsen.trials.TrialLog;
 import java.io.IOException;
@@ -20,23 +21,29 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Tests elections while each coordinator is limited to a fifth of a core. A trial starts all
- * coordinators, waits for a leader, and kills it. The other coordinators are killed before the next
- * trial.
+ * Tests elections while each coordinator is limited to a fifth of a core, and with TLS to a
+ * twentieth. A trial starts all coordinators, waits for a leader, and kills it. The other
+ * coordinators are killed before the next trial.
  *
- * <p>A stable leader must be elected after two coordinators are reachable, since no election is
- * possible before that, and again after the leader is killed. The baseline for both times is the
- * startup time of the coordinators under the same limit.
+ * <p>A leader that then stays for ten seconds must be elected after two coordinators are reachable,
+ * since no election is possible before that, and again after the leader is killed. The baseline for
+ * both times is the startup time of the coordinators under the same limit.
  */
 public final class CpuStarvationTrial {
-  private static final int PERCENT = 20;
+  private static final int PLAINTEXT_PERCENT = 20;
+  private static final int TLS_PERCENT = 5;
+
+  /** A TLS trial takes minutes, so one is run for this many plaintext trials. */
+  private static final int TRIALS_PER_TLS_TRIAL = 10;
+
   private static final int COORDINATORS = 3;
 
   /** The bound for an election, as a multiple of the time until two coordinators are reachable. */
   private static final int MAX_STARTUPS = 3;
 
-  private static final long STABLE_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final long STABLE_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(6);
   private static final int EXIT_SKIPPED = 77;
 
   /**
@@ -61,34 +68,66 @@ public final class CpuStarvationTrial {
   public static Experiment experiment() {
     return (options, out) -> {
       TrialLog log = new TrialLog(out);
-      List<CpuShare> shares = new ArrayList<>();
-      try {
-        for (int i = 0; i < COORDINATORS; i++) {
-          Optional<CpuShare> share = CpuShare.of(PERCENT);
-          if (share.isEmpty()) {
-            out.println("skipped: \"starved\" needs root and the cgroup CPU controller");
-            return EXIT_SKIPPED;
-          }
-          shares.add(share.get());
-        }
-        try (LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(COORDINATORS))) {
-          CpuStarvationTrial starved = new CpuStarvationTrial(log, shares, cluster);
-          for (int i = 1; i <= options.trials(); i++) {
-            starved.run(i);
-          }
-          if (log.violationCount() > 0) {
-            cluster.keepFiles();
-            out.println("logs are in " + cluster.directory());
-          }
-        }
-      } finally {
-        shares.forEach(CpuShare::close);
+      int tlsTrials = 1 + (options.trials() - 1) / TRIALS_PER_TLS_TRIAL;
+      if (!runLimited(options.trials(), false, log) || !runLimited(tlsTrials, true, log)) {
+        out.println("skipped: \"starved\" needs root and the cgroup CPU controller");
+        return EXIT_SKIPPED;
       }
       return log.finish("starved");
     };
   }
 
-  private void run(int trial) throws InterruptedException {
+  /** Runs the trials of one variant. Returns false if the CPU time cannot be limited. */
+  private static boolean runLimited(int trials, boolean tls, TrialLog log)
+      throws InterruptedException {
+    List<CpuShare> shares = new ArrayList<>();
+    try {
+      for (int i = 0; i < COORDINATORS; i++) {
+        Optional<CpuShare> share = CpuShare.of(tls ? TLS_PERCENT : PLAINTEXT_PERCENT);
+        if (share.isEmpty()) {
+          return false;
+        }
+        shares.add(share.get());
+      }
+      runTrials(trials, tls, log, shares);
+      return true;
+    } finally {
+      shares.forEach(CpuShare::close);
+    }
+  }
+
+  private static void runTrials(int trials, boolean tls, TrialLog log, List<CpuShare> shares)
+      throws InterruptedException {
+    try (LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(COORDINATORS))) {
+      if (tls) {
+        requireTls(cluster);
+      }
+      CpuStarvationTrial starved = new CpuStarvationTrial(log, shares, cluster);
+      try {
+        for (int i = 1; i <= trials; i++) {
+          starved.run((tls ? "TLS" : "plaintext") + " trial " + i);
+        }
+      } catch (IllegalStateException timeout) {
+        log.recordViolation("%s", timeout.getMessage());
+      }
+      if (log.violationCount() > 0) {
+        cluster.keepFiles();
+        log.print("logs are in %s", cluster.directory());
+      }
+    }
+  }
+
+  private static void requireTls(LocalCluster cluster) throws InterruptedException {
+    OperatorShell shell = OperatorShell.of(cluster);
+    shell.run("baton certs init");
+    for (int i = 0; i < COORDINATORS; i++) {
+      String name = "coordinator-" + cluster.id(i);
+      shell.run("baton certs issue " + name + " --host 127.0.0.1");
+      cluster.configure(i, OperatorShell.tlsFlags(cluster.directory().resolve(name), "require"));
+    }
+  }
+
+  private void run(String trial) throws InterruptedException {
     for (int i = 0; i < COORDINATORS; i++) {
       if (cluster.isRunning(i)) {
         cluster.kill9(i);
@@ -100,7 +139,7 @@ public final class CpuStarvationTrial {
       cluster.start(i);
       shares.get(i).addProcess(cluster.pid(i));
     }
-    Await.until("two coordinators to be reachable", TIMEOUT, () -> reachable() >= 2);
+    Await.until("two coordinators to be reachable", START_TIMEOUT, () -> reachable() >= 2);
     long reached = System.nanoTime();
     Leadership first = awaitStableLeader(before);
     double elected = seconds(reached, first.sinceNanos());
@@ -111,7 +150,7 @@ public final class CpuStarvationTrial {
     double replaced = seconds(killed, second.sinceNanos());
 
     log.print(
-        "trial %d: leader elected %.1f s after two coordinators were reachable (%.1f s after the"
+        "%s: leader elected %.1f s after two coordinators were reachable (%.1f s after the"
             + " start, %d terms later), next leader %.1f s after the kill (%d terms later)",
         trial,
         elected,
@@ -122,7 +161,7 @@ public final class CpuStarvationTrial {
     double maxSeconds = MAX_STARTUPS * seconds(started, reached);
     if (Math.max(elected, replaced) > maxSeconds) {
       log.recordViolation(
-          "trial %d: no leader for more than %.1f s, which is %d times the startup time",
+          "%s: no leader for more than %.1f s, which is %d times the startup time",
           trial, maxSeconds, MAX_STARTUPS);
     }
   }
@@ -153,7 +192,7 @@ public final class CpuStarvationTrial {
   private Leadership awaitStableLeader(long before) throws InterruptedException {
     Leadership[] last = {currentLeadership()};
     return Await.value(
-        "a stable leader; the logs are in " + cluster.directory(),
+        "a stable leader",
         TIMEOUT,
         () -> {
           Leadership now = currentLeadership();

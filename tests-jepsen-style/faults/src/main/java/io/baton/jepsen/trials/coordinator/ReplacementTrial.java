@@ -43,6 +43,10 @@ public final class ReplacementTrial implements Experiment {
               writes);
         }
       }
+      if (log.violationCount() > 0) {
+        cluster.keepFiles();
+        out.println("logs are in " + cluster.directory());
+      }
     }
     return log.finish("replaced");
   }
