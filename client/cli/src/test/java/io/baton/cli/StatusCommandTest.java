@@ -38,6 +38,14 @@ final class StatusCommandTest {
   }
 
   @Test
+  void aLimitedAccountIsToldWhichGroupsItSees() {
+    GetStatusResponse.Builder status = status(healthy("orders")).addLimitedToGroups("ord*");
+
+    assertThat(run("status", status).out()).contains("limited to the groups ord*");
+    assertThat(run("status cart", status).err()).contains("\"cart\"; this account is limited");
+  }
+
+  @Test
   void aCheckOfOneGroupIgnoresOtherGroups() {
     GetStatusResponse.Builder status = status(healthy("orders"), down("cart"));
 

@@ -13,11 +13,13 @@ import io.baton.proto.v1.Account;
 import io.baton.proto.v1.Lease;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests real agents that create their group in a real coordinator. */
 @Timeout(120)
+@Tag("long")
 final class CreateGroupOnJoinTest {
   @AutoClose
   private final InProcessCluster cluster =

@@ -39,6 +39,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -132,6 +133,7 @@ final class GroupLimitedAccessTest extends SecuredApiFixture {
     }
   }
 
+  @Tag("long")
   @Test
   void openWatchesFollowAChangeOfTheAccount() {
     var watches = WatchServiceGrpc.newBlockingStub(team);

@@ -16,6 +16,7 @@ import io.baton.operator.internal.DrainProgress;
 import io.baton.operator.internal.ReleaseDescriptions;
 import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.DrainRequest;
+import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import java.time.Duration;
 import java.util.List;
@@ -96,12 +97,17 @@ public final class DrainCommand extends ClusterSubcommand {
       return ExitCode.OK;
     }
     HostDrainCheck check = new HostDrainCheck(context, cluster, skipHostCheck);
-    if (target.isHost()) {
-      target.useHost(check.before(target.host), request, context);
-    }
+
     ZoneDrainCheck zoneCheck = new ZoneDrainCheck(context, operator, skipZoneCheck);
-    if (target.isZone()) {
-      zoneCheck.before(target.zone);
+    try {
+      if (target.isHost()) {
+        target.useHost(check.before(target.host), request, context);
+      }
+      if (target.isZone()) {
+        zoneCheck.before(target.zone);
+      }
+    } catch (CommandFailure failure) {
+      throw failure.code() == ExitCode.PRECONDITION ? explainIfLimited(cluster, failure) : failure;
     }
     DrainRequest drainRequest = request.build();
     Drain drain = force ? operator.forceDrain(drainRequest) : operator.drain(drainRequest);
@@ -124,6 +130,24 @@ public final class DrainCommand extends ClusterSubcommand {
     }
     report(drain, stops);
     return ExitCode.OK;
+  }
+
+  /** An account that is limited to groups sees too few members to verify a host or a zone. */
+  private static CommandFailure explainIfLimited(ClusterClient cluster, CommandFailure unverified) {
+    GetStatusRequest request = GetStatusRequest.newBuilder().setWithoutGroups(true).build();
+    List<String> groups;
+    try {
+      groups = cluster.read(false, stub -> stub.getStatus(request)).getLimitedToGroupsList();
+    } catch (CommandFailure unknown) {
+      return unverified;
+    }
+    return groups.isEmpty()
+        ? unverified
+        : new CommandFailure(
+            ExitCode.PERMISSION,
+            "cannot drain a host or a zone: this account is limited to the groups "
+                + String.join(", ", groups)
+                + "; use: baton drain GROUP MEMBER");
   }
 
   private void validateOptions() {

@@ -109,9 +109,8 @@ public final class StatusCommand extends ClusterSubcommand {
       String limit =
           status.getLimitedToGroupsCount() == 0
               ? ""
-              : " among this account's groups ("
-                  + String.join(", ", status.getLimitedToGroupsList())
-                  + ")";
+              : "; this account is limited to the groups "
+                  + String.join(", ", status.getLimitedToGroupsList());
       throw new CommandFailure(
           ExitCode.NOT_FOUND, "there is no group " + group + limit + "; see: baton groups");
     }
