@@ -3,6 +3,7 @@ package io.baton.coordinator.rpc;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.InvalidRequestException;
 import io.baton.coordinator.rpc.codec.RequestCodec;
+import io.baton.coordinator.rpc.codec.SettingFields;
 import io.baton.coordinator.rpc.codec.SpecCodec;
 import io.baton.coordinator.rpc.codec.SpecWarnings;
 import io.baton.coordinator.service.CoordinatorApi;
@@ -124,8 +125,12 @@ final class GroupBatchUpdate {
     }
   }
 
-  private static GroupSpec decode(GroupToApply requested, @Nullable GroupInfo before) {
+  private GroupSpec decode(GroupToApply requested, @Nullable GroupInfo before) {
     FieldValidation.name("name", requested.getName());
+    if (before != null && !before.deleting()) {
+      SettingFields.requireNoneDropped(
+          requested.getSpec(), before.spec(), request.getClientLevel());
+    }
     GroupSpec base =
         before == null
             ? GroupSpec.DEFAULT

@@ -3,10 +3,13 @@ package io.baton.coordinator.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.service.RequestFailure;
+import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.AppliedGroup;
 import io.baton.proto.v1.ApplyGroupsRequest;
+import io.baton.proto.v1.CrossZoneFailover;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.GroupToApply;
@@ -25,6 +28,32 @@ class GroupBatchUpdateTest extends AdminTest {
         .setId(id().setSequence(sequence))
         .addAllGroups(List.of(groups))
         .build();
+  }
+
+  @Test
+  void anOlderClientCannotResetASettingThatItDoesNotKnow() {
+    api.apply(CommandRequest.of(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0")));
+    admin.createGroup(
+        create("sited")
+            .setSpec(
+                GroupSpec.newBuilder()
+                    .setCrossZoneFailover(CrossZoneFailover.CROSS_ZONE_FAILOVER_MANUAL))
+            .build());
+    ApplyGroupsRequest.Builder reset =
+        ApplyGroupsRequest.newBuilder()
+            .setId(id())
+            .setValidateOnly(true)
+            .addGroups(GroupToApply.newBuilder().setName("sited"));
+
+    assertThat(admin.applyGroups(reset.build()).toString())
+        .contains("spec.cross_zone_failover", "upgrade the client");
+    assertThat(
+            admin
+                .applyGroups(reset.setClientLevel(FeatureLevel.THIRD).build())
+                .getGroups(0)
+                .getAfter()
+                .getCrossZoneFailover())
+        .isEqualTo(CrossZoneFailover.CROSS_ZONE_FAILOVER_AUTOMATIC);
   }
 
   @Test

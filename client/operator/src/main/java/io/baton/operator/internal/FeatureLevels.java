@@ -19,6 +19,9 @@ import java.util.function.Supplier;
 public record FeatureLevels(int current, int latest) {
   private static final int RELEASE_REQUESTS = 3;
 
+  /** The highest feature level whose group settings this client knows. */
+  static final int KNOWN = 3;
+
   static FeatureLevels of(ClusterClient cluster) {
     GetStatusRequest request = GetStatusRequest.newBuilder().setWithoutGroups(true).build();
     GetStatusResponse status = cluster.read(false, stub -> stub.getStatus(request));

@@ -118,6 +118,7 @@ public final class GroupStore {
         ApplyGroupsRequest.newBuilder()
             .setActor(actor)
             .addAllGroups(batch)
+            .setClientLevel(FeatureLevels.KNOWN)
             .setValidateOnly(mode == Mode.TRY)
             .build();
     try {

@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc.codec;
 
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.Collections;
@@ -9,7 +10,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /** Converts each {@link GroupSetting} to and from the protobuf field of the same name. */
-final class SettingFields {
+public final class SettingFields {
   /**
    * The field descriptors, cached because a lookup by name costs more than reading or setting the
    * field.
@@ -45,6 +46,22 @@ final class SettingFields {
       }
     }
     return settings;
+  }
+
+  /**
+   * Rejects a complete spec that omits a setting which the group uses and the client cannot know.
+   * Exporting and applying a group with an older CLI would otherwise remove restrictions unnoticed.
+   */
+  public static void requireNoneDropped(
+      io.baton.proto.v1.GroupSpec wire, GroupSpec current, int clientLevel) {
+    for (GroupSetting setting : current.settings().keySet()) {
+      if (setting.level() > Math.max(FeatureLevel.SECOND, clientLevel)
+          && !wire.hasField(field(setting))) {
+        throw InvalidRequestException.field(
+            "spec." + setting.field(),
+            "is set in the group, and this client is too old to keep it; upgrade the client");
+      }
+    }
   }
 
   private static boolean isUnspecified(Object value) {

@@ -132,7 +132,8 @@ public enum GroupSetting {
     return modes.contains(mode);
   }
 
-  int level() {
+  /** Returns the lowest feature level at which this setting may be used. */
+  public int level() {
     return level;
   }
 
