@@ -47,6 +47,10 @@ on-coordinator-loss: stop   # The behavior of an active member whose lease no co
                             #   hold-if-fenced: it stays active. Use this only if the resource rejects older epochs.
                             #   hold-if-peers-agree: it stays active while all its peers promise not to become active.
                             #     Every member needs a peer port.
+cross-zone-failover: automatic # Who moves a slot to another zone. Not for all-active groups. Requires feature level 3.
+                            #   automatic: zones do not restrict where a slot moves.
+                            #   manual: a slot stays in the zone of its last holder, or at first in the first of `zones`.
+                            #     Only `baton failover`, `baton switchover` and `baton drain --zone` move it out.
 
 # Replicated data. Only for active-passive groups. Requires feature level 3. The durations range from 100ms to 24h.
 replication: none           # How the members replicate their data.

@@ -368,3 +368,14 @@ tests:
         exp_samples:
           - {labels: '{alertname="BatonNoInSyncStandby", group="alone"}', value: 1}
           - {labels: '{alertname="BatonStandbyNotFollowing", group="stalled"}', value: 1}
+
+  - name: a lasting wait to cross zones fires an alert, and a quick restart does not
+    interval: 15s
+    input_series:
+      - {series: 'baton_group_cross_zone_waits{group="lost"}', values: 1x12}
+      - {series: 'baton_group_cross_zone_waits{group="restarted"}', values: 0x7 1 0x3}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="BatonCrossZoneFailoverNeeded", group="lost"}', value: 1}

@@ -156,6 +156,14 @@ groups:
           summary: "Group {{ $labels.group }} has exceeded its flap budget. Automatic failover is suspended until an operator acknowledges it."
           action: "Find out why the members are failing, then run: baton ack {{ $labels.group }}"
 
+      - alert: BatonCrossZoneFailoverNeeded
+        expr: max by (cluster, group) (baton_group_cross_zone_waits) > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "Group {{ $labels.group }} has no candidate in its zone, and only an operator may move it to another zone."
+          action: "Restore a member in that zone, or cross zones with baton failover or baton drain --zone. For the exact command, run: baton status {{ $labels.group }}"
+
       - alert: BatonPausedTooLong
         # max_over_time bridges the gap in the series during a leader change, which would reset the four-hour timer.
         expr: max by (cluster, group) (max_over_time(baton_group_paused[2m])) == 1
