@@ -8,7 +8,9 @@ import io.baton.agent.lock.HeldLock;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.CreateGroupRequest;
+import io.baton.proto.v1.CrossZoneFailover;
 import io.baton.proto.v1.DeleteGroupRequest;
+import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Lease;
@@ -104,6 +106,19 @@ final class GroupAdminTest {
           ExitCode.PRECONDITION,
           "cannot set on-demote-deadline",
           () -> oldGroups.update("pay", aborts));
+      assertFails(
+          ExitCode.PRECONDITION,
+          "cannot set cross-zone-failover",
+          () ->
+              oldGroups.update(
+                  "pay",
+                  GroupSpec.newBuilder()
+                      .setCrossZoneFailover(CrossZoneFailover.CROSS_ZONE_FAILOVER_MANUAL)
+                      .build()));
+      assertFails(
+          ExitCode.PRECONDITION,
+          "cannot drain a zone",
+          () -> old.connect().drain(DrainRequest.newBuilder().setZone("east").build()));
     }
   }
 

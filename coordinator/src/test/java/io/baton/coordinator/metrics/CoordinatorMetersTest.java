@@ -16,6 +16,7 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.storage.RocksStore;
 import java.io.IOException;
@@ -66,6 +67,22 @@ class CoordinatorMetersTest {
     node.accept(new LeaderCommand.Expire(session, group, renewal, spec, 5_100));
     node.millis += 300;
     node.start(group, 0);
+  }
+
+  @Test
+  void aSlotThatMustCrossZonesIsCounted() {
+    node.becomeLeader(1);
+    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
+    node.accept(
+        new GroupCommand.CreateGroup(
+            "db", GroupSpec.DEFAULT.withSettings(Map.of(GroupSetting.CROSS_ZONE_FAILOVER, 2L))));
+    node.join("db", "a", MemberReadiness.READY);
+    node.join("db", "b", MemberReadiness.READY);
+    assertThat(node.scrape()).containsEntry("baton_group_cross_zone_waits{group=db}", 0.0);
+
+    node.accept(new OperatorCommand.DrainMember("db", "a", true));
+
+    assertThat(node.scrape()).containsEntry("baton_group_cross_zone_waits{group=db}", 1.0);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -77,6 +78,37 @@ final class StateRestorerTest {
     old.accept(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
 
     assertThat(StateRestorer.seed(old.state()).cluster().featureLevel()).isEqualTo(level);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRestoredZoneMayBeOutdatedSoItsSlotWaitsForAnOperator(boolean evacuate) {
+    old.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
+    old.create(
+        "orders",
+        SpecWords.spec(new ScenarioWords("set.CROSS_ZONE_FAILOVER=2"), GroupSpec.DEFAULT));
+    joinInZone(old, "west");
+    old.accept(new OperatorCommand.DrainZone("north", true));
+    StateFixture cluster = new StateFixture(StateRestorer.seed(old.state()));
+    cluster.accept(new ClusterCommand.Restore("c", NOW, List.of()));
+    joinInZone(cluster, "east");
+    joinInZone(cluster, "west");
+    endAllDelays(cluster);
+    assertThat(cluster.holder("orders")).isEmpty();
+    assertThat(cluster.state().zoneDrains()).containsOnlyKeys("north");
+
+    cluster.accept(
+        evacuate
+            ? new OperatorCommand.DrainZone("west", true)
+            : new OperatorCommand.Failover("orders", 0, "", false));
+
+    assertThat(cluster.holder("orders")).isEqualTo(evacuate ? "east-1" : "west-1");
+  }
+
+  private static void joinInZone(StateFixture cluster, String zone) {
+    cluster.join(
+        JoinBuilder.of(cluster.open(zone), "orders", zone + "-1")
+            .on(new MemberLocation("", zone, 1, "")));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.baton.cli.rebalance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.proto.v1.CrossZoneFailover;
 import io.baton.proto.v1.Failback;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Lease;
@@ -14,6 +15,23 @@ import org.junit.jupiter.api.Test;
 
 final class RebalancePlanTest {
   private static final Move FIRST = new Move("g0", 0, "a", "b");
+
+  @Test
+  void aGroupWithManualCrossZoneFailoverMovesOnlyWithinItsZone() {
+    // Only a and d share a zone.
+    GetStatusResponse.Builder status = Clusters.of("abcd", "abcd", "abcd", "abcd");
+    status
+        .getGroupsBuilderList()
+        .forEach(
+            group ->
+                group
+                    .getSpecBuilder()
+                    .setCrossZoneFailover(CrossZoneFailover.CROSS_ZONE_FAILOVER_MANUAL));
+
+    assertThat(RebalancePlan.of(status.build(), Set.of()).moves())
+        .extracting(Move::to)
+        .containsExactly("d", "d");
+  }
 
   @Test
   void passesLoadAlongMembersThatShareOnlySomeGroups() {

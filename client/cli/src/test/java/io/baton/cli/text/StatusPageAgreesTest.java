@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.ui.GroupProblems;
 import io.baton.coordinator.ui.Problem;
 import io.baton.proto.v1.Agreement;
+import io.baton.proto.v1.CrossZoneWait;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
@@ -47,6 +48,7 @@ final class StatusPageAgreesTest {
           group -> group.setPaused(Noted.getDefaultInstance()),
           group -> group.setFlappingSinceRevision(3),
           group -> group.addDrained("m9"),
+          group -> group.addCrossZoneWaits(CrossZoneWait.newBuilder().setZone("east")),
           group -> group.getReplicationBuilder().setMode(Replication.REPLICATION_SYNCHRONOUS),
           group -> group.addWarnings("its TTL is short"),
           group -> group.setAgreement(Agreement.newBuilder().setOpen(true)),

@@ -44,6 +44,7 @@ public final class GroupRules {
 
   private @Nullable Boolean isGathering;
   private @Nullable Boolean hasCandidate;
+  private @Nullable Boolean hasLastResort;
   private @Nullable List<Lease> releasingLeases;
 
   public GroupRules(ClusterState state, Group group) {
@@ -326,8 +327,15 @@ public final class GroupRules {
 
   /** Returns whether only members in other zones could get the slot, even as a last resort. */
   private boolean mustCrossZones(Slot slot) {
-    return hasCandidatesOnlyElsewhere(slot)
-        && new Placement(forSlot(slot), 1).chooseIgnoringBlocks(slot).chosen() == null;
+    return hasCandidatesOnlyElsewhere(slot) && !forSlot(slot).hasLastResort(slot);
+  }
+
+  /** The slots of a sharded group, of which there may be thousands, all have the same result. */
+  private boolean hasLastResort(Slot slot) {
+    if (hasLastResort == null || !spec.mode().isSharded()) {
+      hasLastResort = new Placement(this, 1).chooseIgnoringBlocks(slot).chosen() != null;
+    }
+    return hasLastResort;
   }
 
   /**
