@@ -82,7 +82,6 @@ final class CoordinatorRejoin {
     retry(
         "resume on the old disk of " + id,
         () -> registered.contains(directory) || hasApplied(applied));
-    note("the old disk of " + id + (hasApplied(applied) ? " resumed" : " did not resume"));
     disk.exchange();
   }
 

@@ -9,6 +9,10 @@ import io.baton.jepsen.trials.ReplicaComparison;
 import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TrialLog;
 import io.baton.operator.internal.CommandFailure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +70,7 @@ public final class DiskLossTrial {
     rejoinByCommand();
     oldDiskCompletesNoMajority();
     leaderRejoinsAutomatically();
+    learnerLosesItsDisk();
     twoLostDisksNeedRecovery();
   }
 
@@ -125,18 +130,24 @@ public final class DiskLossTrial {
     long start = System.nanoTime();
     cluster.configure(0, List.of("--node.auto-rejoin=true"));
     cluster.start(0);
-    createGroups("during-rejoin");
-    try (RetryingAdminClient admin = new RetryingAdminClient(cluster.endpoints())) {
-      Await.value(
-          "the second rejoin of n1",
-          TIMEOUT,
-          Duration.ofMillis(200),
-          () ->
-              admin.events(0).stream()
-                  .filter(e -> e.getDetailsOrDefault("generation", "").equals("2"))
-                  .findAny());
-    }
+    awaitRegistrationWhileWriting(0);
     log.print("the leader n1 was wiped, and rejoined by itself in %.1f s", secondsSince(start));
+    checkReplicas();
+  }
+
+  /** A busy leader must give up on a learner that is gone, or no later disk could rejoin. */
+  private void learnerLosesItsDisk() throws InterruptedException {
+    makeLeader(0);
+    cluster.kill9(1);
+    shell.run("rm -r n2");
+    startEmpty(1, true);
+    Await.until("n2 to be admitted", TIMEOUT, () -> marker(1).contains("phase=MEMBER"));
+    cluster.kill9(1);
+    shell.run("rm -r n2");
+    long start = System.nanoTime();
+    cluster.start(1);
+    awaitRegistrationWhileWriting(1);
+    log.print("n2 was wiped again during its rejoin, and rejoined in %.1f s", secondsSince(start));
     checkReplicas();
   }
 
@@ -161,6 +172,33 @@ public final class DiskLossTrial {
     createGroups("recovered");
     log.print("after baton recover, the cluster serves again");
     checkReplicas();
+  }
+
+  private void awaitRegistrationWhileWriting(int index) throws InterruptedException {
+    try (RetryingAdminClient admin = new RetryingAdminClient(cluster.endpoints())) {
+      Await.value(
+          cluster.id(index) + " to rejoin by itself",
+          TIMEOUT,
+          Duration.ofMillis(100),
+          () -> {
+            String group = "during-rejoin-" + acknowledged.size();
+            acknowledged.put(group, admin.create(group, 5_000));
+            return admin.events(0).stream()
+                .filter(event -> event.getType().equals("COORDINATOR_REGISTERED"))
+                .filter(event -> marker(index).contains(event.getDetailsOrThrow("directory")))
+                .findAny();
+          });
+    }
+  }
+
+  /** Returns the text of a data directory's marker, or an empty string if it has none yet. */
+  private String marker(int index) {
+    Path file = cluster.dataDirectory(index).resolve("baton.marker");
+    try {
+      return Files.exists(file) ? Files.readString(file) : "";
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private void makeLeader(int index) throws InterruptedException {

@@ -56,7 +56,11 @@ final class LevelRaiseStep {
     report.check(
         "status reports that the feature level can be raised",
         before.has("possible_level") ? List.of() : List.of(before.toString()));
+    RejoinStep rejoin =
+        new RejoinStep(cluster, cluster.awaitLeader(TrialCluster.TIMEOUT), current, report);
+    rejoin.wipeAndCheckRefused();
     var unused = runCli("cluster raise-level --reason upgraded");
+    rejoin.checkRejoins();
     int level = status().get("featureLevel").getAsInt();
     report.check(
         "the cluster is at level " + FeatureLevel.LATEST,

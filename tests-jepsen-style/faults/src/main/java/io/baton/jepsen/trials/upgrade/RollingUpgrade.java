@@ -119,7 +119,6 @@ final class RollingUpgrade {
       LevelRaiseStep.run(trialCluster, old, current, report);
       job.checkRuns();
       MixedHandovers.run(trialCluster, downgraded, old, current, report);
-      RejoinStep.run(trialCluster, old, current, report);
       job.checkRecordSurvivesRestart();
     }
     // This comes last, because it leaves a group without an active member.
