@@ -24,6 +24,8 @@ final class EagerCommitAppender extends GrpcLogAppender {
    */
   private static final long PIGGYBACK_MILLIS = 2;
 
+  private static final long SILENT_LEARNER_MILLIS = 1_000;
+
   private final Wakeup wakeup = new Wakeup();
 
   /** The highest commit index that has been sent to the follower. */
@@ -71,8 +73,21 @@ final class EagerCommitAppender extends GrpcLogAppender {
    */
   @Override
   public void notifyLogAppender() {
+    checkSilentLearner();
     if (shouldSendAppendEntries() || needsCommitHeartbeat()) {
       wakeup.signal();
+    }
+  }
+
+  /**
+   * Makes Ratis check the staging timeout. By itself, Ratis does so only if the leader is idle or
+   * the learner responds, so a learner that is gone would block all later membership changes.
+   */
+  private void checkSilentLearner() {
+    if (getLeaderState().isFollowerBootstrapping(getFollower())
+        && getFollower().getLastRpcResponseTime().elapsedTimeMs() > SILENT_LEARNER_MILLIS) {
+      // Despite its name, this records no progress. For a learner, it only queues the check.
+      getLeaderState().onFollowerSuccessAppendEntries(getFollower());
     }
   }
 
