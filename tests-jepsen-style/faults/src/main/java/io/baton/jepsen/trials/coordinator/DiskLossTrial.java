@@ -54,7 +54,7 @@ public final class DiskLossTrial {
         try {
           new DiskLossTrial(cluster, log).run();
         } catch (IllegalStateException | CommandFailure failure) {
-          log.recordViolation("%s", failure.getMessage());
+          log.recordViolation("%s", String.valueOf(failure.getMessage()));
         }
         if (log.violationCount() > 0) {
           cluster.keepFiles();
