@@ -122,6 +122,11 @@ public final class RaftLogCounters {
     }
 
     @Override
+    public boolean isCpuContended() {
+      return log.isCpuContended();
+    }
+
+    @Override
     public OptionalLong committedByLeader() {
       return log.committedByLeader();
     }

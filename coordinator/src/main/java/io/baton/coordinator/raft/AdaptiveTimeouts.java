@@ -32,6 +32,8 @@ final class AdaptiveTimeouts implements DivisionProperties {
   /** While this flag is set, Ratis uses its shorter timeout for the first election instead. */
   private final AtomicBoolean firstElection;
 
+  private boolean shortageLogged;
+
   private AdaptiveTimeouts(Elections configured, RaftServer.Division division) {
     this.configured = configured;
     this.policy = new ElectionTimeoutPolicy(configured);
@@ -50,14 +52,15 @@ final class AdaptiveTimeouts implements DivisionProperties {
 
   /** Records how late a sleeping thread of this process has woken up. */
   synchronized void recordSchedulingDelay(long millis) {
-    boolean wasStarved = isStarved();
     policy.recordSchedulingDelay(millis);
-    if (isStarved() && !wasStarved) {
+    if (isStarved() && !shortageLogged) {
+      shortageLogged = true;
       firstElection.set(false);
       LOGGER.info(
           "this coordinator is short of CPU time (a thread was delayed by {} ms); extending the election timeout",
           millis);
-    } else if (wasStarved && !isStarved()) {
+    } else if (shortageLogged && !isCpuContended()) {
+      shortageLogged = false;
       LOGGER.info(
           "this coordinator has enough CPU time again; using the configured election timeout");
     }
@@ -66,6 +69,10 @@ final class AdaptiveTimeouts implements DivisionProperties {
   /** Returns whether the timeout is extended because this process is short of CPU time. */
   synchronized boolean isStarved() {
     return !policy.forLoad().equals(configured);
+  }
+
+  synchronized boolean isCpuContended() {
+    return policy.isCpuContended();
   }
 
   synchronized Elections current() {

@@ -27,6 +27,9 @@ final class ElectionTimeoutPolicy {
   /** A request and its response wait for about this many threads to be scheduled. */
   private static final int DELAYS_PER_ROUND_TRIP = 10;
 
+  /** A thread that has a core to itself wakes up sooner than this. */
+  private static final int CONTENDED_DELAY_MILLIS = 5;
+
   private static final int MAX_EXTENDED_MIN_MILLIS = 3_000;
 
   /** The length of the start of a term, in maximum election timeouts. */
@@ -35,6 +38,7 @@ final class ElectionTimeoutPolicy {
   private final Elections configured;
   private final long[] delaysMillis = new long[SAMPLES];
   private int nextSample;
+  private long delayMillis;
   private Elections forLoad;
   private long term;
   private long termStartMillis;
@@ -51,7 +55,8 @@ final class ElectionTimeoutPolicy {
     nextSample = (nextSample + 1) % SAMPLES;
     long[] sorted = delaysMillis.clone();
     Arrays.sort(sorted);
-    long roundTripMillis = DELAYS_PER_ROUND_TRIP * sorted[SAMPLES - 1 - IGNORED_SAMPLES];
+    delayMillis = sorted[SAMPLES - 1 - IGNORED_SAMPLES];
+    long roundTripMillis = DELAYS_PER_ROUND_TRIP * delayMillis;
     int min = (int) Math.min(roundTripMillis, MAX_EXTENDED_MIN_MILLIS);
     forLoad =
         min <= configured.minMillis()
@@ -87,5 +92,10 @@ final class ElectionTimeoutPolicy {
             Math.max(forLoad.minMillis(), 2 * configured.minMillis()),
             Math.max(forLoad.maxMillis(), 2 * configured.maxMillis()))
         : forLoad;
+  }
+
+  /** Returns whether threads have to wait for a CPU, even if too briefly to extend the timeout. */
+  boolean isCpuContended() {
+    return delayMillis >= CONTENDED_DELAY_MILLIS;
   }
 }

@@ -273,7 +273,13 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
 
   @Override
   public long electionTimeoutExtensionMillis() {
-    return timeouts().current().maxMillis() - config.elections().maxMillis();
+    return (long) timeouts().current().maxMillis() - config.elections().maxMillis();
+  }
+
+  @Override
+  public boolean isCpuContended() {
+    Running started = running;
+    return started != null && started.timeouts().isCpuContended();
   }
 
   /** Returns the election timeouts in effect. The log must be started. */

@@ -65,4 +65,9 @@ record CoreStateView(
   public boolean readOnly() {
     return ports.readOnly().getAsBoolean();
   }
+
+  @Override
+  public int reconnectWindowMillis() {
+    return ports.log().isCpuContended() ? LeaseTiming.reconnectWindowMillis(state) : 0;
+  }
 }

@@ -112,6 +112,7 @@ final class ExpiryScanner {
 
   private void addExpiries(
       ClusterState state, long leaseNanos, long readyNanos, List<Command> due) {
+    long windowNanos = LeaseTiming.reconnectWindowMillis(state) * 1_000_000L;
     long shortest = timing.expiryNanos(shortestTtlMillis.getAsLong());
     for (Iterator<RenewalTimes.LastRenewal> i = renewalTimes.oldestRenewalsFirst(); i.hasNext(); ) {
       RenewalTimes.LastRenewal entry = i.next();
@@ -120,7 +121,9 @@ final class ExpiryScanner {
       }
       Session session = state.session(entry.session);
       if (session != null) {
-        addExpiries(state, session, entry, leaseNanos, readyNanos, due);
+        // Any coordinator may have asked the standbys to reconnect late.
+        long graceFromNanos = session.holdsNothing() ? readyNanos + windowNanos : readyNanos;
+        addExpiries(state, session, entry, leaseNanos, graceFromNanos, due);
       }
     }
   }

@@ -1,12 +1,17 @@
 package io.baton.coordinator.service;
 
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.concurrent.TimeUnit;
 
-/** Computes the durations that are derived from a TTL. All results are in nanoseconds. */
+/** Computes the durations that are derived from a TTL. */
 final class LeaseTiming {
   private static final long MAX_KEEPALIVE_MILLIS = 2_000;
   private static final long GRACE_SLACK_MILLIS = 500;
+  private static final int SESSIONS_WITHOUT_WINDOW = 100;
+  private static final long WINDOW_MILLIS_PER_SESSION = 8;
+  private static final long MAX_WINDOW_MILLIS = 8_000;
 
   private final int driftPermille;
 
@@ -59,5 +64,16 @@ final class LeaseTiming {
    */
   static long batchDelayNanos(long ttlMillis) {
     return Math.min(TimeUnit.MILLISECONDS.toNanos(ttlMillis / 25), LeaseClock.TICK_NANOS);
+  }
+
+  /**
+   * Returns the time that a new leader with little CPU time needs to accept all sessions. It is 0
+   * below feature level 3, where the new leader may be too old to wait that long.
+   */
+  static int reconnectWindowMillis(ClusterState state) {
+    int sessions = state.sessions().size() - SESSIONS_WITHOUT_WINDOW;
+    return sessions <= 0 || state.cluster().featureLevel() < FeatureLevel.THIRD
+        ? 0
+        : (int) Math.min(sessions * WINDOW_MILLIS_PER_SESSION, MAX_WINDOW_MILLIS);
   }
 }

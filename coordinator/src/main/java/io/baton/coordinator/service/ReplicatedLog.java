@@ -37,6 +37,11 @@ public interface ReplicatedLog {
     return 0;
   }
 
+  /** Returns whether this coordinator's threads have recently had to wait for a CPU. */
+  default boolean isCpuContended() {
+    return false;
+  }
+
   /** Gives up leadership without choosing a successor, and logs the reason. */
   void stepDown(String reason);
 

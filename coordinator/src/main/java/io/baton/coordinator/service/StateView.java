@@ -55,4 +55,12 @@ public interface StateView {
 
   /** Returns whether free disk space is below the watermark. */
   boolean readOnly();
+
+  /**
+   * Returns the time over which standbys should spread their reconnections to a new leader, or 0 if
+   * this coordinator has CPU time to spare.
+   */
+  default int reconnectWindowMillis() {
+    return 0;
+  }
 }

@@ -56,4 +56,12 @@ class ElectionTimeoutPolicyTest {
     assertThat(policy.current(RaftRole.FOLLOWER, 2, 100)).isEqualTo(new Elections(600, 1_200));
     assertThat(policy.current(RaftRole.FOLLOWER, 2, 2_500)).isEqualTo(Elections.DEFAULT);
   }
+
+  @Test
+  void briefDelaysShowThatTheCpuIsContended() {
+    delay(50, 1);
+    assertThat(policy.isCpuContended()).isFalse();
+    delay(4, 10);
+    assertThat(policy.isCpuContended()).isTrue();
+  }
 }

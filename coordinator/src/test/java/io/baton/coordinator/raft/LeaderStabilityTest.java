@@ -11,6 +11,7 @@ import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ class LeaderStabilityTest {
   }
 
   @Test
+  @Tag("long")
   void followersConnectToEachOtherAndReplaceOnlyFailedConnections() throws Exception {
     cluster.bootstrap("n1", "n2", "n3");
     TestNode leader = cluster.leader();

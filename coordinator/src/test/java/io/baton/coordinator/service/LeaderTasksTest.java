@@ -3,12 +3,14 @@ package io.baton.coordinator.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -296,6 +298,25 @@ final class LeaderTasksTest {
     assertThat(cluster.holder()).isEqualTo("m");
     cluster.run(700);
     assertThat(cluster.holder()).isEmpty();
+  }
+
+  @Test
+  void rule9_inALargeClusterOnlySessionsWithoutLeasesGetTheReconnectWindow() {
+    cluster.member("holder");
+    for (int i = 0; i < 599; i++) {
+      cluster.agent("idle" + i);
+    }
+    assertThat(LeaseTiming.reconnectWindowMillis(first.state())).as("below level 3").isZero();
+    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
+    assertThat(LeaseTiming.reconnectWindowMillis(first.state())).isEqualTo(4_000);
+    cluster.run(1_000);
+
+    cluster.elect(second);
+    cluster.run(7_500);
+    assertThat(isMember("holder")).isFalse();
+    assertThat(cluster.proposed(LeaderCommand.ExpireSession.class)).isZero();
+    cluster.run(3_000);
+    assertThat(cluster.proposed(LeaderCommand.ExpireSession.class)).isPositive();
   }
 
   @Test

@@ -32,6 +32,7 @@ final class LeaderHintResolver {
             .setLeaderAddress(hint.apiAddress())
             .setClusterId(clusterId())
             .setSessions(sessions())
+            .setReconnectWindowMillis(LocalRead.of(api, StateView::reconnectWindowMillis, 0))
             .setRevision(LocalRead.of(api, view -> view.state().revision(), 0L));
     wire.addAllCoordinators(LocalRead.of(api, LeaderHintResolver::coordinators, List.of()));
     return wire.build();
@@ -47,7 +48,11 @@ final class LeaderHintResolver {
       return detail;
     }
     LeaderAddress leader =
-        detail.getLeader().toBuilder().setClusterId(clusterId()).setSessions(sessions()).build();
+        detail.getLeader().toBuilder()
+            .setClusterId(clusterId())
+            .setSessions(sessions())
+            .setReconnectWindowMillis(LocalRead.of(api, StateView::reconnectWindowMillis, 0))
+            .build();
     return detail.toBuilder().setLeader(leader).build();
   }
 

@@ -77,7 +77,8 @@ public final class InboundCodec {
         hint.getLeaderAddress(),
         hint.getRevision(),
         coordinators,
-        hint.getSessions());
+        hint.getSessions(),
+        hint.getReconnectWindowMillis());
   }
 
   private static InboundMessage welcome(Welcome welcome) {
@@ -313,7 +314,8 @@ public final class InboundCodec {
         leader.getAddress(),
         0,
         List.of(),
-        leader.getSessions());
+        leader.getSessions(),
+        leader.getReconnectWindowMillis());
   }
 
   /** Returns the error detail in the trailers, or null if there is none. */

@@ -11,6 +11,8 @@ import java.util.List;
  * @param revision the revision of the state that {@code coordinators} was taken from
  * @param coordinators the API addresses of all coordinators; may be empty
  * @param sessions the number of sessions in the cluster, or 0 if it is unknown
+ * @param reconnectWindowMillis the time over which a busy coordinator wants reconnections to be
+ *     spread, or 0
  */
 public record KnownLeader(
     String clusterId,
@@ -18,7 +20,8 @@ public record KnownLeader(
     String address,
     long revision,
     List<String> coordinators,
-    int sessions) {
+    int sessions,
+    int reconnectWindowMillis) {
   public KnownLeader {
     coordinators = List.copyOf(coordinators);
   }
@@ -26,7 +29,7 @@ public record KnownLeader(
   /** Creates a hint without a number of sessions. */
   public KnownLeader(
       String clusterId, long term, String address, long revision, List<String> coordinators) {
-    this(clusterId, term, address, revision, coordinators, 0);
+    this(clusterId, term, address, revision, coordinators, 0, 0);
   }
 
   /** Creates a hint without a cluster id. */

@@ -7,7 +7,8 @@ import java.util.random.RandomGenerator;
  * the agents whose leases are running out would queue behind all the standbys.
  *
  * <p>The delay is at most one keepalive interval. A new leader waits for more than two before it
- * expires a session (protocol rule 9).
+ * expires a session (protocol rule 9). A busy coordinator can ask for a longer window, which the
+ * new leader adds to that time.
  */
 final class ReconnectStagger {
   /** A new leader accepts this many sessions without a noticeable delay. */
@@ -16,11 +17,13 @@ final class ReconnectStagger {
   private static final long NANOS_PER_SESSION = 2 * NanoTimes.MILLI;
 
   /** The part of the window that is reserved for the agents that are not idle. */
-  private static final double HEAD_START = 0.4;
+  private static final double HEAD_START = 0.3;
 
   private final RandomGenerator random;
   private long startedAt = NanoTimes.DISTANT_PAST;
   private long window;
+  private long requestedWindow;
+  private long leaderBusyUntil = NanoTimes.DISTANT_PAST;
   private double position;
 
   ReconnectStagger(RandomGenerator random) {
@@ -28,17 +31,19 @@ final class ReconnectStagger {
   }
 
   /** Starts the delay, unless it has already been started since the agent was last connected. */
-  void onLeaderLost(int sessions, long now) {
+  void onLeaderLost(KnownLeader hint, long now) {
     if (startedAt == NanoTimes.DISTANT_PAST) {
-      onNewLeader(sessions, now);
+      onNewLeader(hint, now);
     }
   }
 
   /** Starts the delay again, because a new leader's grace period also starts again. */
-  void onNewLeader(int sessions, long now) {
-    if (sessions > UNDELAYED_SESSIONS) {
+  void onNewLeader(KnownLeader hint, long now) {
+    if (hint.sessions() > UNDELAYED_SESSIONS) {
       startedAt = now;
-      window = (sessions - UNDELAYED_SESSIONS) * NANOS_PER_SESSION;
+      window = (hint.sessions() - UNDELAYED_SESSIONS) * NANOS_PER_SESSION;
+      requestedWindow = Math.max(0, hint.reconnectWindowMillis()) * NanoTimes.MILLI;
+      leaderBusyUntil = now + 2 * requestedWindow;
       position = HEAD_START + (1 - HEAD_START) * random.nextDouble();
     }
   }
@@ -52,6 +57,15 @@ final class ReconnectStagger {
   long endsAt(SessionTiming timing) {
     return startedAt == NanoTimes.DISTANT_PAST
         ? startedAt
-        : startedAt + (long) (position * Math.min(window, timing.keepAlive()));
+        : startedAt
+            + (long) (position * Math.max(requestedWindow, Math.min(window, timing.keepAlive())));
+  }
+
+  /**
+   * Returns how much longer than usual any agent waits for a response from a busy new leader. A new
+   * stream would only add to that leader's backlog.
+   */
+  long extraTimeout(long waitingSince) {
+    return waitingSince < leaderBusyUntil ? requestedWindow : 0;
   }
 }

@@ -120,6 +120,7 @@ final class StreamState {
 
   private long timeoutAt(SessionTiming timing) {
     return lastReceivedAt
+        + (leaders.hasUsableLeader() ? stagger.extraTimeout(lastReceivedAt) : 0)
         + (phase == Phase.OPENING
             ? Math.max(MIN_CONNECT_TIMEOUT, timing.connectTimeout())
             : 2 * timing.keepAlive());
@@ -169,7 +170,7 @@ final class StreamState {
       openAt = now + retries.nextDelay(stake);
     } else if (closeReason instanceof StreamCloseReason.NotLeader notLeader) {
       if (leaders.applyHint(notLeader.hint()) || notLeader.hint().address().isEmpty()) {
-        stagger.onLeaderLost(notLeader.hint().sessions(), now);
+        stagger.onLeaderLost(notLeader.hint(), now);
       }
       scheduleReconnect(now, stake);
       reportIfPersistent(notLeaderMessage(notLeader.hint().address()), true);
@@ -265,7 +266,7 @@ final class StreamState {
       openAt = now;
     }
     if (phase == Phase.CLOSED) {
-      stagger.onNewLeader(hint.sessions(), now);
+      stagger.onNewLeader(hint, now);
     }
   }
 

@@ -11,17 +11,18 @@ class ReconnectStaggerTest {
   private static final int KEEPALIVE_MILLIS = 2_000;
 
   private final CoreScript script = new CoreScript().joined();
+  private int windowMillis;
 
   private void announceLeader(int sessions) {
     script.core.onLeaderHint(
-        script.now(), new KnownLeader("cluster", 2, "n4:1", 0, List.of(), sessions));
+        script.now(), new KnownLeader("cluster", 2, "n4:1", 0, List.of(), sessions, windowMillis));
   }
 
   private void reportNoLeader() {
     script.core.onStreamClosed(
         script.now(),
         script.stream,
-        new StreamCloseReason.NotLeader(new KnownLeader("cluster", 1, "", 0, List.of(), MANY)));
+        new StreamCloseReason.NotLeader(new KnownLeader("cluster", 1, "", 0, List.of(), MANY, 0)));
   }
 
   @Test
@@ -61,5 +62,27 @@ class ReconnectStaggerTest {
     announceLeader(MANY);
     script.core.close(script.now());
     assertThat(script.address).isEqualTo("n4:1");
+  }
+
+  @Test
+  void aStandbyUsesTheWindowOfABusyCoordinator() {
+    windowMillis = 8_000;
+    announceLeader(MANY);
+    script.advance(KEEPALIVE_MILLIS);
+    assertThat(script.stream).isEqualTo(1);
+    script.advance(windowMillis - KEEPALIVE_MILLIS);
+    assertThat(script.address).isEqualTo("n4:1");
+  }
+
+  @Test
+  void aHolderWaitsLongerForABusyLeaderButStopsAtItsDeadline() {
+    windowMillis = 8_000;
+    script.activate(30);
+    announceLeader(MANY);
+    script.advance(8_900);
+    assertThat(script.stream).isEqualTo(2);
+    assertThat(script.lease(30).phase()).isNotEqualTo(LeaseLifecycle.Phase.ACTIVE);
+    script.advance(4_000);
+    assertThat(script.stream).isGreaterThan(2);
   }
 }
