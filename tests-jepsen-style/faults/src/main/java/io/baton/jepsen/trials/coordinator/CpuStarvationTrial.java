@@ -108,7 +108,7 @@ public final class CpuStarvationTrial {
           starved.run((tls ? "TLS" : "plaintext") + " trial " + i);
         }
       } catch (IllegalStateException timeout) {
-        log.recordViolation("%s", timeout.getMessage());
+        log.recordViolation("%s", String.valueOf(timeout.getMessage()));
       }
       if (log.violationCount() > 0) {
         cluster.keepFiles();
