@@ -4,7 +4,6 @@ import com.google.common.collect.Iterables;
 import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Account;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.model.HistoryEvent.Type;
 import io.baton.coordinator.state.spec.NamePattern;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,15 +24,16 @@ public record GroupScope(boolean limited, List<String> patterns) {
   public static final GroupScope NONE = new GroupScope(true, List.of());
 
   /** The events without a group that affect every group, and say nothing about any one of them. */
-  private static final Set<Type> SHARED_EVENTS =
+  private static final Set<HistoryEvent.Type> SHARED_EVENTS =
       Set.of(
-          Type.CLUSTER_FOUNDED,
-          Type.CLUSTER_RESTORED,
-          Type.CLUSTER_PAUSED,
-          Type.CLUSTER_RESUMED,
-          Type.LEVEL_RAISED,
-          Type.COORDINATOR_REGISTERED,
-          Type.COORDINATOR_RETIRED);
+          HistoryEvent.Type.CLUSTER_FOUNDED,
+          HistoryEvent.Type.CLUSTER_RESTORED,
+          HistoryEvent.Type.RESTORE_WAIT_SHORTENED,
+          HistoryEvent.Type.CLUSTER_PAUSED,
+          HistoryEvent.Type.CLUSTER_RESUMED,
+          HistoryEvent.Type.LEVEL_RAISED,
+          HistoryEvent.Type.COORDINATOR_REGISTERED,
+          HistoryEvent.Type.COORDINATOR_RETIRED);
 
   public GroupScope {
     patterns = List.copyOf(patterns);
