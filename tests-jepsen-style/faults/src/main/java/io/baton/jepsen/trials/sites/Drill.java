@@ -28,7 +28,7 @@ record Drill(Map<String, String> files, List<Step> steps) {
     AWAIT_ACTIVE("Wait until HOST is active\\."),
     AWAIT_STANDBY("Wait until HOST is a standby\\."),
     AWAIT_LEADER("Wait until the leader is HOST(?: or HOST)*\\."),
-    AWAIT_LISTENING("Wait until coordinators? HOSTS (?:is|are) listening\\."),
+    AWAIT_LOG("Wait until the logs? of HOSTS asks? for '([a-z ]+)'\\."),
     AWAIT_READY("Wait until coordinators? HOSTS (?:is|are) ready\\."),
     STAYS_ACTIVE("Check that HOST stays active for (\\d+) s\\."),
     STAYS_PASSIVE("Check that HOST stays passive for (\\d+) s\\.");
@@ -49,7 +49,7 @@ record Drill(Map<String, String> files, List<Step> steps) {
    * A comment and the commands below it.
    *
    * @param phase the bold title of the paragraph before the code block
-   * @param argument the site or the number of seconds that the comment names, or empty
+   * @param argument the site, the command or the number of seconds that the comment names, or empty
    */
   record Step(String phase, String comment, Action action, String argument, String commands) {
     List<String> hosts() {

@@ -114,7 +114,7 @@ final class DrillRun implements AutoCloseable {
               "baton coordinator list | grep -iE '^("
                   + String.join("|", step.hosts())
                   + ") +leader'");
-      case AWAIT_LISTENING -> poll(step.hosts(), "ss -Hltn 'sport = 7000' | grep .");
+      case AWAIT_LOG -> poll(step.hosts(), "grep 'for ." + step.argument() + "' baton-server.log");
       case AWAIT_READY ->
           poll(
               step.hosts(),

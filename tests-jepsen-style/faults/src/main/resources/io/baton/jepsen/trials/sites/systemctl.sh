@@ -19,7 +19,8 @@ run_unit() {
 }
 
 start() {
-  run_unit "$1" </dev/null >>"$1.log" 2>&1 &
+  [[ ! -f $1.log ]] || mv --backup=numbered "$1.log" "$1.log.old"
+  run_unit "$1" </dev/null >"$1.log" 2>&1 &
   echo $! >"/run/$1.pid"
 }
 
