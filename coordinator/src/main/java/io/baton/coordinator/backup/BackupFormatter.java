@@ -3,6 +3,7 @@ package io.baton.coordinator.backup;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.StateRestorer;
+import io.baton.coordinator.state.policy.HomeZones;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import java.time.Instant;
@@ -92,7 +93,8 @@ public final class BackupFormatter {
             state,
             group ->
                 !StateRestorer.needsPause(state, group)
-                    && group.info().spec().failover().kind() != FailoverPolicy.Kind.AUTOMATIC)
+                    && (group.info().spec().failover().kind() != FailoverPolicy.Kind.AUTOMATIC
+                        || HomeZones.applyTo(group)))
         .ifPresent(
             names ->
                 lines.add(

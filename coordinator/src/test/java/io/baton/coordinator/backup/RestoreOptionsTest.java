@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -105,7 +106,7 @@ final class RestoreOptionsTest {
   private String deadAddress() throws IOException {
     Socket socket = new Socket();
     reservedPorts.add(socket);
-    socket.bind(new InetSocketAddress("127.0.0.1", 0));
+    socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     return "127.0.0.1:" + socket.getLocalPort();
   }
 }

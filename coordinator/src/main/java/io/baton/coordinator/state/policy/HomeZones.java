@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class HomeZones {
   private HomeZones() {}
 
-  static boolean applyTo(Group group) {
+  public static boolean applyTo(Group group) {
     return CrossZoneFailover.of(group.info().spec()) == CrossZoneFailover.MANUAL;
   }
 
