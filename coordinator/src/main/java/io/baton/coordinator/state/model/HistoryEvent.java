@@ -162,8 +162,8 @@ public record HistoryEvent(
      * An operator vouched that the old cluster is down, which shortens the wait after a restore.
      */
     RESTORE_WAIT_SHORTENED(
-        "{operator} vouched that the old cluster is down, and that the lost changes raised no ttl or"
-            + " lock-delay; each restored group waits only for its own."),
+        "Operator {operator} vouched that the old cluster is down, and that the lost changes raised"
+            + " no ttl or lock-delay; each restored group waits only for its own."),
     /** The cluster detected that its data was rolled back, and blocked grants. */
     OLD_COPY_NOTICED(
         "Revision {witnessed} was seen before the cluster reached it, so the data was rolled back;"

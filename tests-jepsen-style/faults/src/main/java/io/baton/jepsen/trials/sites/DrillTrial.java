@@ -79,7 +79,7 @@ public final class DrillTrial implements Experiment {
           run.run();
           log.print("  The drill took %.0f s", (System.nanoTime() - startNanos) / 1e9);
         } catch (IllegalStateException e) {
-          log.recordViolation("%s: %s", layout.heading, e.getMessage());
+          log.recordViolation("%s: %s", layout.heading, String.valueOf(e.getMessage()));
         }
       }
     }
