@@ -19,6 +19,11 @@ final class ReconnectStagger {
   /** The part of the window that is reserved for the agents that are not idle. */
   private static final double HEAD_START = 0.3;
 
+  /** How long a coordinator counts as busy after it has asked for a window. */
+  private static final long BUSY_DURATION = 20 * NanoTimes.SECOND;
+
+  private static final long BUSY_EXTRA_TIMEOUT = 8 * NanoTimes.SECOND;
+
   private final RandomGenerator random;
   private long startedAt = NanoTimes.DISTANT_PAST;
   private long window;
@@ -43,12 +48,27 @@ final class ReconnectStagger {
       startedAt = now;
       window = (hint.sessions() - UNDELAYED_SESSIONS) * NANOS_PER_SESSION;
       requestedWindow = Math.max(0, hint.reconnectWindowMillis()) * NanoTimes.MILLI;
-      leaderBusyUntil = now + 2 * requestedWindow;
+      recordLoad(hint, now);
       position = HEAD_START + (1 - HEAD_START) * random.nextDouble();
     }
   }
 
-  /** Ends the delay, because the agent is connected or is not idle. */
+  /**
+   * Ends the delay. A leader can also be busy without a leader change, if many agents start at
+   * once.
+   */
+  void onWelcome(KnownLeader leader, long now) {
+    cancel();
+    recordLoad(leader, now);
+  }
+
+  private void recordLoad(KnownLeader hint, long now) {
+    if (hint.reconnectWindowMillis() > 0) {
+      leaderBusyUntil = now + BUSY_DURATION;
+    }
+  }
+
+  /** Ends the delay, because the agent is not idle. */
   void cancel() {
     startedAt = NanoTimes.DISTANT_PAST;
   }
@@ -62,10 +82,10 @@ final class ReconnectStagger {
   }
 
   /**
-   * Returns how much longer than usual any agent waits for a response from a busy new leader. A new
+   * Returns how much longer than usual any agent waits for a response from a busy leader. A new
    * stream would only add to that leader's backlog.
    */
   long extraTimeout(long waitingSince) {
-    return waitingSince < leaderBusyUntil ? requestedWindow : 0;
+    return waitingSince < leaderBusyUntil ? BUSY_EXTRA_TIMEOUT : 0;
   }
 }

@@ -140,7 +140,7 @@ final class StreamState {
   /** Handles a Welcome. Its sender is the leader, whichever address was used to reach it. */
   void onWelcome(KnownLeader leader, long now) {
     leaders.adopt(leader);
-    stagger.cancel();
+    stagger.onWelcome(leader, now);
     refusals = 0;
     phase = Phase.WELCOMED;
     lastReceivedAt = now;
