@@ -47,7 +47,7 @@ unpack_archive() {
 # copy_libraries ROOTFS: copies the shared libraries that the programs in ROOTFS need from this machine.
 copy_libraries() {
   { find "$1" -type f \( -name '*.so' -o -perm -u+x \) -exec ldd {} + 2>/dev/null || true; } |
-    grep -oE '\s/(usr/)?lib[^ ]*' | tr -d ' \t' | sort -u | xargs cp -Ln --parents -t "$1"
+    grep -oE '\s/(usr/)?lib[^ ]*' | sed -E 's,^\s(/usr)?,/usr,' | sort -u | xargs cp -Ln --parents -t "$1"
 }
 
 # assemble_image IMAGE DIR [--java] [-- ENTRYPOINT...]
@@ -69,7 +69,7 @@ assemble_image() {
   fi
   [[ ${1:---} == -- ]] || bad_arguments
   copy_libraries "$rootfs"
-  tar -c -C "$files" . | tar -x --keep-directory-symlink --no-overwrite-dir -C "$rootfs"
+  tar -c --mode=a+rX -C "$files" . | tar -x --keep-directory-symlink --no-overwrite-dir -C "$rootfs"
   jq -n '{config: {Env: ["PATH=/usr/local/bin:/usr/bin"], Entrypoint: $words | split("\u0000")[1:-1]}}' \
     --rawfile words <(printf '%s\0' "$@") >"$image/config.json"
 }

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 final class ContainerHealth {
   private final PodSandbox sandbox;
   private final ContainerActions actions;
+  private final long startNanos = System.nanoTime();
   private volatile boolean started;
   private volatile boolean ready;
   private volatile boolean failed;
@@ -70,7 +71,8 @@ final class ContainerHealth {
       throws InterruptedException {
     int successes = 0;
     int failures = 0;
-    int delaySeconds = requireNonNullElse(probe.getInitialDelaySeconds(), 0);
+    long ageSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
+    long delaySeconds = requireNonNullElse(probe.getInitialDelaySeconds(), 0) - ageSeconds;
     while (!actions.process().parent().waitFor(delaySeconds, TimeUnit.SECONDS)) {
       try {
         actions.probe(probe);
