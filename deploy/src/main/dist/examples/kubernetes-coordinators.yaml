@@ -84,8 +84,6 @@ spec:
   replicas: 3
   # Bootstrap requires all pods. A rolling update still replaces one pod at a time.
   podManagementPolicy: Parallel
-  # Gives agents time to resolve a replaced pod's new IP address before the next pod is stopped.
-  minReadySeconds: 60
   selector:
     matchLabels:
       app: "baton"
@@ -141,6 +139,9 @@ spec:
             failureThreshold: 150
           readinessProbe:
             httpGet: {path: /ready, port: http}
+            # Gives agents time to resolve a replaced pod's new IP address before the next pod is stopped. Evictions
+            # would ignore minReadySeconds.
+            initialDelaySeconds: 60
             periodSeconds: 2
             timeoutSeconds: 2
           livenessProbe:

@@ -73,9 +73,10 @@ prometheusRule:
 # Starts the pods without their coordinators, for "baton recover" and "baton snapshot restore". The cluster is then down.
 maintenance: false
 
-# The pause between two pods of a rolling update. A replaced pod has a new IP address, and agents may use the old one for
-# as long as the cluster's DNS server and the JVM cache it, which is commonly 30 s each.
-minReadySeconds: 60
+# The earliest time at which a started pod is ready, and thus the pause between two pods in rolling updates and node
+# drains. The coordinator already serves meanwhile. A replaced pod has a new IP address, and agents may use the old one
+# for as long as the cluster's DNS server and the JVM cache it, which is commonly 30 s each.
+readinessDelaySeconds: 60
 
 podDisruptionBudget:
   enabled: true

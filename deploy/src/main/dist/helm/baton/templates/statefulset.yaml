@@ -12,8 +12,6 @@ spec:
   replicas: {{ .Values.replicas }}
   # Bootstrap requires all pods. A rolling update still replaces one pod at a time.
   podManagementPolicy: Parallel
-  # Gives agents time to resolve a replaced pod's new IP address before the next pod is stopped.
-  minReadySeconds: {{ .Values.minReadySeconds }}
   selector:
     matchLabels:
       {{- include "baton.selector" . | nindent 6 }}
@@ -73,6 +71,9 @@ spec:
             failureThreshold: 150
           readinessProbe:
             httpGet: {path: /ready, port: http}
+            # Gives agents time to resolve a replaced pod's new IP address before the next pod is stopped. Evictions
+            # would ignore minReadySeconds.
+            initialDelaySeconds: {{ .Values.readinessDelaySeconds }}
             periodSeconds: 2
             timeoutSeconds: 2
           livenessProbe:
