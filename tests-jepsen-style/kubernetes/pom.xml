@@ -15,8 +15,12 @@
   <dependencies>
     <dependency>
       <groupId>io.baton</groupId>
-      <artifactId>baton-tests-faults</artifactId>
+      <artifactId>baton-tests-harness</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-operator</artifactId>
     </dependency>
     <dependency>
       <groupId>io.baton</groupId>

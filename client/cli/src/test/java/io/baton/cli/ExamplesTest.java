@@ -20,6 +20,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 class ExamplesTest {
   private static final Path EXAMPLES = Path.of("../../deploy/src/main/dist/examples");
   private static final String BATON = "/opt/baton/bin/baton";
+  private static final String COPIED_BATON = "/baton/bin/baton";
 
   static List<List<String>> lines() throws IOException {
     List<List<String>> lines = new ArrayList<>();
@@ -44,8 +45,12 @@ class ExamplesTest {
 
   private static void collectCommandLines(Object part, List<List<String>> lines) {
     if (part instanceof Map<?, ?> map) {
+      // The entry point of Baton's image is the launcher. The server has its own parser.
+      if (map.get("args") instanceof List<?> args && !args.contains("server")) {
+        lines.add(Stream.concat(Stream.of(BATON), args.stream().map(String::valueOf)).toList());
+      }
       map.values().forEach(value -> collectCommandLines(value, lines));
-    } else if (part instanceof List<?> list && list.contains(BATON)) {
+    } else if (part instanceof List<?> list && list.contains(COPIED_BATON)) {
       lines.add(list.stream().map(String::valueOf).toList());
     } else if (part instanceof List<?> list) {
       list.forEach(value -> collectCommandLines(value, lines));
