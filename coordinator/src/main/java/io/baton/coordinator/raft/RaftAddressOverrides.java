@@ -1,7 +1,6 @@
 package io.baton.coordinator.raft;
 
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.util.Map;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
@@ -27,16 +26,11 @@ final class RaftAddressOverrides {
       return;
     }
     PeerProxyMap<?> proxies = ((RaftServerRpcWithProxy<?, ?>) server.getServerRpc()).getProxies();
-    try {
-      Field factory = PeerProxyMap.class.getDeclaredField("createProxy");
-      factory.setAccessible(true);
-      var original = (CheckedFunction<RaftPeer, Object, IOException>) factory.get(proxies);
-      CheckedFunction<RaftPeer, Object, IOException> redirecting =
-          peer -> original.apply(redirect(peer, addresses));
-      factory.set(proxies, redirecting);
-    } catch (ReflectiveOperationException e) {
-      throw new LinkageError("peer address overrides do not support this version of Ratis", e);
-    }
+    CheckedFunction<RaftPeer, Object, IOException> original =
+        RatisFields.get(proxies, "createProxy", CheckedFunction.class);
+    CheckedFunction<RaftPeer, Object, IOException> redirecting =
+        peer -> original.apply(redirect(peer, addresses));
+    RatisFields.set(proxies, "createProxy", redirecting);
   }
 
   private static RaftPeer redirect(RaftPeer peer, Map<String, String> addresses) {

@@ -141,7 +141,14 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     RaftPeerId self = RaftPeerId.valueOf(VoterId.of(directory.marker()).toString());
     RatisTimers.onSync(self, group, syncListener);
     SnapshotFetcher fetcher = new SnapshotFetcher(groupName, snapshots, peers);
-    RatisStateMachine machine = new RatisStateMachine(listener, snapshots, fetcher, core, faults);
+    RatisStateMachine machine =
+        new RatisStateMachine(
+            listener,
+            snapshots,
+            fetcher,
+            new SnapshotOfferFilter(this::division)::accepts,
+            core,
+            faults);
     RaftServer server =
         RaftServer.newBuilder()
             .setServerId(self)

@@ -143,7 +143,7 @@ final class RatisMonitor implements AutoCloseable {
       throw faults.fatal(
           "raft: Ratis has stopped unexpectedly (state "
               + state
-              + "); this coordinator may have been removed from the cluster, or its data"
+              + "). If no error is logged above, this coordinator was removed, or its data"
               + " directory has been replaced by a newer one",
           null);
     }

@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -75,6 +76,7 @@ final class RatisStateMachine extends BaseStateMachine {
   private final LogListener listener;
   private final SnapshotStore snapshots;
   private final SnapshotSource fetcher;
+  private final Predicate<TermIndex> acceptsOffer;
   private final Executor core;
   private final FaultHandler faults;
   private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
@@ -97,11 +99,13 @@ final class RatisStateMachine extends BaseStateMachine {
       LogListener listener,
       SnapshotStore snapshots,
       SnapshotSource fetcher,
+      Predicate<TermIndex> acceptsOffer,
       Executor core,
       FaultHandler faults) {
     this.listener = listener;
     this.snapshots = snapshots;
     this.fetcher = fetcher;
+    this.acceptsOffer = acceptsOffer;
     this.core = core;
     this.faults = faults;
   }
@@ -263,13 +267,12 @@ final class RatisStateMachine extends BaseStateMachine {
    * only after the previous snapshot has been loaded, because overlapping installations stall the
    * follower (Ratis pitfall 29).
    *
-   * @return a future for the position of a durable snapshot, or for null if the leader's log is
-   *     complete and no snapshot is needed
+   * @return a future for the position of a durable snapshot, or for null if no snapshot is needed
    */
   @Override
   public CompletableFuture<@Nullable TermIndex> notifyInstallSnapshotFromLeader(
       RoleInfoProto role, TermIndex firstInLog) {
-    if (firstInLog.getIndex() == 0) {
+    if (firstInLog.getIndex() == 0 || !acceptsOffer.test(firstInLog)) {
       return CompletableFuture.completedFuture(null);
     }
     RaftPeerProto leader = role.getFollowerInfo().getLeaderInfo().getId();

@@ -153,6 +153,7 @@ class RatisPitfallsTest {
             node.replica,
             node.store,
             new SnapshotFetcher("", node.store, new PeerClients(node.config, TrustSettings.NONE)),
+            firstInLog -> true,
             Runnable::run,
             (message, cause) -> {
               faults.add(message);

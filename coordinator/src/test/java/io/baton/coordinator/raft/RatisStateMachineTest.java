@@ -46,6 +46,7 @@ class RatisStateMachineTest {
               fetched.add(minIndex);
               return CompletableFuture.completedFuture(SNAPSHOT);
             },
+            firstInLog -> true,
             Runnable::run,
             IllegalStateException::new);
     machine.getLifeCycle().startAndTransition(() -> {});

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -138,6 +139,23 @@ class RejoinTest {
         .isInstanceOf(VoterChanges.MembershipException.class);
 
     awaitRegistered(wiped);
+  }
+
+  @Test
+  void aCoordinatorThatHasTheLeadersFirstEntryDeclinesASnapshotUnlessTheLeaderInsists() {
+    RaftServer.Division follower = cluster.follower().log.division();
+    TermIndex known = follower.getRaftLog().getLastEntryTermIndex();
+    SnapshotOfferFilter filter = new SnapshotOfferFilter(() -> follower);
+
+    assertThat(
+            follower
+                .getStateMachine()
+                .followerEvent()
+                .notifyInstallSnapshotFromLeader(follower.getInfo().getRoleInfoProto(), known))
+        .isCompletedWithValue(null);
+    assertThat(filter.accepts(TermIndex.valueOf(known.getTerm() + 1, known.getIndex()))).isTrue();
+    assertThat(filter.accepts(known)).isFalse();
+    await().atMost(TestCluster.TIMEOUT).until(() -> filter.accepts(known));
   }
 
   @Test
