@@ -2,6 +2,7 @@ package io.baton.coordinator.raft;
 
 import io.baton.coordinator.service.LogStatus;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +41,8 @@ final class RaftStatusReader {
         info.getLastAppliedIndex(),
         Math.max(log.getLastCommittedIndex(), committedByLeader(division).orElse(-1)),
         log.getFlushIndex(),
-        peers(division));
+        peers(division),
+        outgoingSilentMillis(division));
   }
 
   /**
@@ -89,6 +91,22 @@ final class RaftStatusReader {
       }
     }
     return peers;
+  }
+
+  private static List<Long> outgoingSilentMillis(RaftServer.Division division) {
+    Collection<RaftPeer> outgoing = division.getRaftConf().getPreviousPeers();
+    if (outgoing.isEmpty() || !division.getInfo().isLeader()) {
+      return List.of();
+    }
+    Map<String, Follower> followers = followers(division.getInfo());
+    return outgoing.stream()
+        .map(RaftPeer::getId)
+        .map(
+            id ->
+                id.equals(division.getId())
+                    ? 0
+                    : followers.getOrDefault(id.toString(), Follower.UNKNOWN).silentMillis())
+        .toList();
   }
 
   private record Follower(long matchIndex, long silentMillis) {

@@ -10,6 +10,8 @@ import java.util.List;
  * @param flushedIndex the last entry on this coordinator's own disk
  * @param peers the other coordinators in the Raft configuration; on a follower, this information is
  *     normally incomplete
+ * @param outgoingSilentMillis on a leader in joint consensus, the time since each voter of the
+ *     previous configuration responded (0 for the leader itself, -1 if unknown); otherwise empty
  */
 public record LogStatus(
     RaftRole role,
@@ -18,9 +20,23 @@ public record LogStatus(
     long appliedIndex,
     long committedIndex,
     long flushedIndex,
-    List<PeerStatus> peers) {
+    List<PeerStatus> peers,
+    List<Long> outgoingSilentMillis) {
   public LogStatus {
     peers = List.copyOf(peers);
+    outgoingSilentMillis = List.copyOf(outgoingSilentMillis);
+  }
+
+  /** Creates the status of a log whose voters are not changing. */
+  public LogStatus(
+      RaftRole role,
+      long term,
+      String leaderId,
+      long appliedIndex,
+      long committedIndex,
+      long flushedIndex,
+      List<PeerStatus> peers) {
+    this(role, term, leaderId, appliedIndex, committedIndex, flushedIndex, peers, List.of());
   }
 
   /** The roles of a Raft server. */

@@ -1,5 +1,6 @@
 package io.baton.coordinator.service;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -32,11 +33,7 @@ final class StepDownPolicy {
     long voters = 1 + log.peers().stream().filter(LogStatus.PeerStatus::voter).count();
     long majority = voters / 2 + 1;
     long reachable =
-        1
-            + log.peers().stream()
-                .filter(p -> p.voter() && p.silentMillis() >= 0)
-                .filter(p -> p.silentMillis() <= electionMillisMax)
-                .count();
+        1 + log.peers().stream().filter(p -> p.voter() && isRecent(p.silentMillis())).count();
     if (reachable < majority) {
       return Optional.of(
           "no contact with a majority: only "
@@ -44,6 +41,11 @@ final class StepDownPolicy {
               + " of "
               + voters
               + " voters are reachable, including this one");
+    }
+    List<Long> outgoing = log.outgoingSilentMillis();
+    if (!outgoing.isEmpty()
+        && 2 * outgoing.stream().filter(this::isRecent).count() <= outgoing.size()) {
+      return Optional.of("no contact with a majority of the outgoing voters");
     }
     long ahead =
         log.peers().stream().filter(p -> p.voter() && p.matchIndex() > log.flushedIndex()).count();
@@ -53,5 +55,9 @@ final class StepDownPolicy {
                 + log.flushedIndex()
                 + " while a majority is ahead")
         : Optional.empty();
+  }
+
+  private boolean isRecent(long silentMillis) {
+    return silentMillis >= 0 && silentMillis <= electionMillisMax;
   }
 }

@@ -4,7 +4,9 @@ import static io.baton.coordinator.service.MemoryLog.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,6 +18,22 @@ final class StepDownPolicyTest {
 
   private static LogStatus leader(long flushed, LogStatus.PeerStatus... peers) {
     return new LogStatus(LogStatus.RaftRole.LEADER, 3, "a", 0, 0, flushed, List.of(peers));
+  }
+
+  @Test
+  void needsAMajorityOfTheOutgoingVotersDuringJointConsensus() {
+    List<LogStatus.PeerStatus> incoming =
+        List.of(
+            new LogStatus.PeerStatus("n2", "", true, 5, 900),
+            new LogStatus.PeerStatus("n3", "", true, 5, 10));
+    Function<List<Long>, Optional<String>> reason =
+        outgoing ->
+            new StepDownPolicy(600)
+                .reason(
+                    new LogStatus(LogStatus.RaftRole.LEADER, 1, "n1", 5, 5, 5, incoming, outgoing));
+
+    assertThat(reason.apply(List.of(0L, 900L, 5_000L))).isPresent();
+    assertThat(reason.apply(List.of(0L, 900L, 10L))).isEmpty();
   }
 
   @Test

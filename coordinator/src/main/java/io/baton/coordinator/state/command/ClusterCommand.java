@@ -106,7 +106,7 @@ public sealed interface ClusterCommand extends Command {
       coordinators = List.copyOf(coordinators);
     }
 
-    /** Creates a restore for which nobody has vouched. */
+    /** Creates a restore that waits for the full maximum TTL before it grants leases. */
     public Restore(String clusterId, long unixSeconds, List<CoordinatorInfo> coordinators) {
       this(clusterId, unixSeconds, coordinators, "");
     }

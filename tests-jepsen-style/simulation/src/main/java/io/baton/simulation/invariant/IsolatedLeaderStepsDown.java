@@ -21,12 +21,6 @@ public final class IsolatedLeaderStepsDown extends Invariant {
    */
   private static final long BOUND_NANOS = (2 * 100 + 600 + 100 + 20) * SimScheduler.MILLI;
 
-  /**
-   * The time allowed during joint consensus. The leader tasks see only the incoming voters, so the
-   * loss of the outgoing majority is left to Raft: two election timeouts and a heartbeat.
-   */
-  private static final long JOINT_BOUND_NANOS = (2 * 600 + 120 + 20) * SimScheduler.MILLI;
-
   /** The minimum interval between two step-downs of the same coordinator. */
   private static final long STEP_DOWN_INTERVAL_NANOS = SimScheduler.SECOND;
 
@@ -49,8 +43,7 @@ public final class IsolatedLeaderStepsDown extends Invariant {
     long lastSuccess = coordinator.raft().lastSuccessAt();
     long isolatedNanos = now - Math.max(lastSuccess, measuredFrom.getOrDefault(coordinator, 0L));
     cluster.recordCase(CoverageCase.DEAF_LEADER, isolatedNanos > BOUND_NANOS / 2);
-    long bound = coordinator.raft().isInJointConsensus() ? JOINT_BOUND_NANOS : BOUND_NANOS;
-    if (isolatedNanos > bound && cluster.isWithinDriftBound()) {
+    if (isolatedNanos > BOUND_NANOS && cluster.isWithinDriftBound()) {
       recordViolation(
           coordinator.id()
               + " is still the leader, although no majority has responded for "

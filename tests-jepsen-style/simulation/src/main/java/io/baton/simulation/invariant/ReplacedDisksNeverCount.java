@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * Checks that a voter whose replacement has been committed counts in no later election or commit,
- * and that no current voter is told that it has been replaced.
+ * and that no current voter exits because it wrongly considers itself replaced.
  */
 public final class ReplacedDisksNeverCount extends Invariant {
   private final Map<String, Long> replacedInTerm = new HashMap<>();

@@ -158,10 +158,6 @@ public final class RaftPeer {
     return isLeader() && !swap.isInProgress(commit) ? log.voters() : null;
   }
 
-  public boolean isInJointConsensus() {
-    return log.voters().isJoint();
-  }
-
   /** Replaces a voter, if the voters are still as expected. Runs {@code then} only on success. */
   void swapVoter(VoterSet expected, Voter incoming, Runnable then) {
     if (expected.equals(committedVoters())) {
@@ -617,12 +613,14 @@ public final class RaftPeer {
     for (Voter each : log.voters().current()) {
       if (isOther(each)) {
         String id = coordinator(each).id();
-        long silentMillis =
-            followers.nanosSinceResponse(each, scheduler.now()) / SimScheduler.MILLI;
         boolean isLeader = role == RaftRole.LEADER;
         peers.add(
             new LogStatus.PeerStatus(
-                id, id, true, isLeader ? followers.match(each) : -1, isLeader ? silentMillis : -1));
+                id,
+                id,
+                true,
+                isLeader ? followers.match(each) : -1,
+                isLeader ? silentMillis(each) : -1));
       }
     }
     return new LogStatus(
@@ -632,6 +630,15 @@ public final class RaftPeer {
         appliedIndex,
         commit,
         flushed(),
-        peers);
+        peers,
+        role == RaftRole.LEADER
+            ? log.voters().previous().stream().map(this::silentMillis).toList()
+            : List.of());
+  }
+
+  private long silentMillis(Voter voter) {
+    return voter.equals(directory.voter())
+        ? 0
+        : followers.nanosSinceResponse(voter, scheduler.now()) / SimScheduler.MILLI;
   }
 }
