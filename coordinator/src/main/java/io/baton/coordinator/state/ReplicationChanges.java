@@ -183,9 +183,9 @@ final class ReplicationChanges {
     FinalPosition own = FinalPosition.of(returning, data.replica(lease.member()));
     FinalPosition earlier = data.succession().finalPosition();
     boolean graceful = own.offset().isPresent() && (cause == null || !cause.isFailover());
-    return (own.isPlanned() && data.isIntact(lease)) || (graceful && earlier == null)
-        ? own
-        : earlier;
+    // A planned move keeps its position, because the lease may have to return to that holder.
+    boolean replaceable = earlier == null || !earlier.isPlanned();
+    return (own.isPlanned() && data.isIntact(lease)) || (graceful && replaceable) ? own : earlier;
   }
 
   void onMemberGone(Group group, Member member) {
