@@ -61,16 +61,25 @@ public final class ReplicaRules {
           data.replicas().values().stream().anyMatch(each -> each.lineage() != 0);
       return knownCopyExists ? FailoverRule.UNKNOWN_DATA : null;
     }
-    if (hasReachedFinalPosition(member)) {
-      return null;
-    }
-    if (isFinalPositionRequired()) {
+    if (isFinalPositionRequired() && !hasReachedFinalPosition(member)) {
       return FailoverRule.BEHIND_FINAL_POSITION;
     }
+    return exceedsMaxLag(member) ? FailoverRule.LAGS : null;
+  }
+
+  /**
+   * A copy at the final position lacks no writes, unless there has been a later grant: a successor
+   * can acknowledge writes and then fail without ever reporting that it has started.
+   */
+  private boolean exceedsMaxLag(Member member) {
+    FinalPosition last = finalPosition();
+    boolean complete =
+        last != null
+            && last.lease().epoch() == data.lineages().latest().epoch()
+            && hasReachedFinalPosition(member);
     return !synchronous
-            && lag(member).orElse(Preference.ANY_LAG) > group.info().spec().preference().maxLag()
-        ? FailoverRule.LAGS
-        : null;
+        && !complete
+        && lag(member).orElse(Preference.ANY_LAG) > group.info().spec().preference().maxLag();
   }
 
   /** Returns how much the member lacks of the latest primary's log, or empty if that is unknown. */
@@ -170,6 +179,7 @@ public final class ReplicaRules {
         && allowedByAgreement.test(former)
         && hasFreshPosition(former)
         && !isOutOfSync(former)
+        && !exceedsMaxLag(former)
         && (!unwanted || spec.minActive() > 0 || wasAborted());
   }
 
