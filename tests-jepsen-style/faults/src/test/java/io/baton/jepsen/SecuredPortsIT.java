@@ -115,6 +115,19 @@ final class SecuredPortsIT {
     }
   }
 
+  @Test
+  void renewingATokenDoesNotRemoveTheLimitToGroups() throws Exception {
+    start();
+    admin.run("baton access grant oncall operator --groups shop --timeout 1m");
+
+    assertThat(admin.run("! baton access grant oncall operator --token t --timeout 1m 2>&1"))
+        .contains("--groups 'shop'");
+    assertThat(admin.run("baton access list --timeout 1m")).contains("shop");
+
+    admin.run("baton access grant oncall operator --all-groups --timeout 1m");
+    assertThat(admin.run("baton access list --timeout 1m")).doesNotContain("shop");
+  }
+
   private void start() throws Exception {
     admin.run(
         """

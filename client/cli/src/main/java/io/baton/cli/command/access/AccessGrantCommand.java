@@ -54,6 +54,11 @@ public final class AccessGrantCommand extends AccessChangeCommand {
   List<String> groups = new ArrayList<>();
 
   @Option(
+      names = "--all-groups",
+      description = "Remove the limit of a viewer or operator that is limited to groups.")
+  boolean allGroups;
+
+  @Option(
       names = "--create-groups",
       description = "Let an agent create a missing group when it joins, with its own settings.")
   boolean createGroups;
@@ -95,6 +100,13 @@ public final class AccessGrantCommand extends AccessChangeCommand {
             .addAllGroups(groups)
             .setCreateGroups(createGroups)
             .setMembers(members);
+    if (allGroups && (!groups.isEmpty() || !canBeLimited(account.getRole()))) {
+      throw new CommandFailure(
+          ExitCode.USAGE, "--all-groups applies only to a viewer or operator without --groups");
+    }
+    if (groups.isEmpty() && !allGroups && canBeLimited(account.getRole())) {
+      requireNoExistingLimit(cluster);
+    }
     String limit =
         groups.isEmpty() || account.getRole() == AccessRole.ACCESS_ROLE_AGENT
             ? ""
@@ -105,6 +117,24 @@ public final class AccessGrantCommand extends AccessChangeCommand {
         : printResult(
             grantWithToken(cluster, account, token),
             text + " Its token was written to " + token + "; there is no other copy.");
+  }
+
+  private static boolean canBeLimited(AccessRole role) {
+    return role == AccessRole.ACCESS_ROLE_VIEWER || role == AccessRole.ACCESS_ROLE_OPERATOR;
+  }
+
+  /** A grant replaces the account, so renewing a token could otherwise widen it by accident. */
+  private void requireNoExistingLimit(ClusterClient cluster) {
+    for (Account existing : context.operator(cluster).access().get().getAccountsList()) {
+      if (existing.getName().equals(name)
+          && canBeLimited(existing.getRole())
+          && existing.getGroupsCount() > 0) {
+        throw new CommandFailure(
+            ExitCode.USAGE,
+            "%s is limited to groups; pass --groups '%s' to keep the limit, or --all-groups to remove it"
+                .formatted(name, String.join(",", existing.getGroupsList())));
+      }
+    }
   }
 
   /**
