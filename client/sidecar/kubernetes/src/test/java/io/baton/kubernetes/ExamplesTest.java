@@ -2,6 +2,7 @@ package io.baton.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -12,6 +13,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -103,6 +105,53 @@ final class ExamplesTest {
                     set.getVolumeClaimTemplates().stream()
                         .map(claim -> claim.getMetadata().getName()))
                 .toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cold", "embedded", "warm", "address"})
+  void anApplicationMountsItsCredentialsFromASecret(String example) throws IOException {
+    PodSpec pod = applicationPod(example);
+    String directory = variable(pod, "BATON_CREDENTIALS");
+    List<String> secrets =
+        pod.getVolumes().stream()
+            .filter(each -> each.getSecret() != null)
+            .map(Volume::getName)
+            .toList();
+
+    assertThat(pod.getContainers().get(0).getVolumeMounts())
+        .anyMatch(
+            mount -> mount.getMountPath().equals(directory) && secrets.contains(mount.getName()));
+  }
+
+  /** The coordinators' certificate is valid only for the names that they advertise. */
+  @ParameterizedTest
+  @ValueSource(strings = {"cold", "embedded", "warm", "address"})
+  void anApplicationConnectsToTheAdvertisedNames(String example) throws IOException {
+    String config = coordinatorConfig();
+
+    assertThat(variable(applicationPod(example), "BATON_ENDPOINTS").split(",", -1))
+        .hasSize(3)
+        .allSatisfy(endpoint -> assertThat(config).contains("advertise: \"" + endpoint + "\""));
+  }
+
+  private PodSpec applicationPod(String example) throws IOException {
+    return only(Deployment.class, load("kubernetes-" + example + ".yaml"))
+        .getSpec()
+        .getTemplate()
+        .getSpec();
+  }
+
+  private String coordinatorConfig() throws IOException {
+    return String.join(
+        "", only(ConfigMap.class, load("kubernetes-coordinators.yaml")).getData().values());
+  }
+
+  private static String variable(PodSpec pod, String name) {
+    return pod.getContainers().get(0).getEnv().stream()
+        .filter(each -> each.getName().equals(name))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(name + " is not set"))
+        .getValue();
   }
 
   private static <T> T only(Class<T> kind, List<HasMetadata> objects) {
