@@ -54,13 +54,24 @@ public final class SimAdministrator {
             });
   }
 
+  /** Returns whether the group waits for an operator to declare its last holder dead. */
+  public boolean waitsForDeadHolder(String name) {
+    ClusterState state = randomState();
+    Group group = state == null ? null : state.groups().get(name);
+    return state != null && group != null && waitsForDeadHolder(state, group);
+  }
+
+  private boolean waitsForDeadHolder(ClusterState state, Group group) {
+    PeerAgreement agreement = state.agreement(group.info().name());
+    return agreement != null
+        && agreement.mayBeRunningWithoutLease(group)
+        && isDead(agreement.holder());
+  }
+
   private void review(ClusterState state, Group group) {
     String name = group.info().name();
     handovers.review(group);
-    PeerAgreement agreement = state.agreement(name);
-    if (agreement != null
-        && agreement.mayBeRunningWithoutLease(group)
-        && isDead(agreement.holder())) {
+    if (waitsForDeadHolder(state, group)) {
       cluster.recordCase(CoverageCase.HOLDER_VOUCHED_DEAD);
       cluster.operator().sendWithRetries(new OperatorCommand.Failover(name, 0, "", true));
     }

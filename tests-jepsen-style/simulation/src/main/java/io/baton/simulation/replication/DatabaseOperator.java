@@ -48,10 +48,13 @@ final class DatabaseOperator {
         || waitsForEmptyHolder()
         || copies.stream().noneMatch(this::mayBePromoted)) {
       String to = copies.get(cluster.random().nextInt(copies.size())).member();
+      String group = ledger.records().group();
+      // If both overrides are needed, a failover with only one of them is rejected.
+      boolean holderIsDead =
+          cluster.isSettling() && cluster.administrator().waitsForDeadHolder(group);
       cluster
           .operator()
-          .sendWithRetries(
-              new OperatorCommand.Failover(ledger.records().group(), 0, to, false, true));
+          .sendWithRetries(new OperatorCommand.Failover(group, 0, to, holderIsDead, true));
     }
   }
 
