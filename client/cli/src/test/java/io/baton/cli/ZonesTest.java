@@ -39,6 +39,11 @@ final class ZonesTest {
   }
 
   @Test
+  void theMemberTableShowsTheZones() {
+    assertThat(run("members db -o wide")).contains("ZONE", "east", "west");
+  }
+
+  @Test
   void aDrainedHolderWaitsForASwitchover() {
     run("drain db e1 --no-wait");
 

@@ -37,6 +37,7 @@ function loss({ member, inSync, lag }, { primary, members, unverified }) {
   if (unverified) return 'an unknown amount: the records may be stale';
   if (inSync && members.find(({ id }) => id === member)?.excludedBy !== 'NOT_IN_SYNC') return 'no acknowledged write';
   if (!primary) return 'any data that only other members have';
+  if (lag === undefined && member === primary) return 'possibly everything: its data was replaced or reloaded since it was the primary';
   if (lag === undefined) return `possibly everything: no known history in common with ${primary}`;
   if (Number(lag) > 0) return `its lag, and any writes since the last report of ${primary}`;
   return member === primary ? 'no reported write' : `any writes since the last report of ${primary}`;

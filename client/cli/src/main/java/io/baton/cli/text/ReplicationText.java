@@ -147,7 +147,9 @@ public final class ReplicationText {
       return "any data that only other members have";
     }
     if (!replica.hasLag()) {
-      return "possibly everything: no known history in common with " + primary;
+      return replica.getMember().equals(primary)
+          ? "possibly everything: its data was replaced or reloaded since it was the primary"
+          : "possibly everything: no known history in common with " + primary;
     }
     if (replica.getLag() == 0 && replica.getMember().equals(primary)) {
       return "no reported write";

@@ -28,6 +28,7 @@ public record CallFailure(
   private static final Metadata.Key<byte[]> TRAILER =
       Metadata.Key.of("baton-error-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
+  private static final String CERTIFICATE_REJECTED = "the server's certificate was rejected: ";
   private static final Map<String, String> FLAG_BY_FIELD =
       Map.ofEntries(
           Map.entry("spec.ttl_millis", "--ttl (in ms)"),
@@ -90,7 +91,7 @@ public record CallFailure(
       text =
           cause instanceof NotSslRecordException
               ? "the server does not use TLS"
-              : "the server's certificate was rejected: " + text;
+              : CERTIFICATE_REJECTED + text;
     }
     return text == null ? status.getCode().name() : text.lines().findFirst().orElse("");
   }
@@ -101,6 +102,10 @@ public record CallFailure(
    */
   public boolean isFromCoordinator() {
     return detail.getCode() != ErrorCode.ERROR_CODE_UNSPECIFIED;
+  }
+
+  boolean isCertificateRejected() {
+    return text.startsWith(CERTIFICATE_REJECTED);
   }
 
   public boolean isNotLeader() {

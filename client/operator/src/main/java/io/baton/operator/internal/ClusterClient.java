@@ -376,8 +376,10 @@ public final class ClusterClient implements AutoCloseable {
             + all
             + " ("
             + last.message()
-            + "); start one with baton server, or specify other endpoints with -e or"
-            + " BATON_ENDPOINTS");
+            + (last.isCertificateRejected()
+                ? "); use a host name that is in the certificate, and check the CA in BATON_CREDENTIALS"
+                : "); start one with baton server, or specify other endpoints with -e or"
+                    + " BATON_ENDPOINTS"));
   }
 
   public static CommandFailure interrupted() {

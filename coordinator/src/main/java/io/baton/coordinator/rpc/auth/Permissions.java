@@ -184,7 +184,7 @@ public final class Permissions {
           caller.name()
               + " is not authorized for the whole cluster, only for the groups "
               + String.join(", ", account.groups())
-              + "; name one group in the request");
+              + "; use a request for one of these groups, or an account that is not limited");
     }
     return groups.stream()
         .flatMap(group -> checkGroup(caller, account, group).stream())
