@@ -1,12 +1,15 @@
 package io.baton.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.baton.simulation.fault.FaultSchedule;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,6 +43,22 @@ final class ReplaysTest {
             SimulationTrace.OFF);
 
     assertThat(result.coverage().faults()).isEqualTo(schedule.faults().size());
+  }
+
+  @Test
+  @Tag("long")
+  void aRestartedCandidateIgnoresTheVotesForItsEarlierRun() {
+    replay(Scenario.REJOIN, 1798422802410148L);
+  }
+
+  @Test
+  @Tag("long")
+  void theOperatorCanNeedBothFailoverOverridesAtOnce() {
+    replay(Scenario.REPLICATION, 1798422238138465L);
+  }
+
+  private static void replay(Scenario scenario, long seed) {
+    assertThatCode(() -> Simulation.run(scenario, seed)).doesNotThrowAnyException();
   }
 
   private static String read(String name) throws IOException {

@@ -92,6 +92,8 @@ public final class RaftPeer {
     this.directory = directory;
     this.log = directory.log();
     this.disk = disk;
+    // An RPC's response dies with its caller, so a restarted node must not reuse ballot numbers.
+    this.ballot = scheduler.now();
     this.commit = appliedIndex;
     this.verifiedIndex = appliedIndex;
     this.followers = new FollowerProgress(directory);
