@@ -58,7 +58,8 @@ final class ReplaysTest {
   }
 
   private static void replay(Scenario scenario, long seed) {
-    assertThatCode(() -> Simulation.run(scenario, seed)).doesNotThrowAnyException();
+    assertThatCode(() -> Simulation.run(scenario, seed, SimulationTrace.OFF))
+        .doesNotThrowAnyException();
   }
 
   private static String read(String name) throws IOException {
