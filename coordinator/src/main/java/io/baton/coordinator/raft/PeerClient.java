@@ -45,12 +45,21 @@ final class PeerClient {
     this.stub = stub;
   }
 
+  /**
+   * Requests the peer's description, with one retry after a connection error. A connection to a
+   * machine that has lost power and restarted looks open until the first request fails on it.
+   */
   Description describe(String coordinatorId) throws IOException {
-    try {
-      return stubWithTimeout()
-          .describe(DescribeRequest.newBuilder().setAbout(coordinatorId).build());
-    } catch (StatusRuntimeException e) {
-      throw toIoException(e.getStatus(), e);
+    DescribeRequest request = DescribeRequest.newBuilder().setAbout(coordinatorId).build();
+    PeerBlockingStub withTimeout = stubWithTimeout();
+    for (boolean retried = false; ; retried = true) {
+      try {
+        return withTimeout.describe(request);
+      } catch (StatusRuntimeException e) {
+        if (retried || e.getStatus().getCode() != Status.Code.UNAVAILABLE) {
+          throw toIoException(e.getStatus(), e);
+        }
+      }
     }
   }
 
