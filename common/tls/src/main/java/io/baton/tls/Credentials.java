@@ -1,7 +1,5 @@
 package io.baton.tls;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -61,13 +59,14 @@ public final class Credentials implements AutoCloseable {
     static final FileContent NONE = new FileContent(Path.of(""), "");
 
     static FileContent of(Path file) throws IOException {
+      return of(file, CredentialFiles.MAX_PEM_KIB);
+    }
+
+    static FileContent of(Path file, int limitKib) throws IOException {
       try {
-        return new FileContent(
-            file, new String(Files.readAllBytes(file), UTF_8).replace("\uFEFF", "").strip());
+        return new FileContent(file, CredentialFiles.read(file, limitKib).strip());
       } catch (NoSuchFileException e) {
         return new FileContent(file, "");
-      } catch (IOException e) {
-        throw new IOException("cannot read " + file + ": " + e, e);
       }
     }
 
@@ -164,7 +163,7 @@ public final class Credentials implements AutoCloseable {
             ca,
             FileContent.of(directory.resolve("tls.crt")),
             FileContent.of(directory.resolve("tls.key")),
-            FileContent.of(directory.resolve("token")));
+            FileContent.of(directory.resolve("token"), CredentialFiles.MAX_TOKEN_KIB));
   }
 
   private static Credentials read(Source source, Demand requirement) throws IOException {

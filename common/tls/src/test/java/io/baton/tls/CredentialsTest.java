@@ -14,6 +14,8 @@ import java.util.List;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class CredentialsTest {
   private final Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
@@ -106,5 +108,32 @@ final class CredentialsTest {
   void anExistingCaIsNeverOverwritten() {
     assertThatThrownBy(() -> Authority.create(own.resolveSibling("ca"), tomorrow))
         .isInstanceOf(FileAlreadyExistsException.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ca.crt, 1024", "tls.crt, 1024", "tls.key, 1024", "token, 4"})
+  void readsAFileAtItsSizeLimitAndRefusesALargerOne(String name, int limitKib) throws Exception {
+    issue("web");
+    Files.writeString(own.resolve("token"), Tokens.create());
+    Path file = own.resolve(name);
+    pad(file, limitKib * 1024);
+    Credentials credentials = Credentials.in(own);
+
+    pad(file, limitKib * 1024 + 1);
+    assertThatThrownBy(credentials::reload)
+        .hasMessage(file + ": the file is larger than the limit of " + limitKib + " KiB");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ca.crt", "ca.key"})
+  void aCaRefusesAnOversizedFile(String name) throws Exception {
+    Path ca = own.resolveSibling("ca");
+    pad(ca.resolve(name), (1 << 20) + 1);
+    assertThatThrownBy(() -> Authority.in(ca)).hasMessageContaining(name + ": the file is larger");
+  }
+
+  private static void pad(Path file, int bytes) throws Exception {
+    String text = Files.readString(file);
+    Files.writeString(file, text + "\n".repeat(bytes - text.length()));
   }
 }

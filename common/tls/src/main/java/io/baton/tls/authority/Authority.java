@@ -1,5 +1,6 @@
 package io.baton.tls.authority;
 
+import io.baton.tls.CredentialFiles;
 import io.baton.tls.Keys;
 import io.baton.tls.Pem;
 import io.baton.tls.PrivateFile;
@@ -60,9 +61,9 @@ public final class Authority {
   private final PrivateKey key;
 
   private Authority(Path directory) throws IOException, GeneralSecurityException {
-    trustedPem = Files.readString(directory.resolve("ca.crt"));
+    trustedPem = CredentialFiles.readPem(directory.resolve("ca.crt"));
     certificate = Pem.certificates(trustedPem).get(0);
-    key = Pem.key(Files.readString(directory.resolve("ca.key")), certificate);
+    key = Pem.key(CredentialFiles.readPem(directory.resolve("ca.key")), certificate);
   }
 
   /**
@@ -152,7 +153,7 @@ public final class Authority {
     if (!Files.exists(file)) {
       return List.of();
     }
-    X509Certificate old = Pem.certificates(Files.readString(file)).get(0);
+    X509Certificate old = Pem.certificates(CredentialFiles.readPem(file)).get(0);
     return Keys.name(old).equals(name)
         ? Stream.ofNullable(old.getSubjectAlternativeNames())
             .flatMap(Collection::stream)

@@ -5,6 +5,7 @@ import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.tls.authority.Authority;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -95,7 +96,10 @@ public final class CertsIssueCommand implements Runnable {
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(ExitCode.USAGE, "--host: " + e.getMessage());
     } catch (IOException | GeneralSecurityException e) {
-      throw new CommandFailure(ExitCode.FAILED, "cannot issue the certificate: " + e);
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "cannot issue the certificate: "
+              + (e instanceof FileSystemException ? e.toString() : e.getMessage()));
     }
   }
 }
