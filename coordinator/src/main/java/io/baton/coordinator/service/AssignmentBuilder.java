@@ -16,6 +16,7 @@ import io.baton.coordinator.state.model.PeerList;
 import io.baton.coordinator.state.model.ReplicaRecord;
 import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.FloatingIpRules;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -120,7 +121,10 @@ final class AssignmentBuilder {
         member != null ? null : endedCause(group, sessionId),
         member != null ? spec.checks() : List.of(),
         state.cluster().supportsGracefulReleases(),
-        group == null ? null : replication(group));
+        group == null ? null : replication(group),
+        member != null && FloatingIpRules.appliesTo(member)
+            ? FloatingIpRules.obstacle(spec)
+            : null);
   }
 
   private static ToAgent.@Nullable Replication replication(Group group) {

@@ -64,6 +64,8 @@ public sealed interface ToAgent {
    * @param checks the health checks that the member must run; empty once the membership has ended
    * @param acceptsReleasing whether the cluster is at feature level 3 or higher
    * @param replication the state of replication, or null if the group has none
+   * @param floatingIpObstacle why the group is unsafe for the member's floating IP, an empty string
+   *     if it is safe, or null if that was not checked
    */
   record Assignment(
       long session,
@@ -80,7 +82,8 @@ public sealed interface ToAgent {
       @Nullable ChangeCause endedCause,
       List<GroupCheck> checks,
       boolean acceptsReleasing,
-      @Nullable Replication replication)
+      @Nullable Replication replication,
+      @Nullable String floatingIpObstacle)
       implements ToAgent {
     /** Creates an assignment for a cluster below feature level 3. */
     public Assignment(
@@ -112,6 +115,7 @@ public sealed interface ToAgent {
           endedCause,
           checks,
           false,
+          null,
           null);
     }
   }

@@ -2,13 +2,16 @@ package io.baton.run;
 
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.runtime.FloatingIpCheck;
+import io.baton.run.address.AddressKeeper;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the command's state through the agent. Thread-safe. */
-final class AgentStatus implements MemberStatus {
+final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   private final String group;
   private final Consumer<String> log;
   private final Runnable onFinished;
@@ -29,9 +32,9 @@ final class AgentStatus implements MemberStatus {
   }
 
   /**
-   * Makes the member UNHEALTHY, whatever the command's state, while it cannot start a process.
+   * Makes the member UNHEALTHY, whatever the command's state, while it could not become active.
    *
-   * @param problem the reason why no process can be started, or empty if there is no problem
+   * @param problem the reason, or empty if there is no problem
    */
   synchronized void setStartProblem(String problem) {
     if (!problem.equals(startProblem)) {
@@ -63,7 +66,17 @@ final class AgentStatus implements MemberStatus {
 
   @Override
   public void leaseExpired(String why) {
+    giveUpLease(why);
+  }
+
+  @Override
+  public void giveUpLease(String why) {
     agent().fail(group, why);
+  }
+
+  @Override
+  public Optional<String> floatingIpObstacle() {
+    return FloatingIpCheck.obstacle(agent(), group);
   }
 
   @Override

@@ -170,7 +170,7 @@ final class CommandRoleListener implements RoleListener {
     }
   }
 
-  private static String label(Cause cause) {
+  static String label(Cause cause) {
     return cause.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 

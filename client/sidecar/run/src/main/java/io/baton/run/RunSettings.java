@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The command that the supervisor runs, and the settings for starting and stopping it.
  *
+ * @param command the program and its arguments, or empty if the supervisor only holds addresses
  * @param forking whether the command daemonizes, and so keeps running after its first process has
  *     exited
  * @param warm the settings for a command that runs in both roles and is switched by hooks, or null
@@ -36,7 +37,7 @@ public record RunSettings(
 
   /** Returns whether the command runs only while the member is active. */
   boolean isCold() {
-    return warm == null && replicated == null;
+    return !command.isEmpty() && warm == null && replicated == null;
   }
 
   RunSettings withStopSignal(Signal signal) {

@@ -4,6 +4,10 @@ import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.health.Check;
 import io.baton.agent.internal.runtime.AgentMeters;
+import io.baton.agent.internal.runtime.FloatingIpCheck;
+import io.baton.metrics.MeterGroup;
+import io.baton.run.address.AddressKeeper;
+import io.baton.run.address.FloatingAddress;
 import io.baton.run.guard.Containment;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardMonitor;
@@ -16,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -23,7 +28,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Joins a group, and keeps a command active only while this member holds the lease. */
+/**
+ * Joins a group, and keeps a command active and floating addresses in place only while this member
+ * holds the lease.
+ */
 public final class Supervisor implements AutoCloseable {
   private static final Duration DEADLINE_REFRESH = Duration.ofMillis(100);
   private static final Duration ONE_SECOND = Duration.ofSeconds(1);
@@ -44,47 +52,61 @@ public final class Supervisor implements AutoCloseable {
       Executors.newScheduledThreadPool(THREADS, Supervisor::daemonThread);
   private final GuardClient guard;
   private final AgentStatus status;
-  private final CommandRoleListener listener;
-  private final StartProbe probe;
+  private final Optional<CommandRoleListener> command;
+  private final Optional<StartProbe> probe;
+  private final Optional<AddressKeeper> addresses;
   private final Agent agent;
   private final ProblemLog problems;
+  private final String group;
+  private boolean groupChecked;
+  private volatile String refusal = "";
   private boolean closed;
 
   private Supervisor(
       RunSettings settings,
+      List<FloatingAddress> floating,
       AgentBuilder agentBuilder,
       @Nullable Path stateDirectory,
       Consumer<String> log)
       throws IOException, InterruptedException {
     this.log = log;
+    group = settings.group();
+    status = new AgentStatus(settings.group(), this::logStatus, finished::countDown);
+    addresses =
+        floating.isEmpty() ? Optional.empty() : Optional.of(new AddressKeeper(floating, status));
     // The supervisor notifies systemd itself, so the command must not do so.
     InheritedEnvironment inheritance =
         InheritedEnvironment.fromLauncher().without(List.of(SystemdNotifier.SOCKET_VARIABLE));
     SupervisorMarker marker = stateDirectory == null ? null : new SupervisorMarker(stateDirectory);
-    guard = startGuard(settings.containment(), inheritance, marker);
-    status = new AgentStatus(settings.group(), this::logStatus, finished::countDown);
+    guard = startGuard(settings.containment(), inheritance, floating.isEmpty() ? marker : null);
     RunSettings.Replicated replicated = settings.replicated();
     problems =
         replicated == null
             ? new ProblemLog(log, false)
             : ProblemLog.forRecipe(log, replicated.recipe());
-    String program =
-        replicated == null ? settings.command().get(0) : replicated.recipe().toString();
-    probe = new StartProbe(program, inheritance, guard);
+    probe =
+        settings.command().stream()
+            .findFirst()
+            .map(program -> replicated == null ? program : replicated.recipe().toString())
+            .map(program -> new StartProbe(program, inheritance, guard));
     CommandMetrics metrics = new CommandMetrics();
     boolean started = false;
     try {
-      listener = new CommandRoleListener(settings, guard, status, metrics);
+      command =
+          settings.command().isEmpty()
+              ? Optional.empty()
+              : Optional.of(new CommandRoleListener(settings, guard, status, metrics));
       if (marker != null) {
         agentBuilder
             .stateDirectory(marker.directory())
-            .detectDeadPredecessors(marker.haveEarlierCommandsExited());
+            .detectDeadPredecessors(floating.isEmpty() && marker.haveEarlierCommandsExited());
       }
-      agent = configure(agentBuilder, settings).start();
+      agent = configure(agentBuilder, settings, floating).start();
       started = true;
     } finally {
       if (!started) {
         guard.close();
+        addresses.ifPresent(AddressKeeper::close);
       }
     }
     if (marker != null) {
@@ -94,26 +116,29 @@ public final class Supervisor implements AutoCloseable {
     AgentMeters.of(agent)
         .orElseThrow()
         .addToPage(
-            meters ->
-                metrics.register(
-                    meters.child("group", settings.group(), "member", settings.member()),
-                    listener::isCommandRunning));
+            meters -> register(metrics, meters.child("group", group, "member", settings.member())));
     if (InheritedEnvironment.wasSavedByLauncher()) {
-      SignalForwarder.start(inheritance, listener::forward, signal -> finished.countDown());
+      SignalForwarder.start(
+          inheritance,
+          signal -> command.ifPresent(each -> each.forward(signal)),
+          signal -> finished.countDown());
     }
   }
 
   /**
    * Starts the guard and the agent, and returns without waiting for the coordinators.
    *
+   * @param floating the addresses to hold while active
    * @param agentBuilder the agent's connection and identity, with the group already named
    * @param stateDirectory null for none
    * @param log receives one line for each event
-   * @throws IOException if the guard cannot be started, or the recipe's check fails
+   * @throws IOException if the guard cannot be started, an address cannot be managed, or the
+   *     recipe's check fails
    * @throws IllegalArgumentException if a setting is invalid
    */
   public static Supervisor start(
       RunSettings settings,
+      List<FloatingAddress> floating,
       AgentBuilder agentBuilder,
       @Nullable Path stateDirectory,
       Consumer<String> log)
@@ -124,7 +149,7 @@ public final class Supervisor implements AutoCloseable {
     if (settings.epochFile() != null) {
       new EpochFileWriter(settings.epochFile()).requireWritable();
     }
-    Supervisor supervisor = new Supervisor(settings, agentBuilder, stateDirectory, log);
+    Supervisor supervisor = new Supervisor(settings, floating, agentBuilder, stateDirectory, log);
     supervisor.begin(settings.containment());
     return supervisor;
   }
@@ -143,15 +168,36 @@ public final class Supervisor implements AutoCloseable {
     }
   }
 
-  private AgentBuilder configure(AgentBuilder agentBuilder, RunSettings settings) {
+  private void register(CommandMetrics metrics, MeterGroup meters) {
+    command.ifPresent(each -> metrics.register(meters, each::isCommandRunning));
+    addresses.ifPresent(
+        each ->
+            meters.flag(
+                "baton_run_address_up",
+                "Whether the floating IP addresses are on this machine.",
+                each::isHeld));
+  }
+
+  private AgentBuilder configure(
+      AgentBuilder agentBuilder, RunSettings settings, List<FloatingAddress> floating) {
     Map<String, String> variables = LeaseEnvironment.passive(settings).variables();
+    if (addresses.isPresent()) {
+      agentBuilder
+          .listener(new AddressRoleListener(addresses.get(), command, status))
+          .metadata(
+              FloatingIpCheck.METADATA_KEY,
+              String.join(",", floating.stream().map(FloatingAddress::cidr).toList()));
+    } else {
+      agentBuilder.listener(command.orElseThrow());
+    }
     agentBuilder
-        .listener(listener)
-        .emergencyHook(lease -> listener.emergencyStop())
+        .emergencyHook(lease -> command.ifPresent(CommandRoleListener::emergencyStop))
         // A cold command can be checked only while it runs.
         .checksWhileActive(settings.isCold())
         .specCommandRunner(arguments -> checkInGuard(new Program(arguments, variables)));
-    listener.replicatedService().ifPresent(agentBuilder::replicatedService);
+    command
+        .flatMap(CommandRoleListener::replicatedService)
+        .ifPresent(agentBuilder::replicatedService);
     Duration grace = settings.stop().grace();
     return grace == null ? agentBuilder : agentBuilder.closeTimeout(grace.plus(CLOSE_ALLOWANCE));
   }
@@ -166,17 +212,20 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private void begin(Containment containment) {
-    log.accept("containment: " + containment.optionValue() + " (" + containment.guarantee() + ")");
+    if (command.isPresent()) {
+      log.accept(
+          "containment: " + containment.optionValue() + " (" + containment.guarantee() + ")");
+      schedulePeriodically(DEADLINE_REFRESH, command.get()::refreshDeadline);
+    }
     if (!systemd.problem().isEmpty()) {
       log.accept(systemd.problem());
     }
     systemd.send("READY=1\nSTATUS=passive");
     probeStart();
-    schedulePeriodically(DEADLINE_REFRESH, listener::refreshDeadline);
     schedulePeriodically(ONE_SECOND, new GuardMonitor(guard, log));
     schedulePeriodically(ONE_SECOND, this::probeStart);
     schedulePeriodically(ONE_SECOND, this::reportLiveness);
-    listener.start();
+    command.ifPresentOrElse(CommandRoleListener::start, status::ready);
   }
 
   private void schedulePeriodically(Duration period, Runnable task) {
@@ -192,19 +241,41 @@ public final class Supervisor implements AutoCloseable {
   }
 
   /**
-   * Tests whether the command could be started. An active member is not tested, because its command
-   * is already running and a failed test would cause a needless failover.
+   * Tests whether the member could become active. The command of an active member is not tested,
+   * because it is already running and a failed test would cause a needless failover.
    */
   private void probeStart() {
     try {
-      String problem = listener.holdsLease() ? "" : probe.findProblem();
-      status.setStartProblem(listener.holdsLease() ? "" : problem);
+      String problem = commandHoldsLease() || probe.isEmpty() ? "" : probe.get().findProblem();
+      if (problem.isEmpty() || commandHoldsLease()) {
+        problem = addresses.map(AddressKeeper::findProblem).orElse("");
+      }
+      status.setStartProblem(problem);
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }
   }
 
+  private boolean commandHoldsLease() {
+    return command.filter(CommandRoleListener::holdsLease).isPresent();
+  }
+
+  /**
+   * Unsafe settings at the first join are a usage error. Later ones only make the member UNHEALTHY.
+   */
+  private void checkGroupOnce() {
+    if (addresses.isPresent() && !groupChecked) {
+      Optional<String> obstacle = status.floatingIpObstacle();
+      groupChecked = obstacle.isPresent();
+      refusal = obstacle.orElse("");
+      if (!refusal.isEmpty()) {
+        finished.countDown();
+      }
+    }
+  }
+
   private void reportLiveness() {
+    checkGroupOnce();
     systemd.send("WATCHDOG=1");
     problems.sample(agent.problem().orElse(""));
   }
@@ -214,9 +285,16 @@ public final class Supervisor implements AutoCloseable {
     log.accept(line);
   }
 
-  /** Blocks until the command has completed its work, or a signal requests a shutdown. */
+  /**
+   * Blocks until the command has completed its work, or a signal requests a shutdown.
+   *
+   * @throws IllegalArgumentException if the group is unsafe for the floating addresses
+   */
   public void await() throws InterruptedException {
     finished.await();
+    if (!refusal.isEmpty()) {
+      throw new IllegalArgumentException("--ip: cannot use the group " + group + ": " + refusal);
+    }
   }
 
   /** Stops the command gracefully, hands the lease over, and waits for the command's output. */
@@ -228,7 +306,8 @@ public final class Supervisor implements AutoCloseable {
     closed = true;
     systemd.send("STOPPING=1");
     agent.close();
-    listener.close();
+    addresses.ifPresent(AddressKeeper::close);
+    command.ifPresent(CommandRoleListener::close);
     timers.shutdownNow();
     guard.close();
     systemd.close();

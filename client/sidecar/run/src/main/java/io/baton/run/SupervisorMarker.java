@@ -14,6 +14,8 @@ import java.util.UUID;
  * <p>The agent's lock in that directory only proves that the previous supervisor is dead, and its
  * command may have outlived it. The guard deletes this marker once all processes are gone. While an
  * earlier marker exists, the agent must not present a proof of death.
+ *
+ * <p>A floating address outlives all processes, so a supervisor with one leaves its marker behind.
  */
 final class SupervisorMarker {
   private static final String PREFIX = "supervisor-";

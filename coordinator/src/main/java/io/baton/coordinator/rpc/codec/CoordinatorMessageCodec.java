@@ -137,6 +137,9 @@ public final class CoordinatorMessageCodec {
             .setMembershipEnded(assignment.endedCause() != null)
             .setEndedCause(WireEnums.cause(assignment.endedCause()));
     assignment.leases().forEach(o -> wire.addLeases(encodeInstruction(o)));
+    if (assignment.floatingIpObstacle() != null) {
+      wire.setFloatingIpObstacle(assignment.floatingIpObstacle());
+    }
     wire.setAfterPromises(assignment.peers().afterPromises());
     if (assignment.peers().offered().revision() != 0) {
       wire.setPeers(

@@ -11,6 +11,9 @@ import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.FloatingIpRules;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.InputValidation;
 import io.baton.coordinator.state.spec.SpecValidation;
 import java.util.ArrayList;
@@ -71,9 +74,33 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
     if (group.info().spec().equals(command.spec())) {
       return Decision.accept(new Outcome.GroupStored(group.info().specRevision()), List.of());
     }
+    Decision unsafe = unsafeForFloatingIp(group, command.spec());
+    if (unsafe != null) {
+      return unsafe;
+    }
     return Decision.accept(
         new Outcome.GroupStored(state.revision() + 1),
         List.of(new GroupEvent.GroupChanged(command.group(), command.spec())));
+  }
+
+  /** Rejects settings under which the members would have to give up their floating IP address. */
+  private @Nullable Decision unsafeForFloatingIp(Group group, GroupSpec next) {
+    String obstacle = FloatingIpRules.obstacle(next);
+    if (state.cluster().featureLevel() < FeatureLevel.THIRD
+        || obstacle.isEmpty()
+        || !FloatingIpRules.obstacle(group.info().spec()).isEmpty()) {
+      return null;
+    }
+    return group.members().values().stream()
+        .filter(FloatingIpRules::appliesTo)
+        .findFirst()
+        .map(
+            member ->
+                Decision.reject(
+                    Code.PRECONDITION,
+                    "spec",
+                    "member " + member.id() + " runs with --ip, and " + obstacle))
+        .orElse(null);
   }
 
   /**

@@ -203,6 +203,7 @@ final class WireRoundTripTest {
             io.baton.agent.Cause.SUPERSEDED,
             List.of(),
             false,
+            null,
             null));
   }
 

@@ -135,7 +135,8 @@ public final class InboundCodec {
         assignment.getMembershipEnded() ? cause(assignment.getEndedCause()) : null,
         assignment.getChecksList().stream().map(InboundCodec::check).toList(),
         assignment.getAcceptsReleasing(),
-        assignment.hasReplication() ? ReplicationCodec.decode(assignment.getReplication()) : null);
+        assignment.hasReplication() ? ReplicationCodec.decode(assignment.getReplication()) : null,
+        assignment.hasFloatingIpObstacle() ? assignment.getFloatingIpObstacle() : null);
   }
 
   private static CheckDefinition check(Check check) {

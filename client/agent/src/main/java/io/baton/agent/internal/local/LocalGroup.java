@@ -70,7 +70,8 @@ final class LocalGroup {
         null,
         List.of(),
         true,
-        ReplicationView.EMPTY);
+        ReplicationView.EMPTY,
+        null);
   }
 
   InboundMessage.GroupView view() {

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -365,6 +366,11 @@ public final class AgentCore {
   /** Returns what prevents the member from becoming active in the group. */
   public ReadinessBlocker readinessBlocker(String group) {
     return member(group).readinessBlocker();
+  }
+
+  /** Returns the latest assignment of the current membership in the group, if there is one. */
+  public Optional<InboundMessage.Assignment> assignment(String group) {
+    return Optional.ofNullable(member(group).current()).map(GroupMembership::assignment);
   }
 
   /** Returns whether the agent has a current membership in the group. */

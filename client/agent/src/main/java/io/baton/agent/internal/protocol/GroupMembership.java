@@ -89,6 +89,11 @@ final class GroupMembership {
     return context.durations().marginProblem(ttlMillis, timing(true).keepAlive());
   }
 
+  /** Returns the latest assignment, or null if there is none or the membership has ended. */
+  @Nullable Assignment assignment() {
+    return ended ? null : latestAssignment;
+  }
+
   long demoteNanos() {
     return demoteNanos;
   }

@@ -76,6 +76,8 @@ public sealed interface InboundMessage {
    * @param checks the health checks in the group's spec
    * @param acceptsReleasing whether the cluster supports graceful releases (feature level 3)
    * @param replication the state of the replicated data, or null if the group has no replication
+   * @param floatingIpObstacle why the group is unsafe for the member's floating IP, an empty string
+   *     if it is safe, or null if that was not checked
    */
   record Assignment(
       long session,
@@ -92,7 +94,8 @@ public sealed interface InboundMessage {
       @Nullable Cause ended,
       List<CheckDefinition> checks,
       boolean acceptsReleasing,
-      @Nullable ReplicationView replication)
+      @Nullable ReplicationView replication,
+      @Nullable String floatingIpObstacle)
       implements InboundMessage {
     public Assignment {
       leases = List.copyOf(leases);

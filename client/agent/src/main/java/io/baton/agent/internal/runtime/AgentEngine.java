@@ -173,6 +173,10 @@ public final class AgentEngine {
         groupRuntime.membersView().active());
   }
 
+  synchronized Optional<InboundMessage.Assignment> assignment(String group) {
+    return core.assignment(group);
+  }
+
   /**
    * Sets an action that runs under the lock after each input. Must be called before {@link #start}.
    */

@@ -110,6 +110,7 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
         null,
         List.of(),
         true,
+        null,
         null);
   }
 

@@ -315,6 +315,7 @@ class AgentCorePropertiesTest {
           null,
           List.of(),
           acceptsReleasing,
+          null,
           null);
     }
 

@@ -241,6 +241,7 @@ final class CoreScript implements CoreEffects {
         null,
         checks,
         acceptsReleasing,
+        null,
         null);
   }
 
@@ -260,6 +261,7 @@ final class CoreScript implements CoreEffects {
         cause,
         List.of(),
         acceptsReleasing,
+        null,
         null);
   }
 

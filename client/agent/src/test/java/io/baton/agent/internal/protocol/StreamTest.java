@@ -84,6 +84,7 @@ class StreamTest {
             null,
             List.of(),
             false,
+            null,
             null));
     assertThat(script.core.leases()).isEmpty();
   }
@@ -512,6 +513,7 @@ class StreamTest {
             null,
             List.of(),
             false,
+            null,
             null));
     assertThat(script.sent(OutboundMessage.Report.class))
         .allMatch(report -> report.stopped().isEmpty());

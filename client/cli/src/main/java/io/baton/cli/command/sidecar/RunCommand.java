@@ -39,12 +39,15 @@ public final class RunCommand implements Callable<Integer> {
 
   @Parameters(
       index = "1..*",
-      arity = "1..*",
+      arity = "0..*",
       paramLabel = "COMMAND",
-      description = "The program and its arguments, after --. No shell is involved.")
+      description =
+          "The program and its arguments, after --. No shell is involved. Optional with --ip.")
   List<String> command = List.of();
 
   @Mixin RunMemberOptions member = new RunMemberOptions();
+
+  @Mixin FloatingIpOptions floatingIp = new FloatingIpOptions();
 
   @Option(
       names = "--forking",
@@ -150,12 +153,19 @@ public final class RunCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     try (Supervisor supervisor =
         Supervisor.start(
-            settings(), member.agent(context, group), member.stateDirectory, context::notice)) {
+            settings(),
+            floatingIp.parse(),
+            member.agent(context, group),
+            member.stateDirectory,
+            context::notice)) {
       // Only a JVM that the launcher script did not start runs this hook for SIGTERM.
       Thread hook = new Thread(() -> shutDown(supervisor), "baton-shutdown");
       Runtime.getRuntime().addShutdownHook(hook);
-      supervisor.await();
-      Runtime.getRuntime().removeShutdownHook(hook);
+      try {
+        supervisor.await();
+      } finally {
+        Runtime.getRuntime().removeShutdownHook(hook);
+      }
     } catch (IOException
         | UncheckedIOException
         | IllegalArgumentException
@@ -171,6 +181,14 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private RunSettings settings() throws IOException {
+    if (command.isEmpty() && floatingIp.addresses.isEmpty()) {
+      throw new CommandFailure(
+          ExitCode.USAGE, "missing COMMAND; give it after --, or use --ip to hold only an address");
+    }
+    if (command.isEmpty() && (warm || forking || recipe != null || epochFile != null)) {
+      throw new CommandFailure(
+          ExitCode.USAGE, "--warm, --forking, --recipe and --epoch-file need a command");
+    }
     if (restarts < 0) {
       throw new CommandFailure(ExitCode.USAGE, "--restarts: must not be negative");
     }

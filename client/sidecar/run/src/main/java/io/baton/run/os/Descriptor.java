@@ -12,6 +12,8 @@ public record Descriptor(int number) {
 
   private static final int AF_UNIX = 1;
   private static final int SOCK_STREAM = 1;
+  private static final int SOCK_RAW = 3;
+  private static final int SOCK_CLOEXEC = 0x80000;
   private static final int SHUT_WR = 1;
   private static final short POLLIN = 1;
   private static final short POLLOUT = 4;
@@ -25,6 +27,11 @@ public record Descriptor(int number) {
     int[] fds = new int[2];
     Libc.check("pipe", Libc.pipe(fds));
     return new Pair(new Descriptor(fds[0]), new Descriptor(fds[1]));
+  }
+
+  /** Creates a raw socket with protocol 0, which child processes do not inherit. */
+  static Descriptor rawSocket(int domain) throws IOException {
+    return new Descriptor(Libc.check("socket", Libc.socket(domain, SOCK_RAW | SOCK_CLOEXEC, 0)));
   }
 
   /** Creates two connected stream sockets. */

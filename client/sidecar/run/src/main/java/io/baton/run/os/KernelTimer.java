@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class KernelTimer {
   private static final int CLOCK_BOOTTIME = 7;
   private static final int TIMER_ABSTIME = 1;
+  private static final int SIGEV_SIGNAL = 0;
+  private static final int SIGEV_THREAD_ID = 4;
   private static final int SIGEVENT_BYTES = 64;
   private static final long NANOS_PER_SECOND = 1_000_000_000;
   private static final long TIMESPEC_BYTES = 2L * NativeLong.SIZE;
@@ -22,10 +24,17 @@ public final class KernelTimer {
 
   /** Creates a timer that is not armed. */
   public KernelTimer(Signal signal) throws IOException {
+    this(signal, 0);
+  }
+
+  /** Creates a timer that signals one thread, or the whole process if the thread ID is 0. */
+  KernelTimer(Signal signal, int threadId) throws IOException {
     try (Memory event = new Memory(SIGEVENT_BYTES);
         Memory result = new Memory(Native.POINTER_SIZE)) {
-      event.clear(); // sigev_notify = SIGEV_SIGNAL
+      event.clear();
       event.setInt(Native.POINTER_SIZE, signal.number());
+      event.setInt(Native.POINTER_SIZE + 4L, threadId == 0 ? SIGEV_SIGNAL : SIGEV_THREAD_ID);
+      event.setInt(Native.POINTER_SIZE + 8L, threadId);
       Libc.check("timer_create", Libc.timer_create(CLOCK_BOOTTIME, event, result));
       id = result.getPointer(0);
     }

@@ -1,5 +1,6 @@
 package io.baton.run.os;
 
+import com.sun.jna.Function;
 import com.sun.jna.Memory;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
@@ -39,8 +40,8 @@ final class Libc {
     return NativeLibrary.getProcess();
   }
 
-  /** Returns the address of a C function. */
-  static Pointer function(String name) {
+  /** Returns a C function, which can be called or passed as a pointer. */
+  static Function function(String name) {
     return LIBRARY.getFunction(name);
   }
 
@@ -71,6 +72,11 @@ final class Libc {
   static native int close(int fd);
 
   static native int pipe(int[] fds);
+
+  static native int socket(int domain, int type, int protocol);
+
+  static native NativeLong sendto(
+      int fd, byte[] buffer, NativeLong count, int flags, byte[] address, int addressLength);
 
   static native int socketpair(int domain, int type, int protocol, int[] fds);
 

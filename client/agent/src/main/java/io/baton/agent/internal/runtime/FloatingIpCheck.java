@@ -1,0 +1,30 @@
+package io.baton.agent.internal.runtime;
+
+import io.baton.agent.Agent;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Gives a supervisor the result of the coordinators' check that its group is safe for a floating IP
+ * address.
+ */
+public final class FloatingIpCheck {
+  /** The metadata key with which a member publishes its addresses, and requests the check. */
+  public static final String METADATA_KEY = "baton.floating-ip";
+
+  private static final String UNSUPPORTED =
+      "a floating IP needs coordinators of version 0.3.0 or later";
+
+  private FloatingIpCheck() {}
+
+  /**
+   * Returns why the group is unsafe, or an empty string if it is safe. There is no result while the
+   * agent is not a member.
+   */
+  public static Optional<String> obstacle(Agent agent, String group) {
+    return ((RunningAgent) agent)
+        .engine()
+        .assignment(group)
+        .map(each -> Objects.requireNonNullElse(each.floatingIpObstacle(), UNSUPPORTED));
+  }
+}

@@ -1,0 +1,51 @@
+package io.baton.run;
+
+import io.baton.agent.Cause;
+import io.baton.agent.Lease;
+import io.baton.agent.RoleListener;
+import io.baton.run.address.AddressKeeper;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Holds the floating addresses around the command's activity. They are added first, so that the
+ * command can bind to them. They are removed last, but before the agent reports the stop.
+ */
+final class AddressRoleListener implements RoleListener {
+  private final AddressKeeper addresses;
+  private final Optional<CommandRoleListener> command;
+  private final MemberStatus status;
+  private volatile boolean acquired;
+
+  AddressRoleListener(
+      AddressKeeper addresses, Optional<CommandRoleListener> command, MemberStatus status) {
+    this.addresses = addresses;
+    this.command = command;
+    this.status = status;
+  }
+
+  @Override
+  public void onActive(Lease lease) throws IOException, InterruptedException {
+    acquired = false;
+    addresses.acquire(lease);
+    acquired = true;
+    if (command.isPresent()) {
+      command.get().onActive(lease);
+    } else {
+      status.log("active under epoch " + lease.epoch());
+    }
+  }
+
+  @Override
+  public void onPassive(Cause cause) {
+    try {
+      if (acquired) {
+        command.ifPresentOrElse(
+            each -> each.onPassive(cause),
+            () -> status.log("passive: " + CommandRoleListener.label(cause)));
+      }
+    } finally {
+      addresses.release();
+    }
+  }
+}
