@@ -82,6 +82,10 @@ final class LiveCluster implements AutoCloseable {
     return operator.groups().leases("").stream().map(Lease::getMember).toList();
   }
 
+  String endpoint() {
+    return coordinator.endpoint();
+  }
+
   CommandRun baton(String line) {
     return CommandRun.of((line + " --timeout 1m -e " + coordinator.endpoint()).split(" "));
   }

@@ -2,6 +2,7 @@ package io.baton.cli;
 
 import static io.baton.cli.LiveCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,6 +47,8 @@ final class ProxyCommandTest {
   @ParameterizedTest
   @CsvSource({
     "--to replicas, actives or passives",
+    "--max-connections 0, must be at least 1",
+    "--http nowhere, --http:",
     "--max-lag 5, require --to passives",
     "--to actives --fallback-to-active, require --to passives",
     "--drain-timeout 1s, require --to passives",
@@ -82,7 +86,7 @@ final class ProxyCommandTest {
       lagging.position(100);
       eventually(() -> reached().equals("bc"));
       assertThat(cluster.baton("drain g b").code()).isZero();
-      assertThat(open.getInputStream().read()).isEqualTo(-1);
+      assertThatThrownBy(() -> open.getInputStream().read()).isInstanceOf(SocketException.class);
     }
     assertThat(reached()).isEqualTo("c");
 
@@ -168,8 +172,7 @@ final class ProxyCommandTest {
     List<Socket> sockets = new ArrayList<>();
     for (int i = 0; i < 6; i++) {
       sockets.add(connect());
-      int id = sockets.get(i).getInputStream().read();
-      ids.add(id < 0 ? "-" : Character.toString(id));
+      ids.add(Character.toString(NamedService.nameAt(sockets.get(i))));
     }
     for (Socket socket : sockets) {
       socket.close();

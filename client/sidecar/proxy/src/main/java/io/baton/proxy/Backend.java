@@ -22,4 +22,14 @@ record Backend(InetSocketAddress address, long epoch) {
   static Optional<Backend> of(GroupMember passive) {
     return of(new ActiveMember(0, 0, passive.id(), passive.address(), Map.of(), false));
   }
+
+  /** Returns the member's role and address, for messages. */
+  String describe() {
+    String host = address.getHostString();
+    return "the %s member at %s:%d"
+        .formatted(
+            epoch == 0 ? "passive" : "active",
+            host.contains(":") ? "[" + host + "]" : host,
+            address.getPort());
+  }
 }

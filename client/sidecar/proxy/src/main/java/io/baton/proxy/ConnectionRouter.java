@@ -42,6 +42,8 @@ final class ConnectionRouter {
     /** Set from a failed connect until the next successful one. */
     @Nullable Long failedAtNanos;
 
+    String failure = "";
+
     @Nullable Long unqualifiedSinceNanos;
   }
 
@@ -117,8 +119,21 @@ final class ConnectionRouter {
     return routes.contains(target);
   }
 
-  synchronized void onConnectFailed(Backend target) {
+  synchronized void onConnectFailed(Backend target, String reason) {
     state(target).failedAtNanos = nanoClock.getAsLong();
+    state(target).failure = reason;
+  }
+
+  /** Describes each qualifying backend whose last connection attempt failed. */
+  synchronized List<String> failures() {
+    return Stream.concat(routes.preferred().stream(), routes.fallback().stream())
+        .filter(backend -> state(backend).failedAtNanos != null)
+        .map(backend -> "cannot connect to " + backend.describe() + ": " + state(backend).failure)
+        .toList();
+  }
+
+  synchronized int backendCount() {
+    return routes.preferred().size() + routes.fallback().size();
   }
 
   synchronized void unregister(Connection connection) {

@@ -1,17 +1,10 @@
 package io.baton.proxy;
 
-import io.grpc.netty.shaded.io.netty.bootstrap.Bootstrap;
-import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
-import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.group.ChannelGroup;
-import io.grpc.netty.shaded.io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
-import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -24,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProxyConnection extends ChannelInboundHandlerAdapter
     implements ConnectionRouter.Connection {
-  private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
   private static final long RETRY_MILLIS = 20;
 
-  private final Channel client;
+  private final DuplexChannel client;
+  private final BackendResolver resolver;
+  private final ProxyCounters counters;
   private final ConnectionRouter router;
   private final ChannelGroup openChannels;
-  private final long holdDeadlineNanos;
   private final Set<Backend> tried = new HashSet<>();
   private @Nullable Channel server;
   private int attempt;
@@ -42,12 +35,19 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
    * @param openChannels the group that tracks all open channels
    */
   ProxyConnection(
-      Channel client, ConnectionRouter router, long holdTimeoutNanos, ChannelGroup openChannels) {
+      DuplexChannel client,
+      ConnectionRouter router,
+      long holdTimeoutNanos,
+      ChannelGroup openChannels,
+      BackendResolver resolver,
+      ProxyCounters counters) {
+    this.resolver = resolver;
+    this.counters = counters;
+    counters.held.increment();
     this.openChannels = openChannels;
     openChannels.add(client);
     this.client = client;
     this.router = router;
-    this.holdDeadlineNanos = System.nanoTime() + holdTimeoutNanos;
     Future<?> timer =
         client.eventLoop().schedule(this::onHoldTimeout, holdTimeoutNanos, TimeUnit.NANOSECONDS);
     // A pending timer would keep the closed connection in memory, and every garbage collection
@@ -57,6 +57,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
 
   private void onHoldTimeout() {
     if (server == null) {
+      counters.timedOut.increment();
       closeBoth();
     }
   }
@@ -91,6 +92,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     if (server == null) {
       registerAgain();
     } else {
+      counters.disconnects.increment();
       closeBoth();
     }
   }
@@ -100,35 +102,32 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
       return;
     }
     int attemptNumber = ++attempt;
-    var unused =
-        new Bootstrap()
-            .group(client.eventLoop())
-            .channel(NioSocketChannel.class)
-            .option(ChannelOption.AUTO_READ, false)
-            .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
-            .option(ChannelOption.TCP_NODELAY, true)
-            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-            .handler(new ChannelInboundHandlerAdapter())
-            .connect(target.address())
-            .addListener(
-                (ChannelFutureListener) outcome -> onConnectResult(outcome, target, attemptNumber));
+    new BackendConnector(
+            client.eventLoop(),
+            resolver,
+            target,
+            opened -> onConnected(opened, target, attemptNumber),
+            reason -> onConnectFailed(reason, target, attemptNumber))
+        .start();
   }
 
-  /**
-   * Handles the result of a connection attempt. No data is forwarded to a member that was requested
-   * to stop during the attempt.
-   */
-  private void onConnectResult(ChannelFuture outcome, Backend target, int attemptNumber) {
-    if (attemptNumber != attempt) {
-      drop(outcome.channel());
-    } else if (!outcome.isSuccess()) {
-      tried.add(target);
-      router.onConnectFailed(target);
-      scheduleRetry();
+  /** Starts to forward data, unless the member was requested to stop during the attempt. */
+  private void onConnected(DuplexChannel opened, Backend target, int attemptNumber) {
+    if (attemptNumber != attempt || !client.isActive()) {
+      drop(opened);
     } else if (router.onConnected(target)) {
-      startRelaying(outcome.channel());
+      startRelaying(opened);
     } else {
-      drop(outcome.channel());
+      drop(opened);
+      scheduleRetry();
+    }
+  }
+
+  private void onConnectFailed(String reason, Backend target, int attemptNumber) {
+    if (attemptNumber == attempt) {
+      tried.add(target);
+      counters.connectFailures.increment();
+      router.onConnectFailed(target, reason);
       scheduleRetry();
     }
   }
@@ -137,29 +136,19 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     var unused = channel.close();
   }
 
-  private void startRelaying(Channel opened) {
+  private void startRelaying(DuplexChannel opened) {
     server = opened;
     openChannels.add(opened);
-    if (!client.isActive()) {
-      var unused = opened.close();
-      return;
-    }
-    opened.pipeline().addLast(new Relay(client));
-    client.pipeline().addLast(new Relay(opened));
-    client.read();
-    opened.read();
+    counters.held.decrement();
+    counters.routed.increment();
+    Relay.between(client, opened, counters);
   }
 
   /**
-   * Schedules another attempt unless the hold timeout has passed. The member may not be listening
-   * yet, or may have stopped listening.
+   * Schedules another attempt. The member may not be listening yet, or may have stopped listening.
    */
   private void scheduleRetry() {
     router.unregister(this);
-    if (System.nanoTime() - holdDeadlineNanos >= 0 || !client.isActive()) {
-      closeBoth();
-      return;
-    }
     int failedAttempt = attempt;
     var unused =
         client
@@ -184,69 +173,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     router.unregister(this);
+    if (server == null) {
+      counters.held.decrement();
+    }
     context.fireChannelInactive();
-  }
-
-  /**
-   * Forwards data from one channel to the other, reading only as fast as the other side accepts it.
-   */
-  private static final class Relay extends ChannelInboundHandlerAdapter {
-    private final Channel other;
-
-    Relay(Channel other) {
-      this.other = other;
-    }
-
-    @Override
-    public void channelRead(ChannelHandlerContext context, Object message) {
-      var unused =
-          other
-              .writeAndFlush(message)
-              .addListener(written -> readNextOrClose(context, written.isSuccess()));
-    }
-
-    private static void readNextOrClose(ChannelHandlerContext context, boolean written) {
-      var unused = written ? context.read() : context.close();
-    }
-
-    /** Propagates a half-close: one side has finished sending, but may still receive. */
-    @Override
-    public void userEventTriggered(ChannelHandlerContext context, Object event) {
-      if (event instanceof ChannelInputShutdownEvent && other instanceof DuplexChannel duplex) {
-        var unused =
-            other
-                .writeAndFlush(Unpooled.EMPTY_BUFFER)
-                .addListener(written -> propagateShutdown(context, duplex));
-      }
-      context.fireUserEventTriggered(event);
-    }
-
-    /**
-     * Shuts down the output to the receiver, or closes both channels if both sides have finished
-     * sending.
-     */
-    private static void propagateShutdown(ChannelHandlerContext sender, DuplexChannel receiver) {
-      if (receiver.isInputShutdown()) {
-        closeChannel(receiver);
-        closeChannel(sender.channel());
-      } else {
-        var unused = receiver.shutdownOutput();
-      }
-    }
-
-    private static void closeChannel(Channel channel) {
-      var unused = channel.close();
-    }
-
-    @Override
-    public void channelInactive(ChannelHandlerContext context) {
-      var unused =
-          other.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      var unused = context.close();
-    }
   }
 }

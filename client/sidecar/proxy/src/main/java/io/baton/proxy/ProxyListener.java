@@ -8,9 +8,11 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.group.ChannelGroup;
 import io.grpc.netty.shaded.io.netty.channel.group.DefaultChannelGroup;
+import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 
@@ -22,6 +24,17 @@ final class ProxyListener implements AutoCloseable {
 
   private final ChannelGroup openChannels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
   private final Channel listener;
+  private final ProxyCounters counters = new ProxyCounters();
+  private final BackendResolver resolver =
+      new BackendResolver(InetAddress::getAllByName, this::address, System::nanoTime);
+  private final ConnectionLimit limit;
+
+  /** Starts listening, without a limit on the number of connections. */
+  ProxyListener(
+      EventLoopGroup threads, InetSocketAddress bind, ConnectionRouter router, Duration holdTimeout)
+      throws IOException {
+    this(threads, bind, router, holdTimeout, Integer.MAX_VALUE);
+  }
 
   /**
    * Binds the socket and starts listening.
@@ -29,16 +42,19 @@ final class ProxyListener implements AutoCloseable {
    * @param holdTimeout how long a connection waits for a member to become active
    */
   ProxyListener(
-      EventLoopGroup threads, InetSocketAddress bind, ConnectionRouter router, Duration holdTimeout)
+      EventLoopGroup threads,
+      InetSocketAddress bind,
+      ConnectionRouter router,
+      Duration holdTimeout,
+      int maxConnections)
       throws IOException {
+    limit = new ConnectionLimit(maxConnections);
     ChannelFuture bound =
         new ServerBootstrap()
             .group(threads)
             .channel(NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
-            .childOption(ChannelOption.AUTO_READ, false)
-            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-            .childOption(ChannelOption.TCP_NODELAY, true)
+            .option(ChannelOption.AUTO_READ, false)
             .childHandler(connectionInitializer(router, holdTimeout.toNanos()))
             .bind(bind)
             .awaitUninterruptibly();
@@ -46,19 +62,41 @@ final class ProxyListener implements AutoCloseable {
       throw new IOException("cannot listen on " + bind, bound.cause());
     }
     listener = bound.channel();
+    // Accept connections only now, because the resolver needs the bound address.
+    listener.config().setAutoRead(true);
   }
 
-  private ChannelInitializer<Channel> connectionInitializer(
+  private ChannelInitializer<DuplexChannel> connectionInitializer(
       ConnectionRouter router, long holdTimeoutNanos) {
     return new ChannelInitializer<>() {
       @Override
-      protected void initChannel(Channel client) {
+      protected void initChannel(DuplexChannel client) {
+        if (!limit.tryAcquire()) {
+          counters.rejected.increment();
+          ProxySockets.resetOnClose(client, true);
+          var unused = client.close();
+          return;
+        }
+        var unused = client.closeFuture().addListener(closed -> limit.release());
+        ProxySockets.configure(client);
         ProxyConnection connection =
-            new ProxyConnection(client, router, holdTimeoutNanos, openChannels);
+            new ProxyConnection(client, router, holdTimeoutNanos, openChannels, resolver, counters);
         client.pipeline().addLast(connection);
         router.register(connection);
       }
     };
+  }
+
+  ProxyCounters counters() {
+    return counters;
+  }
+
+  ConnectionLimit limit() {
+    return limit;
+  }
+
+  boolean isOpen() {
+    return listener.isActive();
   }
 
   InetSocketAddress address() {

@@ -7,7 +7,9 @@ import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.security.Security;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -15,7 +17,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A TCP proxy that routes connections to the members of a group, at the addresses that their agents
@@ -37,6 +41,8 @@ public final class TcpProxy implements AutoCloseable {
   private final RouteUpdater updater;
   private final ProxyListener port;
   private final GroupWatch watch;
+  private final ConnectionRouter router;
+  private @Nullable ProxyStatusPort statusPort;
 
   /**
    * Opens a proxy that uses the given watch.
@@ -47,9 +53,10 @@ public final class TcpProxy implements AutoCloseable {
       Function<GroupListener, GroupWatch> watchFactory,
       ProxyTarget target,
       InetSocketAddress bind,
-      Duration holdTimeout)
+      Duration holdTimeout,
+      int maxConnections)
       throws IOException {
-    ConnectionRouter router =
+    router =
         target instanceof ProxyTarget.Passives passives
             ? new ConnectionRouter(passives.drainTimeout(), System::nanoTime)
             : new ConnectionRouter();
@@ -63,7 +70,13 @@ public final class TcpProxy implements AutoCloseable {
           target instanceof ProxyTarget.Passives passives
               ? startPolling(passives.lags())
               : new CountDownLatch(0));
-      port = new ProxyListener(threads, bind, router, holdTimeout);
+      port =
+          new ProxyListener(
+              threads,
+              bind,
+              router,
+              holdTimeout,
+              Math.min(maxConnections, ConnectionLimit.allowedByDescriptors()));
     } catch (IOException | RuntimeException e) {
       stop();
       throw e;
@@ -107,6 +120,7 @@ public final class TcpProxy implements AutoCloseable {
    *
    * @param target the members to route to
    * @param holdTimeout how long a connection waits for a member to qualify
+   * @param maxConnections the limit on client connections, if the file descriptors allow as many
    * @throws IOException if the port cannot be opened
    */
   public static TcpProxy open(
@@ -114,13 +128,33 @@ public final class TcpProxy implements AutoCloseable {
       String group,
       ProxyTarget target,
       InetSocketAddress bind,
-      Duration holdTimeout)
+      Duration holdTimeout,
+      int maxConnections)
       throws IOException {
     return new TcpProxy(
         listener -> MultiCoordinatorWatch.open(endpoints, group, listener),
         target,
         bind,
-        holdTimeout);
+        holdTimeout,
+        maxConnections);
+  }
+
+  /**
+   * Turns off the JVM's DNS cache, which would hide a member's new address for 30 s. The proxy has
+   * a shorter cache of its own. Takes effect only before the process's first lookup.
+   */
+  public static void disableJvmDnsCache() {
+    Security.setProperty("networkaddress.cache.ttl", "0");
+    Security.setProperty("networkaddress.cache.negative.ttl", "0");
+  }
+
+  /**
+   * Serves {@code /live}, {@code /ready} and {@code /metrics} until the proxy is closed.
+   *
+   * @throws IOException if the port cannot be opened
+   */
+  public void serveStatus(InetSocketAddress bind, Consumer<String> log) throws IOException {
+    statusPort = new ProxyStatusPort(bind, port, router, watch, log);
   }
 
   /** Returns the number of open connections, to clients and to members. */
@@ -137,12 +171,19 @@ public final class TcpProxy implements AutoCloseable {
    * Returns the reason why the proxy cannot find or use a member, or empty if no problem is known.
    */
   public Optional<String> problem() {
-    return watch.problem().or(updater::problem);
+    List<String> problems = new ArrayList<>();
+    watch.problem().or(updater::problem).ifPresent(problems::add);
+    problems.addAll(router.failures());
+    port.limit().problem().ifPresent(problems::add);
+    return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
   }
 
   /** Closes the port and all connections. */
   @Override
   public void close() {
+    if (statusPort != null) {
+      statusPort.close();
+    }
     port.close();
     stop();
   }

@@ -113,9 +113,9 @@ final class BalancingTest {
   @Test
   void avoidsBackendsThatFailedAndTriesThemAgainLater() {
     toPassives(OptionalLong.empty(), true);
-    router.onConnectFailed(connect().backend);
+    router.onConnectFailed(connect().backend, "refused");
     assertThat(shortConnections(2)).containsOnly("c");
-    router.onConnectFailed(connect().backend);
+    router.onConnectFailed(connect().backend, "refused");
     Client fallback = connect();
     publish();
     advance(ConnectionRouter.FAILURE_PENALTY);

@@ -3,7 +3,6 @@ package io.baton.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.group.DefaultChannelGroup;
@@ -101,19 +100,6 @@ final class ProxyConnectionTest {
   }
 
   @Test
-  void aNewActiveMemberClosesBothSidesOfAnExistingConnection() throws IOException {
-    setActive(former, 7);
-    try (Socket accepted = former.accept()) {
-      assertThat(accepted.getInputStream().read()).isEqualTo(REQUEST);
-
-      setActive(next, 9);
-
-      assertThat(client.getInputStream().read()).isEqualTo(-1);
-      assertThat(accepted.getInputStream().read()).isEqualTo(-1);
-    }
-  }
-
-  @Test
   void disconnectsAFormerActiveMemberThatHasStoppedReading() throws IOException {
     client.close();
     setActive(former, 7);
@@ -158,10 +144,16 @@ final class ProxyConnectionTest {
   }
 
   private WeakReference<ProxyConnection> createClosedConnection() throws InterruptedException {
-    Channel channel = loop.register(new NioSocketChannel()).sync().channel();
+    NioSocketChannel channel = new NioSocketChannel();
+    var unusedRegistration = loop.register(channel).sync();
     ProxyConnection connection =
         new ProxyConnection(
-            channel, router, FOREVER.toNanos(), new DefaultChannelGroup(loop.next()));
+            channel,
+            router,
+            FOREVER.toNanos(),
+            new DefaultChannelGroup(loop.next()),
+            new BackendResolver(InetAddress::getAllByName, port::address, System::nanoTime),
+            new ProxyCounters());
     var unused = channel.close().sync();
     return new WeakReference<>(connection);
   }

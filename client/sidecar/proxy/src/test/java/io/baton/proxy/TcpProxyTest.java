@@ -47,7 +47,8 @@ final class TcpProxyTest {
             },
             ACTIVE,
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            TIMEOUT);
+            TIMEOUT,
+            100);
   }
 
   @AfterEach
@@ -190,7 +191,7 @@ final class TcpProxyTest {
             }
           };
       InetSocketAddress address = (InetSocketAddress) taken.getLocalSocketAddress();
-      try (TcpProxy late = new TcpProxy(listener -> freesThePort, ACTIVE, address, TIMEOUT)) {
+      try (TcpProxy late = new TcpProxy(listener -> freesThePort, ACTIVE, address, TIMEOUT, 100)) {
         assertThat(late.port()).isEqualTo(address.getPort());
       }
     }
@@ -201,7 +202,8 @@ final class TcpProxyTest {
     StubGroupWatch newWatch = new StubGroupWatch();
     InetSocketAddress taken = new InetSocketAddress(InetAddress.getLoopbackAddress(), proxy.port());
 
-    assertThatThrownBy(() -> new TcpProxy(listener -> newWatch, ACTIVE, taken, TIMEOUT).close())
+    assertThatThrownBy(
+            () -> new TcpProxy(listener -> newWatch, ACTIVE, taken, TIMEOUT, 100).close())
         .isInstanceOf(IOException.class)
         .hasMessageContaining(":" + proxy.port());
     assertThat(newWatch.closed).isTrue();

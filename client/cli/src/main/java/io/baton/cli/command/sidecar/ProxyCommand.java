@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -93,12 +94,28 @@ public final class ProxyCommand implements Callable<Integer> {
               + " qualifying. Default: 10s.")
   @Nullable Duration drainTimeout;
 
+  @Option(
+      names = "--max-connections",
+      paramLabel = "N",
+      description =
+          "Reset new connections while N clients are connected. Default, and upper bound: as many"
+              + " as the file descriptor limit allows.")
+  int maxConnections = Integer.MAX_VALUE;
+
+  @Option(
+      names = "--http",
+      paramLabel = "HOST:PORT",
+      description =
+          "Serve /live, /ready and /metrics on this address. Use :PORT for all interfaces.")
+  String http = "";
+
   public ProxyCommand(CliContext context) {
     this.context = context;
   }
 
   @Override
   public Integer call() throws InterruptedException {
+    TcpProxy.disableJvmDnsCache();
     HostPort bind = Endpoint.parse(listen.startsWith(":") ? ALL_INTERFACES + listen : listen);
     validateOptions();
     return switch (to) {
@@ -112,6 +129,7 @@ public final class ProxyCommand implements Callable<Integer> {
     require(
         List.of("active", "actives", "passives").contains(to),
         "--to: '" + to + "' is not valid; use active, actives or passives");
+    require(maxConnections > 0, "--max-connections: " + maxConnections + " must be at least 1");
     require(slot >= 0, "--slot: " + slot + " must not be negative");
     require(slot == 0 || to.equals("active"), "--slot cannot be combined with --to " + to);
     require(maxLag == null || maxLag >= 0, "--max-lag: " + maxLag + " must not be negative");
@@ -139,18 +157,39 @@ public final class ProxyCommand implements Callable<Integer> {
   }
 
   private int serve(HostPort bind, ProxyTarget target, String members) throws InterruptedException {
+    Optional<HostPort> status = httpAddress();
     try (TcpProxy proxy =
         TcpProxy.open(
             List.of(context.endpoints()),
             group,
             target,
             new InetSocketAddress(bind.host(), bind.port()),
-            holdTimeout)) {
+            holdTimeout,
+            maxConnections)) {
+      status.ifPresent(address -> serveStatus(proxy, address));
       context.notice("proxying " + listen + " to the " + members + " of " + group);
       LongRunningCommand.run(context, proxy::problem);
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.FAILED, "--listen: " + e.getMessage());
     }
     return ExitCode.OK.number();
+  }
+
+  private Optional<HostPort> httpAddress() {
+    try {
+      return http.isEmpty()
+          ? Optional.empty()
+          : Optional.of(HostPort.parse(http.startsWith(":") ? ALL_INTERFACES + http : http));
+    } catch (IllegalArgumentException invalid) {
+      throw new CommandFailure(ExitCode.USAGE, "--http: " + invalid.getMessage());
+    }
+  }
+
+  private void serveStatus(TcpProxy proxy, HostPort address) {
+    try {
+      proxy.serveStatus(new InetSocketAddress(address.host(), address.port()), context::notice);
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCode.FAILED, "--http: " + e.getMessage());
+    }
   }
 }
