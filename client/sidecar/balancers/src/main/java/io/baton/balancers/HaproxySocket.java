@@ -7,11 +7,14 @@ import java.net.SocketAddress;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
+import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -23,9 +26,18 @@ final class HaproxySocket {
   /** The column that holds the server name in the output of {@code show servers state}. */
   private static final int SERVER_NAME_COLUMN = 3;
 
+  private static final int ADMIN_STATE_COLUMN = 6;
+
+  /** The flag of the admin state that only records that the configuration says "disabled". */
+  private static final int CONFIGURED_AS_DISABLED = 0x04;
+
+  /** Keeps a request within HAProxy's buffer, which is 16 KiB by default. */
+  private static final int COMMANDS_PER_REQUEST = 32;
+
   private static final int TIMEOUT_SECONDS = 5;
 
   private final SocketAddress address;
+  private final String name;
 
   /**
    * Creates a client without connecting.
@@ -33,33 +45,49 @@ final class HaproxySocket {
    * @param socketAddress a Unix socket path, or host:port
    */
   HaproxySocket(String socketAddress) {
+    name = socketAddress;
     int colon = socketAddress.lastIndexOf(':');
     address =
         socketAddress.matches("[^/]+:[0-9]{1,5}")
-            ? new InetSocketAddress(
+            ? InetSocketAddress.createUnresolved(
                 socketAddress.substring(0, colon),
                 Integer.parseInt(socketAddress.substring(colon + 1)))
             : UnixDomainSocketAddress.of(socketAddress);
   }
 
-  /** Returns the names of a backend's servers. */
-  Set<String> servers(String backend) throws IOException {
-    Set<String> names = new TreeSet<>();
-    for (String line : send("show servers state " + backend).lines().toList()) {
-      String[] columns = line.split(" ", -1);
-      if (columns.length > SERVER_NAME_COLUMN && columns[1].equals(backend)) {
-        names.add(columns[SERVER_NAME_COLUMN]);
-      }
-    }
-    if (names.isEmpty()) {
+  /** Returns a backend's servers, and whether each is enabled: not in maintenance or draining. */
+  Map<String, Boolean> servers(String backend) throws IOException {
+    Map<String, Boolean> servers = parseServers(backend, send("show servers state " + backend));
+    if (servers.isEmpty()) {
       throw new IOException("HAProxy backend " + backend + " does not exist or has no servers");
     }
-    return names;
+    return servers;
   }
 
-  /** Sends all commands in one request and returns HAProxy's error messages, if any. */
+  /** Parses the response to {@code show servers state}. */
+  static Map<String, Boolean> parseServers(String backend, String response) {
+    Map<String, Boolean> servers = new TreeMap<>();
+    for (String line : response.lines().toList()) {
+      String[] columns = line.split(" ", -1);
+      if (columns.length > ADMIN_STATE_COLUMN && columns[1].equals(backend)) {
+        int state = Integer.parseInt(columns[ADMIN_STATE_COLUMN]);
+        servers.put(columns[SERVER_NAME_COLUMN], (state & ~CONFIGURED_AS_DISABLED) == 0);
+      }
+    }
+    return servers;
+  }
+
+  /** Sends the commands in order, and returns HAProxy's error messages, if any. */
   List<String> execute(List<String> commands) throws IOException {
-    return send(String.join("; ", commands)).lines().filter(HaproxySocket::isError).toList();
+    List<String> errors = new ArrayList<>();
+    for (int i = 0; i < commands.size(); i += COMMANDS_PER_REQUEST) {
+      List<String> batch = commands.subList(i, Math.min(commands.size(), i + COMMANDS_PER_REQUEST));
+      send(String.join("; ", batch))
+          .lines()
+          .filter(HaproxySocket::isError)
+          .forEach(line -> errors.add("HAProxy rejected a command: " + line));
+    }
+    return errors;
   }
 
   /**
@@ -69,6 +97,7 @@ final class HaproxySocket {
   private static boolean isError(String line) {
     return !line.isBlank()
         && !line.startsWith("no need to change")
+        && !line.startsWith("nothing changed")
         && !line.contains(" changed from ");
   }
 
@@ -76,7 +105,7 @@ final class HaproxySocket {
    * Sends one line and reads the response until the connection closes. A timer closes the
    * connection after the timeout, so the call cannot block forever.
    */
-  private String send(String line) throws IOException {
+  String send(String line) throws IOException {
     try (SocketChannel channel =
         address instanceof UnixDomainSocketAddress
             ? SocketChannel.open(StandardProtocolFamily.UNIX)
@@ -85,7 +114,7 @@ final class HaproxySocket {
           CompletableFuture.runAsync(
               () -> closeChannel(channel),
               CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS));
-      if (!channel.connect(address)) {
+      if (!channel.connect(resolve())) {
         throw new IOException("cannot connect to " + address);
       }
       ByteBuffer request = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.US_ASCII));
@@ -93,8 +122,22 @@ final class HaproxySocket {
         int written = channel.write(request);
         assert written >= 0;
       }
+      // The master CLI keeps the connection open until the client has finished sending.
+      channel.shutdownOutput();
       return readResponse(channel);
+    } catch (ClosedChannelException e) {
+      throw new IOException(name + " did not respond within " + TIMEOUT_SECONDS + " s", e);
+    } catch (UnresolvedAddressException e) {
+      throw new IOException("cannot resolve the host of " + name, e);
+    } catch (IOException e) {
+      throw new IOException(name + ": " + e.getMessage(), e);
     }
+  }
+
+  private SocketAddress resolve() {
+    return address instanceof InetSocketAddress host
+        ? new InetSocketAddress(host.getHostString(), host.getPort())
+        : address;
   }
 
   private static void closeChannel(SocketChannel channel) {

@@ -61,6 +61,20 @@ class HaproxyCommandsTest {
   }
 
   @Test
+  void leavesUnknownServersAloneOnlyIfOneOfThemMayBeTheActiveMember() {
+    assertThat(HaproxyCommands.toDisconnect(group("b", ""), Set.of("a", "x"))).containsExactly("a");
+    assertThat(HaproxyCommands.toDisconnect(group("b", ""), Set.of("b", "x"))).containsExactly("x");
+  }
+
+  @Test
+  void keepsTheConfiguredAddressIfTheMemberAdvertisesAWildcard() {
+    for (String address : Set.of("0.0.0.0:8080", "[::]:8080")) {
+      assertThat(new HaproxyCommands("jobs").commandsFor(group("b", address), SERVERS))
+          .noneMatch(command -> command.contains("addr"));
+    }
+  }
+
+  @Test
   void keepsTheConfiguredAddressIfTheMemberAdvertisesAHostName() {
     assertThat(new HaproxyCommands("jobs").commandsFor(group("b", "node-b:8080"), SERVERS))
         .contains("set server jobs/b health up")

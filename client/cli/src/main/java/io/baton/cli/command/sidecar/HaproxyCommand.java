@@ -3,6 +3,8 @@ package io.baton.cli.command.sidecar;
 import io.baton.balancers.HaproxyBalancer;
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.LongRunningCommand;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.CommandFailure;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -36,6 +38,14 @@ public final class HaproxyCommand implements Callable<Integer> {
       description = "HAProxy backend or listen section to update. Default: the group name.")
   String backend = "";
 
+  @Option(
+      names = "--master-socket",
+      paramLabel = "PATH|HOST:PORT",
+      description =
+          "Address of HAProxy's master CLI (haproxy -S). With it, a handover also closes the"
+              + " connections from before a reload.")
+  String masterSocket = "";
+
   public HaproxyCommand(CliContext context) {
     this.context = context;
   }
@@ -44,8 +54,14 @@ public final class HaproxyCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     try (HaproxyBalancer haproxy =
         new HaproxyBalancer(
-            List.of(context.endpoints()), group, socket, backend.isEmpty() ? group : backend)) {
+            List.of(context.endpoints()),
+            group,
+            socket,
+            masterSocket,
+            backend.isEmpty() ? group : backend)) {
       LongRunningCommand.run(context, haproxy::problem);
+    } catch (IllegalArgumentException invalid) {
+      throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
     }
     return 0;
   }
