@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  * {@code 127.0.0.1:7000}. The active member must advertise an address with a port.
  *
  * <p>While no member is active, calls fail immediately with {@code UNAVAILABLE}. Calls that use
- * {@code withWaitForReady} wait instead.
+ * {@code withWaitForReady} wait instead. The same applies if no coordinator has responded 5 seconds
+ * after the first call. Calls that have started stay with their member, unless the channel uses
+ * {@link BatonChannels#cancelCallsOnFailover}.
  */
 public final class BatonNameResolverProvider extends NameResolverProvider {
   private static final int PRIORITY = 5;
@@ -72,7 +74,7 @@ public final class BatonNameResolverProvider extends NameResolverProvider {
         slot,
         listener ->
             GroupWatch.builder().endpoints(endpoints).group(path[1]).listener(listener).open(),
-        args.getSynchronizationContext());
+        args);
   }
 
   private static int parseSlot(URI target, String text) {

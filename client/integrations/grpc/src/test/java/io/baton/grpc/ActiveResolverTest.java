@@ -7,16 +7,13 @@ import io.baton.agent.ActiveMember;
 import io.baton.agent.watch.GroupListener;
 import io.baton.agent.watch.GroupSnapshot;
 import io.baton.agent.watch.GroupWatch;
-import io.grpc.ConnectivityState;
-import io.grpc.EquivalentAddressGroup;
 import io.grpc.ManagedChannel;
 import io.grpc.NameResolver;
-import io.grpc.NameResolver.ResolutionResult;
 import io.grpc.NameResolverProvider;
 import io.grpc.NameResolverRegistry;
 import io.grpc.Server;
 import io.grpc.Status;
-import io.grpc.StatusOr;
+import io.grpc.StatusRuntimeException;
 import io.grpc.SynchronizationContext;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
@@ -25,8 +22,11 @@ import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,126 +35,213 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests real channels to two servers. The first reports SERVING, and the second NOT_SERVING. */
+@Timeout(30)
 class ActiveResolverTest {
-  private final List<StatusOr<List<EquivalentAddressGroup>>> results = new ArrayList<>();
+  private static final HealthCheckRequest REQUEST = HealthCheckRequest.getDefaultInstance();
+
   private final AtomicReference<@Nullable GroupListener> group = new AtomicReference<>();
-  private final AtomicBoolean closed = new AtomicBoolean();
+  private final NameResolverProvider provider = new TestProvider();
+  private final HealthStatusManager health = new HealthStatusManager();
+  private final List<Server> servers = new ArrayList<>();
+  private ActiveMember first;
+  private ActiveMember second;
+  private ManagedChannel channel;
+  private HealthGrpc.HealthBlockingStub stub;
 
-  private void start(int slot) {
-    NameResolver resolver =
-        new ActiveResolver(
-            "orders",
-            slot,
-            listener -> {
-              group.set(listener);
-              return new StubWatch();
-            },
-            new SynchronizationContext((thread, e) -> {}));
-    resolver.start(
-        new NameResolver.Listener2() {
-          @Override
-          public void onResult(ResolutionResult result) {
-            results.add(result.getAddressesOrError());
-          }
+  @BeforeEach
+  void start() throws IOException {
+    NameResolverRegistry.getDefaultRegistry().register(provider);
+    HealthStatusManager other = new HealthStatusManager();
+    other.setStatus("", ServingStatus.NOT_SERVING);
+    first = serve(7, health);
+    second = serve(9, other);
+  }
 
-          @Override
-          public Status onResult2(ResolutionResult result) {
-            onResult(result);
-            return Status.OK;
-          }
+  @AfterEach
+  void stop() {
+    if (channel != null) {
+      channel.shutdownNow();
+    }
+    servers.forEach(Server::shutdownNow);
+    NameResolverRegistry.getDefaultRegistry().deregister(provider);
+  }
 
-          @Override
-          public void onError(Status error) {}
-        });
-    closed.set(false);
+  private ActiveMember serve(long epoch, HealthStatusManager service) throws IOException {
+    Server server =
+        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .addService(service.getHealthService())
+            .build()
+            .start();
+    servers.add(server);
+    return new ActiveMember(3, epoch, "m", "localhost:" + server.getPort(), Map.of(), true);
+  }
+
+  private static NettyChannelBuilder builder(String policy) {
+    return NettyChannelBuilder.forTarget("release-test:///orders")
+        .usePlaintext()
+        .defaultLoadBalancingPolicy(policy);
+  }
+
+  private void use(ManagedChannel built) {
+    channel = built;
+    stub = HealthGrpc.newBlockingStub(channel);
+    assertThat(channel.getState(true)).isNotNull();
   }
 
   private void publishActives(ActiveMember... actives) {
-    TreeMap<Integer, ActiveMember> bySlot = new TreeMap<>();
-    for (ActiveMember active : actives) {
-      bySlot.put(active.slot(), active);
-    }
+    publish(bySlot(actives), bySlot());
+  }
+
+  private void publish(
+      SortedMap<Integer, ActiveMember> actives, SortedMap<Integer, ActiveMember> releasing) {
     Objects.requireNonNull(group.get())
-        .changed(new GroupSnapshot("orders", 7, true, 4, bySlot, new TreeMap<>()));
+        .changed(new GroupSnapshot("orders", 7, true, 4, actives, new TreeMap<>(), releasing));
   }
 
-  private static ActiveMember active(int slot, String address, boolean started) {
-    return new ActiveMember(slot, 7, "m", address, Map.of(), started);
+  private static SortedMap<Integer, ActiveMember> bySlot(ActiveMember... members) {
+    SortedMap<Integer, ActiveMember> bySlot = new TreeMap<>();
+    for (ActiveMember member : members) {
+      bySlot.put(member.slot(), member);
+    }
+    return bySlot;
   }
 
-  private StatusOr<List<EquivalentAddressGroup>> lastResult() {
-    return results.get(results.size() - 1);
+  /** Repeats a call until it is unavailable for the given reason, or until the test times out. */
+  private void awaitUnavailable(String reason) {
+    while (true) {
+      try {
+        var unused = stub.check(REQUEST);
+      } catch (StatusRuntimeException e) {
+        assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+        if (e.getMessage().contains(reason)) {
+          return;
+        }
+      }
+      assertThat(Thread.currentThread().isInterrupted()).isFalse();
+    }
+  }
+
+  private Iterator<HealthCheckResponse> streamFromFirst() {
+    publishActives(first);
+    Iterator<HealthCheckResponse> stream = stub.withWaitForReady().watch(REQUEST);
+    assertThat(stream.next().getStatus()).isEqualTo(ServingStatus.SERVING);
+    return stream;
   }
 
   @Test
   void resolvesToTheSlotOwnerOnceItHasStarted() {
-    start(3);
-    publishActives(active(0, "10.0.0.1:80", true), active(3, "10.0.0.2:80", false));
-    assertThat(lastResult().getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+    use(builder("pick_first").build());
+    ActiveMember otherSlot = new ActiveMember(0, 5, "n", second.address(), Map.of(), true);
+    publishActives(otherSlot, new ActiveMember(3, 7, "m", first.address(), Map.of(), false));
+    awaitUnavailable("no member is active in group orders");
 
-    publishActives(active(0, "10.0.0.1:80", true), active(3, "[fd00::2]:80", true));
-    assertThat(lastResult().getValue().get(0).getAddresses())
-        .containsExactly(new InetSocketAddress("fd00::2", 80));
+    publishActives(otherSlot, first);
+    assertThat(stub.withWaitForReady().check(REQUEST).getStatus()).isEqualTo(ServingStatus.SERVING);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pick_first, false", "round_robin, false", "pick_first, true", "round_robin, true"})
+  void aReleaseRejectsOnlyNewCallsAndAnAbortedHandoverResumesThem(String policy, boolean cancel) {
+    use(cancel ? BatonChannels.cancelCallsOnFailover(builder(policy)) : builder(policy).build());
+    Iterator<HealthCheckResponse> running = streamFromFirst();
+
+    publish(bySlot(), bySlot(first));
+    awaitUnavailable("no member is active in group orders");
+
+    publishActives(first);
+    assertThat(stub.withWaitForReady().check(REQUEST).getStatus()).isEqualTo(ServingStatus.SERVING);
+    health.setStatus("", ServingStatus.UNKNOWN);
+    assertThat(running.next().getStatus()).isEqualTo(ServingStatus.UNKNOWN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pick_first", "round_robin"})
+  void aStreamEndsWithItsLeaseAndAWaitingCallReachesTheNextMember(String policy) {
+    use(BatonChannels.cancelCallsOnFailover(builder(policy)));
+    Iterator<HealthCheckResponse> running = streamFromFirst();
+
+    publishActives();
+    assertThatThrownBy(running::next).hasMessageContainingAll("UNAVAILABLE", "no longer active");
+    awaitUnavailable("no member is active");
+
+    Iterator<HealthCheckResponse> waiting = stub.withWaitForReady().watch(REQUEST);
+    publishActives(second);
+    assertThat(waiting.next().getStatus()).isEqualTo(ServingStatus.NOT_SERVING);
   }
 
   @Test
-  @Timeout(30)
-  void aReleaseRejectsOnlyNewCallsAndAnAbortedHandoverResumesThem() throws Exception {
-    HealthStatusManager health = new HealthStatusManager();
-    Server server =
-        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .addService(health.getHealthService())
-            .build()
-            .start();
-    ActiveMember holder = active(0, "127.0.0.1:" + server.getPort(), true);
-    NameResolverProvider provider = new TestProvider();
-    NameResolverRegistry.getDefaultRegistry().register(provider);
-    ManagedChannel channel =
-        NettyChannelBuilder.forTarget("release-test:///orders").usePlaintext().build();
-    try {
-      HealthGrpc.HealthBlockingStub stub = HealthGrpc.newBlockingStub(channel);
-      HealthCheckRequest request = HealthCheckRequest.getDefaultInstance();
-      assertThat(channel.getState(true)).isNotNull();
-      publishActives(holder);
-      Iterator<HealthCheckResponse> running = stub.watch(request);
-      assertThat(running.next().getStatus()).isEqualTo(ServingStatus.SERVING);
+  void aStreamCanBeReopenedFromItsErrorCallback() throws InterruptedException {
+    use(BatonChannels.cancelCallsOnFailover(builder("pick_first")));
+    BlockingQueue<ServingStatus> seen = new LinkedBlockingQueue<>();
+    HealthGrpc.HealthStub async = HealthGrpc.newStub(channel).withWaitForReady();
+    async.watch(
+        REQUEST,
+        new StreamObserver<>() {
+          @Override
+          public void onNext(HealthCheckResponse response) {
+            seen.add(response.getStatus());
+          }
 
-      publishActives();
-      CountDownLatch routedAway = new CountDownLatch(1);
-      channel.notifyWhenStateChanged(ConnectivityState.READY, routedAway::countDown);
-      routedAway.await();
-      assertThatThrownBy(() -> stub.check(request))
-          .hasMessageContaining("no member is active in group orders");
-      health.setStatus("", ServingStatus.NOT_SERVING);
-      assertThat(running.next().getStatus()).isEqualTo(ServingStatus.NOT_SERVING);
+          @Override
+          public void onError(Throwable error) {
+            if (!channel.isShutdown()) {
+              async.watch(REQUEST, this);
+            }
+          }
 
-      publishActives(holder);
-      assertThat(stub.withWaitForReady().check(request).getStatus())
-          .isEqualTo(ServingStatus.NOT_SERVING);
-    } finally {
-      channel.shutdownNow();
-      server.shutdownNow();
-      NameResolverRegistry.getDefaultRegistry().deregister(provider);
+          @Override
+          public void onCompleted() {}
+        });
+    publishActives(first);
+    assertThat(seen.take()).isEqualTo(ServingStatus.SERVING);
+    publishActives(second);
+    assertThat(seen.take()).isEqualTo(ServingStatus.NOT_SERVING);
+  }
+
+  @Test
+  void aLateLookupDoesNotRouteToAFormerActiveMember() throws InterruptedException {
+    BlockingQueue<Runnable> lookups = new LinkedBlockingQueue<>();
+    use(builder("pick_first").offloadExecutor(lookups::add).build());
+    publishActives(first);
+    Runnable late = lookups.take();
+    publishActives(second);
+    lookups.take().run();
+    late.run();
+    assertThat(stub.withWaitForReady().check(REQUEST).getStatus())
+        .isEqualTo(ServingStatus.NOT_SERVING);
+  }
+
+  @Test
+  @Tag("long")
+  void callsFailIfNoCoordinatorResponds() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      String endpoint = "127.0.0.1:" + silent.getLocalPort();
+      use(NettyChannelBuilder.forTarget("baton://" + endpoint + "/orders").usePlaintext().build());
+      awaitUnavailable("no coordinator has reported the state of group orders: " + endpoint);
     }
   }
 
   @Test
   void reportsAnActiveMemberWithoutAnAddress() {
-    start(0);
-    publishActives(active(0, "", true));
-    assertThat(lastResult().getStatus().getDescription())
-        .contains("active member m ")
-        .contains("does not advertise an address");
+    use(builder("pick_first").build());
+    publishActives(new ActiveMember(3, 7, "m", "", Map.of(), true));
+    awaitUnavailable("active member m does not advertise an address");
   }
 
   @ParameterizedTest
@@ -197,12 +284,12 @@ class ActiveResolverTest {
     public NameResolver newNameResolver(URI target, NameResolver.Args args) {
       return new ActiveResolver(
           "orders",
-          0,
+          3,
           listener -> {
             group.set(listener);
             return new StubWatch();
           },
-          args.getSynchronizationContext());
+          args);
     }
 
     @Override
@@ -221,7 +308,7 @@ class ActiveResolverTest {
     }
   }
 
-  private final class StubWatch implements GroupWatch {
+  private static final class StubWatch implements GroupWatch {
     @Override
     public GroupSnapshot latest() {
       return GroupSnapshot.unknown("orders");
@@ -243,8 +330,6 @@ class ActiveResolverTest {
     }
 
     @Override
-    public void close() {
-      closed.set(true);
-    }
+    public void close() {}
   }
 }
