@@ -4,6 +4,7 @@ import com.google.protobuf.UnknownFieldSet;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.InvalidRequestException;
 import io.baton.coordinator.rpc.codec.RequestCodec;
+import io.baton.coordinator.rpc.codec.SettingFields;
 import io.baton.coordinator.rpc.query.GroupQueries;
 import io.baton.coordinator.rpc.query.LocalRead;
 import io.baton.coordinator.service.CoordinatorApi;
@@ -91,9 +92,16 @@ final class GroupUpdate {
       return new CurrentSpec(GroupSpec.DEFAULT, NO_REVISION);
     }
     GroupInfo info = group.info();
-    GroupSpec base =
-        request.getReplace() ? GroupSpec.of(info.spec().mode(), info.spec().slots()) : info.spec();
-    return new CurrentSpec(base, info.specRevision());
+    return new CurrentSpec(info.spec(), info.specRevision());
+  }
+
+  /** Returns the spec that supplies the values which the request omits. */
+  private GroupSpec base(GroupSpec current) {
+    if (!request.getReplace()) {
+      return current;
+    }
+    SettingFields.requireNoneDropped(request.getSpec(), current, request.getClientLevel());
+    return GroupSpec.of(current.mode(), current.slots());
   }
 
   private void store(CurrentSpec current) {
@@ -103,7 +111,7 @@ final class GroupUpdate {
       update =
           RequestCodec.update(
               request,
-              current.spec(),
+              base(current.spec()),
               requestedRevision == 0 ? current.revision() : requestedRevision);
     } catch (InvalidRequestException invalid) {
       out.onError(GrpcErrors.of(invalid));

@@ -186,4 +186,37 @@ class GroupBatchUpdateTest extends AdminTest {
         Collections.nCopies(501, toApply("g", ttl(6_000), 0)).toArray(GroupToApply[]::new);
     assertInvalid("groups", () -> admin.applyGroups(request(many)));
   }
+
+  @Test
+  void aClientOfTheFirstReleaseCannotResetASettingByReplacingTheSpec() {
+    api.apply(CommandRequest.of(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0")));
+    admin.createGroup(create("g").setSpec(GroupSpec.newBuilder().setGatherMillis(9_000)).build());
+    api.submitted.clear();
+
+    assertInvalid(
+        "spec.gather_millis",
+        () -> admin.updateGroup(update("g", ttl(6_000)).setReplace(true).build()));
+    assertThat(
+            admin
+                .updateGroup(update("g", ttl(6_000)).build())
+                .getGroup()
+                .getSpec()
+                .getGatherMillis())
+        .isEqualTo(9_000);
+    assertThat(
+            admin
+                .updateGroup(update("g", ttl(6_000)).setReplace(true).setClientLevel(2).build())
+                .getGroup()
+                .getSpec()
+                .getGatherMillis())
+        .isEqualTo(3_000);
+  }
+
+  @Test
+  void aNestedSettingOfANewerClientIsRejected() {
+    GroupSpec.Builder spec = GroupSpec.newBuilder();
+    spec.getFailoverBuilder().setUnknownFields(unknownField(99, 3));
+
+    assertInvalid("spec", () -> admin.createGroup(create("g").setSpec(spec).build()));
+  }
 }

@@ -1,13 +1,11 @@
 package io.baton.operator.internal;
 
 import io.baton.operator.ExitCode;
-import io.baton.proto.v1.CrossZoneFailover;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.GroupSpec;
-import io.baton.proto.v1.OnDemoteDeadline;
-import io.baton.proto.v1.Replication;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -35,29 +33,20 @@ public record FeatureLevels(int current, int latest) {
    * request unless a spec has such a setting.
    */
   public static void requireSupportFor(Collection<GroupSpec> specs, ClusterClient cluster) {
-    if (specs.stream()
-        .anyMatch(s -> s.getCrossZoneFailover() == CrossZoneFailover.CROSS_ZONE_FAILOVER_MANUAL)) {
-      requireLevel3("set cross-zone-failover", cluster);
-    }
-    boolean replicates =
-        specs.stream()
-            .anyMatch(
-                s -> s.hasReplication() && s.getReplication() != Replication.REPLICATION_NONE);
-    if (!replicates && specs.stream().noneMatch(GroupSpec::hasOnDemoteDeadline)) {
+    List<LeveledSetting> used =
+        LeveledSetting.ALL.stream()
+            .filter(setting -> specs.stream().anyMatch(setting::isSetIn))
+            .toList();
+    if (used.isEmpty()) {
       return;
     }
     FeatureLevels levels = of(cluster);
-    // During a rolling upgrade an older coordinator may become the leader at any time. That is
-    // harmless only for the default value.
-    boolean aborts =
-        specs.stream()
-            .anyMatch(s -> s.getOnDemoteDeadline() == OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT);
-    if ((aborts || replicates ? levels.current : levels.latest) < RELEASE_REQUESTS) {
-      throw new CommandFailure(
-          ExitCode.PRECONDITION,
-          "cannot set "
-              + (replicates ? "replication: " : "on-demote-deadline: ")
-              + levels.releaseRequestsMissing());
+    for (LeveledSetting setting : used) {
+      if (!specs.stream().allMatch(spec -> setting.isKept(spec, levels))) {
+        throw new CommandFailure(
+            ExitCode.PRECONDITION,
+            "cannot set " + setting.key() + ": " + levels.missing(setting.level()));
+      }
     }
   }
 
@@ -100,11 +89,15 @@ public record FeatureLevels(int current, int latest) {
    * Returns the explanation and the remedy for a cluster that does not support release requests.
    */
   String releaseRequestsMissing() {
+    return missing(RELEASE_REQUESTS);
+  }
+
+  private String missing(int level) {
     return "feature level "
-        + RELEASE_REQUESTS
+        + level
         + " is required, but the cluster is at level "
         + current
-        + (latest < RELEASE_REQUESTS ? "; upgrade the coordinators, then run" : "; run")
+        + (latest < level ? "; upgrade the coordinators, then run" : "; run")
         + " baton cluster raise-level";
   }
 }

@@ -59,6 +59,9 @@ final class GroupAdminClient implements GroupAdmin {
     FeatureLevels.requireSupportFor(List.of(request.getSpec()), clients.get());
     UpdateGroupRequest.Builder complete =
         request.toBuilder().setActor(withActorName.apply(request.getActor()));
+    if (request.getReplace() && request.getClientLevel() == 0) {
+      complete.setClientLevel(FeatureLevels.KNOWN);
+    }
     return clients.get().command((stub, id) -> stub.updateGroup(complete.setId(id).build()));
   }
 

@@ -77,6 +77,7 @@ final class LegacyGroupUpdates {
             .setName(group.getName())
             .setSpec(group.getSpec())
             .setReplace(true)
+            .setClientLevel(FeatureLevels.KNOWN)
             .setIfRevision(validateOnly ? revision : group.getIfRevision())
             .setValidateOnly(validateOnly)
             .build();

@@ -2,7 +2,6 @@ package io.baton.coordinator.rpc.codec;
 
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.Collections;
@@ -55,8 +54,7 @@ public final class SettingFields {
   public static void requireNoneDropped(
       io.baton.proto.v1.GroupSpec wire, GroupSpec current, int clientLevel) {
     for (GroupSetting setting : current.settings().keySet()) {
-      if (setting.level() > Math.max(FeatureLevel.SECOND, clientLevel)
-          && !wire.hasField(field(setting))) {
+      if (setting.level() > clientLevel && !wire.hasField(field(setting))) {
         throw InvalidRequestException.field(
             "spec." + setting.field(),
             "is set in the group, and this client is too old to keep it; upgrade the client");

@@ -3,11 +3,13 @@ package io.baton.coordinator.rpc.codec;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.proto.v1.CheckList;
+import java.util.List;
 
 /**
  * Converts a group spec between its protobuf and internal forms. Stored fields from a newer version
@@ -103,14 +105,29 @@ public final class SpecCodec {
         .forEach(
             (number, value) -> {
               if (!value.equals(stored.getField(number))) {
-                throw InvalidRequestException.field(
-                    "spec",
-                    "contains field number "
-                        + number
-                        + ", which this coordinator version does not support; upgrade the"
-                        + " coordinators first");
+                throw unsupported("field number " + number);
               }
             });
+    spec.getAllFields().values().forEach(SpecCodec::rejectNestedUnknownFields);
+  }
+
+  private static void rejectNestedUnknownFields(Object value) {
+    if (value instanceof List<?> items) {
+      items.forEach(SpecCodec::rejectNestedUnknownFields);
+    } else if (value instanceof Message message) {
+      if (!message.getUnknownFields().asMap().isEmpty()) {
+        throw unsupported("a new field in " + message.getDescriptorForType().getName());
+      }
+      message.getAllFields().values().forEach(SpecCodec::rejectNestedUnknownFields);
+    }
+  }
+
+  private static InvalidRequestException unsupported(String field) {
+    return InvalidRequestException.field(
+        "spec",
+        "contains "
+            + field
+            + ", which this coordinator version does not support; upgrade the coordinators first");
   }
 
   private static String merge(UnknownFieldSet current, UnknownFieldSet next) {
