@@ -2,6 +2,7 @@ package io.baton.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.run.os.NativeText;
@@ -279,6 +280,30 @@ final class LauncherTest {
     String saved = environment.stream().filter(e -> e.startsWith(prefix)).findAny().orElseThrow();
     assertThat(NativeText.decodeAll(Base64.getDecoder().decode(saved.substring(prefix.length()))))
         .contains("a.b=c", "JAVA_TOOL_OPTIONS=-Dx=y");
+  }
+
+  @Test
+  void theHeapSizeIsWrittenLikeAnyOtherSize() throws Exception {
+    assertThat(start(Map.of("BATON_HEAP", "1GB"), "server"))
+        .contains("-Xmx1g")
+        .doesNotContain(SERIAL);
+    assertThat(start(Map.of("BATON_HEAP", "256 Mi\r", "BATON_JAVA_OPTS", "-Da=b\r"), "server"))
+        .contains("-Xmx256m", "-Da=b");
+    for (String invalid : List.of("512", "1.5g", "lots")) {
+      assertThatThrownBy(() -> start(Map.of("BATON_HEAP", invalid), "server"))
+          .hasMessageContaining("BATON_HEAP: '" + invalid + "'");
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void theJvmUsesUtf8IfTheLocaleIsMissingOrAscii() throws Exception {
+    Files.writeString(directory.resolve("jdk/bin/java"), "#!/bin/sh\nenv\n");
+
+    for (String locale : List.of("", "POSIX", "xx_XX.UTF-8")) {
+      assertThat(start(Map.of("LANG", locale), "status")).contains("LC_ALL=C.UTF-8");
+    }
+    assertThat(start(Map.of("LANG", "C.UTF-8"), "status")).doesNotContain("LC_ALL=C.UTF-8");
   }
 
   @Test
