@@ -1,6 +1,7 @@
 package io.baton.coordinator;
 
 import io.baton.coordinator.service.FaultHandler;
+import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,8 @@ final class HaltingFaultHandler implements FaultHandler {
   public IllegalStateException fatal(String what, @Nullable Throwable cause) {
     scheduleHalt();
     Main.flushLog();
-    if (cause != null) {
+    // A stack trace helps to find a bug, but adds nothing to an I/O error.
+    if (cause != null && !(cause instanceof IOException)) {
       cause.printStackTrace();
     }
     System.err.println("baton: fatal: " + what + (cause == null ? "" : ": " + cause));

@@ -11,12 +11,12 @@ import io.baton.coordinator.disk.FileErrors;
 import io.baton.coordinator.logs.GrpcLogBridge;
 import io.baton.coordinator.logs.LogLevelController;
 import io.baton.coordinator.logs.LogSetup;
+import io.baton.files.InputLimit;
 import io.baton.files.InvalidSettingsException;
 import io.baton.files.SavedText;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -91,8 +91,10 @@ public final class Main {
       throw new UsageException("--config is missing");
     }
     try {
-      String text = SavedText.decode(Files.readAllBytes(Path.of(file)));
-      return load(file, text, arguments.flags());
+      boolean piped = file.equals("-");
+      InputLimit limit = InputLimit.SMALL_FILE;
+      String text = SavedText.decode(piped ? limit.read(System.in) : limit.read(Path.of(file)));
+      return load(piped ? "stdin" : file, text, arguments.flags());
     } catch (IOException e) {
       throw new UsageException(
           "cannot read the configuration: " + FileErrors.format(Path.of(file), e));

@@ -109,12 +109,17 @@ public final class RecoveryTool implements ToolProvider {
 
   private static ServerConfig config(List<String> arguments)
       throws ServerArguments.UsageException, InvalidSettingsException {
-    return Main.load(ServerArguments.parse(arguments)).config();
+    ServerArguments parsed = ServerArguments.parse(arguments);
+    if ("-".equals(parsed.config())) {
+      throw new ServerArguments.UsageException(
+          "--config: this subcommand reads the configuration twice, so it cannot use standard input");
+    }
+    return Main.load(parsed).config();
   }
 
   private static Backup read(Path file) throws IOException {
     try {
-      return BackupFile.read(Files.readAllBytes(file));
+      return BackupFile.read(file);
     } catch (IOException e) {
       throw new IOException(FileErrors.format(file, e), e);
     }

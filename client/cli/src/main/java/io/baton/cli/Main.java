@@ -3,6 +3,8 @@ package io.baton.cli;
 import io.baton.cli.command.ArgumentAliases;
 import io.baton.cli.command.BatonCommand;
 import io.baton.cli.output.ProcessStreams;
+import io.baton.files.InputLimit;
+import io.baton.files.Passwords;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.os.InheritedEnvironment;
@@ -49,6 +51,11 @@ public final class Main {
       streams.printDiagnostic(dashError.get());
       return ExitCode.USAGE.number();
     }
+    if (!InheritedEnvironment.wasSavedByLauncher() && String.join("", args).contains("\ufffd")) {
+      streams.printDiagnostic(
+          "an argument is not valid in the encoding of the locale; set LC_ALL to a locale that matches it, such as C.UTF-8");
+      return ExitCode.USAGE.number();
+    }
     String[] words = ArgumentAliases.translate(args);
     CommandLine command =
         BatonCommand.commandLine(streams, words)
@@ -56,7 +63,7 @@ public final class Main {
             .setErr(new PrintWriter(streams.err(), true, StandardCharsets.UTF_8))
             .setExecutionExceptionHandler((failure, line, parsed) -> report(failure))
             .setParameterExceptionHandler((failure, arguments) -> reportUsageError(failure, words));
-    int code = command.execute(words);
+    int code = execute(command, words);
     streams.out().flush();
     streams.err().flush();
     return code;
@@ -72,12 +79,21 @@ public final class Main {
     }
   }
 
+  private int execute(CommandLine command, String[] words) {
+    try {
+      return command.execute(words);
+    } catch (OutOfMemoryError e) {
+      streams.printDiagnostic("out of memory; " + InputLimit.HEAP_ADVICE);
+      return ExitCode.FAILED.number();
+    }
+  }
+
   private int report(Exception exception) {
     CommandFailure failure =
         exception instanceof CommandFailure known
             ? known
             : new CommandFailure(ExitCode.FAILED, "unexpected error: " + exception);
-    failure.lines().forEach(streams::printDiagnostic);
+    failure.lines().stream().map(Passwords::mask).forEach(streams::printDiagnostic);
     return failure.code().number();
   }
 
@@ -109,7 +125,8 @@ public final class Main {
 
   private int reportUsageError(CommandLine.ParameterException failure, String[] words) {
     String help = failure.getCommandLine().getCommandSpec().qualifiedName() + " --help";
-    streams.printDiagnostic(describe(failure) + separatorHint(failure, words) + "; see: " + help);
+    streams.printDiagnostic(
+        Passwords.mask(describe(failure)) + separatorHint(failure, words) + "; see: " + help);
     return ExitCode.USAGE.number();
   }
 }

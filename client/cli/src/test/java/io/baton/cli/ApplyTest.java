@@ -12,6 +12,7 @@ import io.baton.proto.v1.CreateGroupResponse;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.FailoverPolicy;
 import io.baton.proto.v1.GetGroupResponse;
+import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Mode;
@@ -32,6 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the requests that {@code baton apply} sends for a group file, and its output. Also covers
@@ -433,5 +436,35 @@ final class ApplyTest {
     List<String> all = new ArrayList<>(List.of("-e", coordinator.address()));
     all.addAll(Arrays.asList(args));
     return CommandRun.of(all.toArray(String[]::new));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "history, 365d, 0, 0",
+    "history, 30d, 0, 0",
+    "gather, 9s, 1, 3",
+    "sync-timeout, 9s, 2, 3"
+  })
+  void aSettingThatAnOlderCoordinatorCouldDropIsNotSent(
+      String key, String value, int level, int latest) throws IOException {
+    coordinator.features("apply-groups");
+    coordinator.replies(
+        GetStatusResponse.newBuilder().setFeatureLevel(level).setLatestLevel(latest).build());
+
+    CommandRun run = run("apply", "-f", file("group: a\n" + key + ": " + value));
+
+    assertThat(run.code()).isEqualTo(PRECONDITION);
+    assertThat(run.err()).contains("cannot set " + key, "raise-level");
+    assertThat(coordinator.requests(ApplyGroupsRequest.class)).isEmpty();
+  }
+
+  @Test
+  void anArgumentThatTheJvmCouldNotDecodeIsNotStored() throws IOException {
+    coordinator.features("apply-groups");
+
+    CommandRun run = run("apply", "-f", file("group: a"), "--reason", "Gr\ufffde");
+
+    assertThat(run.code()).isEqualTo(2);
+    assertThat(run.err()).contains("locale");
   }
 }

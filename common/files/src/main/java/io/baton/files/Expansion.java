@@ -20,30 +20,57 @@ public final class Expansion {
   /**
    * Returns the text with all variables expanded.
    *
-   * @throws IllegalArgumentException if a variable is not set and has no default
+   * @throws IllegalArgumentException if a variable is not set and has no default, or if the text
+   *     has a placeholder that cannot be expanded
    */
-  String expand(String text) {
-    Matcher variable = VARIABLE.matcher(text);
+  String expand(String text, Placeholders placeholders) {
+    // Without the region, each unclosed variable would be scanned to the end of the text.
+    Matcher variable = VARIABLE.matcher(text).region(0, text.lastIndexOf('}') + 1);
     StringBuilder expanded = new StringBuilder();
+    StringBuilder literal = new StringBuilder();
+    int end = 0;
     while (variable.find()) {
-      variable.appendReplacement(
-          expanded, Matcher.quoteReplacement(value(variable.group(1), variable.group(2))));
+      String defaultValue = variable.group(2);
+      String value = value(variable.group(1), defaultValue, variable.end() == text.length());
+      boolean leftToShell = placeholders == Placeholders.IN_COMMAND && value.equals(defaultValue);
+      if (defaultValue != null && defaultValue.contains("${") && !leftToShell) {
+        throw new IllegalArgumentException("variables cannot be nested");
+      }
+      expanded.append(text, end, variable.start()).append(value);
+      literal.append(text, end, variable.start()).append('\0');
+      end = variable.end();
+      if (expanded.length() > YamlLimits.MAX_VALUE_CHARS) {
+        throw new IllegalArgumentException(
+            "expands to more than " + YamlLimits.MAX_VALUE_CHARS + " characters");
+      }
     }
-    return variable.appendTail(expanded).toString();
+    placeholders.reject(literal.append(text, end, text.length()));
+    return expanded.append(text, end, text.length()).toString();
+  }
+
+  /** Removes the carriage return that an environment file from Windows leaves after a value. */
+  public static String withoutCarriageReturn(String value) {
+    return value.endsWith("\r") ? value.substring(0, value.length() - 1) : value;
   }
 
   /** Returns whether the text expands to a blank string. Returns false if a variable is missing. */
   boolean isBlank(String text) {
     try {
-      return expand(text).isBlank();
+      return expand(text, Placeholders.IN_COMMAND).isBlank();
     } catch (IllegalArgumentException missing) {
       return false;
     }
   }
 
-  private String value(String name, @Nullable String defaultValue) {
-    String set = environment.get(name);
-    if (set != null && !set.isEmpty()) {
+  private String value(String name, @Nullable String defaultValue, boolean endsText) {
+    String raw = environment.getOrDefault(name, "");
+    String set = withoutCarriageReturn(raw);
+    if (!endsText && !set.equals(raw)) {
+      // Removing it could redirect a path under which an earlier version has stored data.
+      throw new IllegalArgumentException(
+          "${" + name + "} ends with a carriage return: save its file with Unix line endings");
+    }
+    if (!set.isEmpty()) {
       return set;
     }
     if (defaultValue == null) {

@@ -5,13 +5,32 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Collects errors in settings, so that the user sees all of them at once. */
+/**
+ * Collects errors in settings, so that the user sees them at once. Keeps the first 100, shortens
+ * long ones, and masks passwords in URLs.
+ */
 public final class Mistakes {
+  private static final int MAX_ERRORS = 100;
+  private static final int MAX_CHARS = 1_000;
+
   private final List<String> errors = new ArrayList<>();
+  private int count;
 
   /** Adds an error. {@code origin} is empty if the error has no location. */
   public void add(String origin, String message) {
-    errors.add(origin.isEmpty() ? message : origin + ": " + message);
+    count++;
+    if (count <= MAX_ERRORS) {
+      errors.add((origin.isEmpty() ? "" : origin + ": ") + shorten(Passwords.mask(message)));
+    }
+  }
+
+  /** Cuts out the middle, because a message starts with the key and ends with the cause. */
+  private static String shorten(String message) {
+    return message.length() <= MAX_CHARS
+        ? message
+        : message.substring(0, MAX_CHARS / 4)
+            + "..."
+            + message.substring(message.length() - MAX_CHARS / 4);
   }
 
   /** Parses a value. If the parser rejects it, records an error and returns empty. */
@@ -26,7 +45,7 @@ public final class Mistakes {
 
   /** Returns the number of errors so far. */
   public int count() {
-    return errors.size();
+    return count;
   }
 
   /** Returns whether no error has been recorded so far. */
@@ -37,7 +56,11 @@ public final class Mistakes {
   /** Throws an exception that lists all recorded errors, if there are any. */
   public void throwIfAny() throws InvalidSettingsException {
     if (!errors.isEmpty()) {
-      throw new InvalidSettingsException(errors);
+      List<String> lines = new ArrayList<>(errors);
+      if (count > MAX_ERRORS) {
+        lines.add("and " + (count - MAX_ERRORS) + " more errors");
+      }
+      throw new InvalidSettingsException(lines);
     }
   }
 }

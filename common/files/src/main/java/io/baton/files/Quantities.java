@@ -19,7 +19,13 @@ public final class Quantities {
   private static final Pattern PART = Pattern.compile("(" + NUMBER + ")\\s*([a-z]+)[\\s,]*");
   private static final Pattern SIZE = Pattern.compile("(" + NUMBER + ")\\s*([kmgt]?)(?:i?b|i)?");
   private static final Pattern BARE = Pattern.compile(NUMBER);
-  private static final Pattern COMMA = Pattern.compile("([0-9]+),([0-9]+)(.*)");
+  private static final Pattern COMMA = Pattern.compile("([0-9]++),([0-9]++)(.*)");
+  private static final Pattern MONTHS = Pattern.compile("(" + NUMBER + ")\\s*M");
+
+  /** A number whose point may separate thousands. Eighths, such as 1.125, are decimals. */
+  private static final Pattern GROUPED =
+      Pattern.compile("[1-9][0-9]{0,2}\\.(?!125|375|625|875)[0-9]{3}");
+
   private static final BigDecimal MAX_MILLIS = BigDecimal.valueOf(Long.MAX_VALUE / 2);
 
   private Quantities() {}
@@ -44,17 +50,46 @@ public final class Quantities {
     BigDecimal millis = BigDecimal.ZERO;
     Matcher part = PART.matcher(words);
     int end = 0;
+    BigDecimal previousUnit = MAX_MILLIS;
     while (end < words.length()) {
-      if (!part.find() || part.start() != end) {
+      if (!part.region(end, words.length()).lookingAt()) {
         throw invalidDuration(text);
       }
-      millis = millis.add(new BigDecimal(part.group(1)).multiply(unitMillis(text, part.group(2))));
+      BigDecimal unit = unitMillis(text, part.group(2));
+      if (unit.compareTo(previousUnit) >= 0) {
+        throw new IllegalArgumentException(
+            "'"
+                + text
+                + "' is more than one duration: write each unit once, largest first, as in 1m30s");
+      }
+      // Three decimals are usual for seconds, and text() writes them.
+      if (unit.longValue() != 1_000) {
+        rejectGrouping(text, part.group(1), part.group(2));
+      }
+      previousUnit = unit;
+      millis = millis.add(new BigDecimal(part.group(1)).multiply(unit));
       end = part.end();
     }
     if (end == 0) {
       throw invalidDuration(text);
     }
     return ofMillis(text, millis);
+  }
+
+  /**
+   * Parses a {@link #duration} that can plausibly be months long, so that {@code 3M} is ambiguous.
+   */
+  public static Duration longDuration(String text) {
+    Matcher months = MONTHS.matcher(text.strip());
+    if (months.matches()) {
+      throw new IllegalArgumentException(
+          "'"
+              + text
+              + "' could mean minutes or months: write "
+              + months.group(1)
+              + "m, or days as in 90d");
+    }
+    return duration(text);
   }
 
   private static Duration ofMillis(String text, BigDecimal millis) {
@@ -133,6 +168,9 @@ public final class Quantities {
       throw invalidSize(text);
     }
     int power = "kmgt".indexOf(matcher.group(2)) + (matcher.group(2).isEmpty() ? 0 : 1);
+    if (power <= 2) {
+      rejectGrouping(text, matcher.group(1), words.substring(matcher.end(1)).strip());
+    }
     BigDecimal bytes =
         new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(1L << (10 * power)));
     if (bytes.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
@@ -151,7 +189,7 @@ public final class Quantities {
    */
   public static long wholeNumber(String text) {
     String digits = text.strip().replaceAll("(?<=[0-9])_(?=[0-9])", "");
-    if (digits.matches("[-+\u2212]?[0-9]{1,3}([.,][0-9]{3})+")) {
+    if (digits.matches("[-+\u2212]?[0-9]{1,3}([.,][0-9]{3}){1,9}")) {
       String plain = digits.replaceAll("[.,]", "");
       throw new IllegalArgumentException(
           "'" + text + "' is ambiguous: write " + plain + " if that is what you mean");
@@ -204,6 +242,19 @@ public final class Quantities {
               + comma.group(2)
               + comma.group(3).strip()
               + " if that is what you mean");
+    }
+  }
+
+  /** Rejects a number such as 30.000, which means 30 in some countries and 30000 in others. */
+  private static void rejectGrouping(String text, String number, String unit) {
+    if (GROUPED.matcher(number).matches()) {
+      String decimal =
+          number.endsWith("0")
+              ? new BigDecimal(number).stripTrailingZeros().toPlainString()
+              : number + "0";
+      throw new IllegalArgumentException(
+          "'%s' is ambiguous: write %s%s or %s%s"
+              .formatted(text, number.replace(".", ""), unit, decimal, unit));
     }
   }
 }

@@ -32,7 +32,7 @@ public final class SavedText {
   static String clean(String text) {
     return text.replaceAll("[\ufeff\u200b\u200e\u200f\u2060]", "")
         .replaceAll("[\u00a0\u2000-\u200a\u202f\u205f\u3000]", " ")
-        .replaceAll("\u001a+\\s*$", "");
+        .replaceAll("(?<!\u001a)\u001a++\\s*+$", "");
   }
 
   /**
@@ -59,6 +59,11 @@ public final class SavedText {
   }
 
   private static String decodeUtf8(byte[] bytes) {
+    String text = new String(bytes, StandardCharsets.UTF_8);
+    return text.indexOf('\ufffd') < 0 ? text : decodeInvalidUtf8(bytes);
+  }
+
+  private static String decodeInvalidUtf8(byte[] bytes) {
     CharsetDecoder decoder =
         StandardCharsets.UTF_8
             .newDecoder()

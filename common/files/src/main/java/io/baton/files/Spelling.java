@@ -4,10 +4,12 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Matches misspelled or differently styled words against a list of known words. */
 public final class Spelling {
   private static final int MAX_DISTANCE = 3;
+  private static final Pattern SEPARATOR = Pattern.compile("[-_.\\s]");
 
   private Spelling() {}
 
@@ -26,7 +28,7 @@ public final class Spelling {
   }
 
   private static String letters(String word) {
-    return word.toLowerCase(Locale.ROOT).replaceAll("[-_.\\s]", "");
+    return SEPARATOR.matcher(word.toLowerCase(Locale.ROOT)).replaceAll("");
   }
 
   /** Returns {@code " (did you mean 'x'?)"}, or an empty string if no known word is similar. */
@@ -40,6 +42,7 @@ public final class Spelling {
    */
   public static Optional<String> nearest(String word, Collection<String> known) {
     return known.stream()
+        .filter(k -> Math.abs(word.length() - k.length()) <= MAX_DISTANCE)
         .filter(k -> distance(word, k) <= Math.min(MAX_DISTANCE, Math.max(1, k.length() / 2)))
         .min(Comparator.comparingInt((String k) -> distance(word, k)).thenComparing(k -> k));
   }

@@ -2,23 +2,16 @@ package io.baton.files;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
-import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
-import org.snakeyaml.engine.v2.events.AliasEvent;
-import org.snakeyaml.engine.v2.events.CollectionEndEvent;
-import org.snakeyaml.engine.v2.events.CollectionStartEvent;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -35,13 +28,11 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
  * it, is treated as absent, except in a {@linkplain #values list of values}.
  */
 public final class YamlFile {
-  private static final int MAX_DEPTH = 100;
+  private static final int DEFAULT_MAX_NODES = 5_000_000;
+  private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
 
   /** The size limit, which is slightly above the largest file that {@code SpecFiles} reads. */
   private static final int MAX_CHARACTERS = 17 << 20;
-
-  /** The alias limit. It can be high because aliased nodes are not copied. */
-  private static final int MAX_ALIASES = 10_000;
 
   /** Matches characters that are neither printable nor whitespace. */
   private static final Pattern CONTROL =
@@ -54,6 +45,7 @@ public final class YamlFile {
   private final String name;
   private final Mistakes mistakes;
   private final Expansion expansion;
+  private final int maxNodes;
 
   /**
    * Creates a reader for one file.
@@ -62,6 +54,12 @@ public final class YamlFile {
    * @param mistakes collects the errors
    */
   public YamlFile(String name, Mistakes mistakes, Expansion expansion) {
+    this(name, mistakes, expansion, DEFAULT_MAX_NODES);
+  }
+
+  /** Creates a reader for a file that may have at most {@code maxNodes} keys and values. */
+  public YamlFile(String name, Mistakes mistakes, Expansion expansion, int maxNodes) {
+    this.maxNodes = maxNodes;
     this.name = name;
     this.mistakes = mistakes;
     this.expansion = expansion;
@@ -90,18 +88,20 @@ public final class YamlFile {
             .setAllowNonScalarKeys(true)
             .setSchema(new CoreSchema())
             .setCodePointLimit(MAX_CHARACTERS)
-            .setMaxAliasesForCollections(MAX_ALIASES)
+            .setMaxAliasesForCollections(maxNodes)
+            .setBufferSize(YamlLimits.BUFFER_CHARS)
             .build();
     List<Node> roots = new ArrayList<>();
     try {
-      if (hasControlCharacters(text) || isNestedTooDeeply(text, settings)) {
+      if (hasControlCharacters(text)) {
         return List.of();
       }
+      new YamlLimits(text, settings, maxNodes).check();
       new Compose(settings).composeAllFromString(text).forEach(roots::add);
       roots.removeIf(YamlFile::isEmptyOrNull);
       return roots;
     } catch (MarkedYamlEngineException e) {
-      mistakes.add(errorPosition(e).map(this::at).orElse(name), String.valueOf(e.getProblem()));
+      mistakes.add(errorPosition(e).map(this::at).orElse(name), describe(e, text));
     } catch (NumberFormatException e) {
       mistakes.add(
           name, "contains an invalid escape sequence: in double quotes, write \\\\ for \\");
@@ -136,41 +136,11 @@ public final class YamlFile {
     return true;
   }
 
-  /**
-   * Checks the nesting depth on the event stream, which needs no recursion, before the nodes are
-   * composed recursively. Also rejects a collection that contains an alias to itself, because it is
-   * infinitely deep and merging it would never terminate.
-   */
-  private boolean isNestedTooDeeply(String text, LoadSettings settings) {
-    int depth = 0;
-    Map<Anchor, Integer> openAtDepth = new HashMap<>();
-    for (Event event : new Parse(settings).parseString(text)) {
-      if (event instanceof AliasEvent alias && openAtDepth.containsKey(alias.getAlias())) {
-        mistakes.add(
-            event.getStartMark().map(this::at).orElse(name),
-            "alias *" + alias.getAlias().getValue() + " refers to a node that contains it");
-        return true;
-      }
-      if (event instanceof NodeEvent node) {
-        node.getAnchor().ifPresent(openAtDepth::remove);
-      }
-      if (event instanceof CollectionStartEvent start) {
-        depth++;
-        if (start.getAnchor().isPresent()) {
-          openAtDepth.put(start.getAnchor().get(), depth);
-        }
-      } else if (event instanceof CollectionEndEvent) {
-        openAtDepth.values().remove(depth);
-        depth--;
-      }
-      if (depth > MAX_DEPTH) {
-        mistakes.add(
-            event.getStartMark().map(this::at).orElse(name),
-            "is nested more than " + MAX_DEPTH + " levels deep");
-        return true;
-      }
-    }
-    return false;
+  private static String describe(MarkedYamlEngineException error, String text) {
+    int codePoints = error.getProblemMark().map(Mark::getIndex).orElse(0);
+    return text.startsWith("${", text.offsetByCodePoints(0, codePoints) - 1)
+        ? "inside [ ] or { }, put a value with a variable in quotes, as in [\"${NAME}\"]"
+        : String.valueOf(error.getProblem());
   }
 
   /**
@@ -180,7 +150,7 @@ public final class YamlFile {
   public static boolean isEmptyOrNull(Node node) {
     return node instanceof ScalarNode scalar
         && scalar.getScalarStyle() == ScalarStyle.PLAIN
-        && scalar.getValue().matches("|~|null|Null|NULL");
+        && NULLS.contains(scalar.getValue());
   }
 
   /**
@@ -288,7 +258,14 @@ public final class YamlFile {
    * empty item is the empty string, and {@code null} and {@code ~} are taken literally.
    */
   public List<Located> values(String path, Node node) {
-    return sequence(path, node).stream().flatMap(item -> text(path, item).stream()).toList();
+    return values(path, node, Placeholders.IN_SETTING);
+  }
+
+  /** Like {@link #values(String, Node)}, but rejects only the given placeholders. */
+  public List<Located> values(String path, Node node, Placeholders rejected) {
+    return sequence(path, node).stream()
+        .flatMap(item -> text(path, item, rejected).stream())
+        .toList();
   }
 
   private List<Node> sequence(String path, Node node) {
@@ -306,13 +283,24 @@ public final class YamlFile {
    * a blank string.
    */
   public Optional<Located> scalar(String path, Node node) {
-    return isEmptyOrNull(node) || expandsToNothing(node) ? Optional.empty() : text(path, node);
+    return scalar(path, node, Placeholders.IN_SETTING);
+  }
+
+  /** Like {@link #scalar(String, Node)}, but rejects only the given placeholders. */
+  public Optional<Located> scalar(String path, Node node, Placeholders rejected) {
+    return isEmptyOrNull(node) || expandsToNothing(node)
+        ? Optional.empty()
+        : text(path, node, rejected);
   }
 
   /** Returns the expanded text of a scalar. The result is empty only if an error was recorded. */
-  private Optional<Located> text(String path, Node node) {
+  private Optional<Located> text(String path, Node node, Placeholders rejected) {
     if (!(node instanceof ScalarNode scalar)) {
-      mistakes.add(at(node), path + ": expected a single value");
+      mistakes.add(
+          at(node),
+          path
+              + ": "
+              + (isTemplate(node) ? Placeholders.TEMPLATE_ERROR : "expected a single value"));
       return Optional.empty();
     }
     if (SavedText.hasInvalidBytes(scalar.getValue())) {
@@ -323,8 +311,15 @@ public final class YamlFile {
     }
     Located raw = new Located(unquoted(scalar), at(node));
     return mistakes
-        .parse(path, raw, expansion::expand)
+        .parse(path, raw, value -> expansion.expand(value, rejected))
         .map(expanded -> new Located(expanded, raw.origin()));
+  }
+
+  /** Recognizes double braces without quotes, which YAML reads as a mapping used as a key. */
+  private static boolean isTemplate(Node node) {
+    return node instanceof MappingNode mapping
+        && mapping.getValue().size() == 1
+        && isMapping(mapping.getValue().get(0).getKeyNode());
   }
 
   private static String unquoted(ScalarNode scalar) {

@@ -1,4 +1,7 @@
-/** Parses settings from files, environment variables and flags. Performs no I/O. */
+/**
+ * Parses settings from files, environment variables and flags. Only {@link
+ * io.baton.files.InputLimit} performs I/O.
+ */
 @NullMarked
 package io.baton.files;
 

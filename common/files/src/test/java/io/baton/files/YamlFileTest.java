@@ -10,6 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 class YamlFileTest {
@@ -78,5 +80,47 @@ class YamlFileTest {
     assertThat(file.parse("name: a # \u00c3\u0084\n")).isEmpty();
     assertThat(reportedErrors())
         .containsExactly("f.yaml:1:12: contains a control character (U+0084)");
+  }
+
+  @Test
+  void countsAnAliasAsTheValuesThatItRefersTo() {
+    String text = "- &a [" + "x,".repeat(5_000) + "]\n" + "- *a\n".repeat(2_000);
+
+    assertThat(file.parse(text).isPresent()).isFalse();
+    assertThat(reportedErrors())
+        .singleElement()
+        .asString()
+        .startsWith("f.yaml:1000:3: ")
+        .contains("more than 5,000,000 keys and values");
+  }
+
+  @Test
+  void countsAnAliasAsTheTextThatItRefersTo() {
+    assertThat(file.parse("- &a " + "x".repeat(50_000) + "\n- *a".repeat(2_000)).isPresent())
+        .isFalse();
+    assertThat(reportedErrors()).singleElement().asString().contains("characters");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"xx", "x ", "##"})
+  void rejectsAnOverlongValueOrComment(String part) {
+    assertThat(file.parse("ttl: 1s\nname: " + part.repeat(65_536)).isPresent()).isTrue();
+    assertThat(file.parse("ttl: 1s\nname: " + part.repeat(90_000)).isPresent()).isFalse();
+    assertThat(reportedErrors())
+        .singleElement()
+        .asString()
+        .startsWith("f.yaml:2:")
+        .contains("longer than 131,072 characters");
+  }
+
+  @Test
+  void limitsTheNumberAndLengthOfErrors() {
+    for (int i = 0; i < 150; i++) {
+      mistakes.add("f.yaml", "'" + "x".repeat(5_000) + "' is wrong");
+    }
+
+    assertThat(reportedErrors().size()).isEqualTo(101);
+    assertThat(reportedErrors()).endsWith("and 50 more errors");
+    assertThat(reportedErrors().get(0)).hasSizeLessThan(1_100).endsWith("' is wrong");
   }
 }

@@ -68,6 +68,7 @@ public final class CoordinatorAddresses {
       throw new IllegalArgumentException(
           "an address is null: check that the variable or property it comes from is set");
     }
+    HostPort.rejectUserInfo(text);
     List<String> addresses = new ArrayList<>();
     for (String part : text.split("[,\\s]+", -1)) {
       if (!part.isEmpty()) {
@@ -81,7 +82,21 @@ public final class CoordinatorAddresses {
     return addresses;
   }
 
+  /**
+   * Throws an {@link IllegalArgumentException} if the host name has an underscore, as some
+   * container names of Docker Compose do. gRPC cannot resolve such a name.
+   */
+  public static void rejectUnderscore(String address) {
+    if (address.contains("_") && address.matches("(http://)?[A-Za-z0-9._-]+(:[0-9]+)?/?")) {
+      throw new IllegalArgumentException(
+          "'"
+              + address
+              + "' has an underscore, which gRPC does not allow in a host name: use the service name, a network alias or the IP address");
+    }
+  }
+
   private static String parseOne(String text) {
+    rejectUnderscore(text);
     Matcher parts = ADDRESS.matcher(text);
     if (!parts.matches()) {
       throw invalidAddress(text);

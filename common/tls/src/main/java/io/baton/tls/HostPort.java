@@ -20,6 +20,7 @@ public record HostPort(String host, int port) {
    * @throws IllegalArgumentException if the host is missing, or the port is not from 1 to 65535
    */
   public static HostPort parse(String text) {
+    rejectUserInfo(text);
     int colon = text.lastIndexOf(':');
     int port;
     try {
@@ -33,6 +34,17 @@ public record HostPort(String host, int port) {
     String host = text.substring(0, colon);
     boolean bracketed = host.startsWith("[") && host.endsWith("]");
     return new HostPort(bracketed ? host.substring(1, host.length() - 1) : host, port);
+  }
+
+  /**
+   * Throws an {@link IllegalArgumentException} if an address has credentials, without showing them.
+   */
+  public static void rejectUserInfo(String address) {
+    int at = address.lastIndexOf('@');
+    if (at >= 0) {
+      throw new IllegalArgumentException(
+          "'***" + address.substring(at) + "' must not contain a user name or password");
+    }
   }
 
   /**

@@ -3,6 +3,7 @@ package io.baton.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,5 +38,21 @@ class HostPortTest {
     String tooLongForDns = "x".repeat(64);
     assertThatThrownBy(HostPort.parse(tooLongForDns + ":1")::resolve)
         .hasMessageContaining(tooLongForDns);
+  }
+
+  @Test
+  void anErrorNeverShowsAPassword() {
+    assertThatThrownBy(() -> HostPort.parse("http://ann:s3cret@host/"))
+        .hasMessageNotContaining("s3cret");
+    assertThatThrownBy(() -> HostPort.parse("ann:s3cret@host:1")).hasMessageNotContaining("s3cret");
+    assertThatThrownBy(() -> CoordinatorAddresses.parse(List.of("http://ann:s3cret,x@host:1")))
+        .hasMessageContaining("user name or password")
+        .hasMessageNotContaining("s3cret");
+  }
+
+  @Test
+  void anUnderscoreInACoordinatorsNameIsNamedAsTheCause() {
+    assertThatThrownBy(() -> CoordinatorAddresses.parse(List.of("stack_baton_1:7000")))
+        .hasMessageContainingAll("underscore", "service name");
   }
 }

@@ -9,6 +9,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.StoredResponse;
+import io.baton.files.InputLimit;
 import io.baton.tls.Tokens;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -17,6 +18,9 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PushbackInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -106,9 +110,7 @@ public final class BackupFile {
    */
   public static Backup read(byte[] file) throws IOException {
     int end = file.length - CHECKSUM_BYTES;
-    if (end < HEADER.length || !Arrays.equals(file, 0, HEADER.length, HEADER, 0, HEADER.length)) {
-      throw new CorruptDataException("not a Baton backup, or written by a newer version");
-    }
+    requireHeader(file, end);
     MessageDigest digest = Tokens.sha256();
     digest.update(file, 0, end);
     if (!Arrays.equals(digest.digest(), Arrays.copyOfRange(file, end, file.length))) {
@@ -125,6 +127,27 @@ public final class BackupFile {
           state(items(in, EntityCodec::decode)),
           items(in, HistoryCodec::decode),
           HexFormat.of().formatHex(file, end, file.length));
+    }
+  }
+
+  /**
+   * Reads and verifies a backup. A file of another kind is rejected after its first bytes.
+   *
+   * @throws IOException if the file is not an intact backup, or is too large for the heap
+   */
+  public static Backup read(Path file) throws IOException {
+    try (PushbackInputStream in =
+        new PushbackInputStream(Files.newInputStream(file), HEADER.length)) {
+      byte[] start = in.readNBytes(HEADER.length);
+      requireHeader(start, start.length);
+      in.unread(start);
+      return read(InputLimit.ofHeap(4).read(in));
+    }
+  }
+
+  private static void requireHeader(byte[] file, int end) throws CorruptDataException {
+    if (end < HEADER.length || !Arrays.equals(file, 0, HEADER.length, HEADER, 0, HEADER.length)) {
+      throw new CorruptDataException("not a Baton backup, or written by a newer version");
     }
   }
 

@@ -14,7 +14,7 @@ final class FeatureLevelCheck {
    */
   static void requireSupported(int level, String version) throws CorruptDataException {
     if (level > FeatureLevel.LATEST) {
-      throw new CorruptDataException(
+      throw new NewerDataException(
           "this data has feature level %d and requires %s; this is Baton %s, which supports up to level %d"
               .formatted(
                   level,

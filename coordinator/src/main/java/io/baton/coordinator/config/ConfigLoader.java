@@ -239,7 +239,7 @@ public final class ConfigLoader {
   }
 
   private Optional<BackupConfig> backup() {
-    Optional<Duration> interval = values.value(ConfigKey.BACKUP_INTERVAL, Quantities::duration);
+    Optional<Duration> interval = values.value(ConfigKey.BACKUP_INTERVAL, Quantities::longDuration);
     int keep = limit(ConfigKey.BACKUP_KEEP);
     return path(ConfigKey.BACKUP_DIR)
         .flatMap(
@@ -280,6 +280,10 @@ public final class ConfigLoader {
   }
 
   private Path resolve(ConfigKey key, String text) {
+    if (text.equals("-")) {
+      throw new IllegalArgumentException(
+          "cannot be standard input or output; for a file named '-', write ./-");
+    }
     DataPath resolved = DataPath.of(text, values.isFromFile(key), sources.baseDirectories());
     if (!resolved.warning().isEmpty()) {
       values.warnings().add(key.path() + ": " + resolved.warning());

@@ -4,6 +4,7 @@ import io.baton.files.Expansion;
 import io.baton.files.InvalidSettingsException;
 import io.baton.files.Located;
 import io.baton.files.Mistakes;
+import io.baton.files.Placeholders;
 import io.baton.files.Spelling;
 import io.baton.files.YamlFile;
 import java.util.ArrayList;
@@ -19,6 +20,9 @@ import org.snakeyaml.engine.v2.nodes.Node;
 
 /** The raw value of each configuration key, taken from the source with the highest precedence. */
 final class ConfigValues {
+  /** The maximum number of keys and values in the file, which fits in the smallest heap. */
+  private static final int MAX_NODES = 10_000;
+
   private final ConfigSources sources;
   private final Mistakes mistakes;
   private final Map<ConfigKey, Located> values = new EnumMap<>(ConfigKey.class);
@@ -73,7 +77,7 @@ final class ConfigValues {
 
   private void readFile() throws InvalidSettingsException {
     YamlFile file =
-        new YamlFile(sources.fileName(), mistakes, new Expansion(sources.environment()));
+        new YamlFile(sources.fileName(), mistakes, new Expansion(sources.environment()), MAX_NODES);
     Optional<Node> root = file.parse(sources.text());
     if (root.isEmpty()) {
       mistakes.throwIfAny();
@@ -107,7 +111,9 @@ final class ConfigValues {
           entry.keyOrigin() + ": " + key.path() + ": is given twice; the last value is used");
     }
     int before = mistakes.count();
-    file.scalar(key.path(), entry.node()).ifPresent(value -> values.put(key, value));
+    Placeholders rejected =
+        key == ConfigKey.HOOK_COMMAND ? Placeholders.IN_COMMAND : Placeholders.IN_SETTING;
+    file.scalar(key.path(), entry.node(), rejected).ifPresent(value -> values.put(key, value));
     if (mistakes.count() > before) {
       unreadable.add(key);
     }
@@ -115,8 +121,10 @@ final class ConfigValues {
 
   private void readEnvironment() {
     for (ConfigKey key : ConfigKey.values()) {
-      String value = sources.environment().get(key.environmentVariable());
-      if (value != null && !value.isEmpty()) {
+      String value =
+          Expansion.withoutCarriageReturn(
+              sources.environment().getOrDefault(key.environmentVariable(), ""));
+      if (!value.isEmpty()) {
         values.put(key, new Located(value, "environment " + key.environmentVariable()));
       }
     }

@@ -4,6 +4,7 @@ import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.files.Mistakes;
 import io.baton.files.Spelling;
 import io.baton.files.YamlFile;
+import io.baton.tls.CoordinatorAddresses;
 import io.baton.tls.HostPort;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -147,6 +148,8 @@ final class CoordinatorListReader {
   }
 
   private static HostPort fixedPort(String text) {
+    HostPort.rejectUserInfo(text);
+    CoordinatorAddresses.rejectUnderscore(text);
     if (!ADDRESS.matcher(text).matches()) {
       throw new IllegalArgumentException("'" + text + "' is not host:port");
     }

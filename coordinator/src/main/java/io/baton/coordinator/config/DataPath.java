@@ -1,5 +1,6 @@
 package io.baton.coordinator.config;
 
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Predicate;
@@ -42,6 +43,16 @@ public record DataPath(Path path, String warning) {
     Path resolved = text.matches("~(/.*)?") ? fromHome(text, baseDirectories) : legacyPath;
     if (inFile && resolved.equals(legacyPath)) {
       resolved = baseDirectories.file().resolve(text).normalize();
+    }
+    if (File.separatorChar == '/' && !baseDirectories.hasData().test(resolved)) {
+      // Earlier versions kept the carriage return that an environment file left after the value.
+      Path withReturn = Path.of(resolved + "\r");
+      if (baseDirectories.hasData().test(withReturn)) {
+        return new DataPath(
+            withReturn,
+            "the existing data is in a directory whose name ends with a carriage return, which is used instead: stop the coordinator, and rename it to "
+                + resolved);
+      }
     }
     if (resolved.equals(legacyPath)
         || baseDirectories.hasData().test(resolved)

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.baton.files.InputLimit;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
@@ -102,7 +104,15 @@ public final class DataDirectory implements Closeable {
   }
 
   private static List<String> readOrigin(Path file) throws IOException {
-    List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of("", "");
+    List<String> lines =
+        Files.exists(file)
+            ? UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(InputLimit.SMALL_FILE.read(file)))
+                .toString()
+                .lines()
+                .toList()
+            : List.of("", "");
     if (lines.size() != 2 && lines.size() != 3) {
       throw new UnusableDirectoryException(file + " is corrupt. " + rejoinAdvice());
     }
@@ -134,7 +144,9 @@ public final class DataDirectory implements Closeable {
     }
     DirectoryMarker marker;
     try {
-      marker = DirectoryMarker.decode(Files.readAllBytes(file));
+      marker = DirectoryMarker.decode(InputLimit.SMALL_FILE.read(file));
+    } catch (UnusableDirectoryException newer) {
+      throw new UnusableDirectoryException(file + ": " + newer.getMessage());
     } catch (IOException e) {
       throw new UnusableDirectoryException(
           "cannot read " + file + " (" + e.getMessage() + "). " + rejoinAdvice());

@@ -106,6 +106,12 @@ public record DirectoryMarker(
     }
     boolean rejoined = REJOINED_FORMAT.equals(properties.getProperty("format"));
     if (!rejoined && !FORMAT.equals(properties.getProperty("format"))) {
+      if (properties.getProperty("format", "").matches("[1-9][0-9]?")) {
+        throw new UnusableDirectoryException(
+            "format "
+                + properties.getProperty("format")
+                + " was written by a newer version of Baton. Keep the data directory, and start that version");
+      }
       throw new IOException(
           "unsupported format "
               + properties.getProperty("format")

@@ -3,6 +3,7 @@ package io.baton.coordinator.raft;
 import io.baton.coordinator.codec.LogCodec;
 import io.baton.coordinator.disk.FileErrors;
 import io.baton.coordinator.state.command.Round;
+import io.baton.files.InputLimit;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ public final class OfflineLogReader {
       path = groups.filter(Files::isDirectory).findFirst().orElse(path).resolve("current");
       for (Path segment : segments(path, from)) {
         path = segment;
-        log.read(Files.readAllBytes(segment));
+        log.read(InputLimit.ofHeap(2).read(segment));
       }
       return Optional.empty();
     } catch (IOException e) {

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.disk.UnusableDirectoryException;
+import io.baton.files.InputLimit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -49,7 +50,7 @@ final class SegmentCheck {
 
   private SegmentCheck(Path file) throws IOException {
     this.file = file;
-    this.bytes = Files.readAllBytes(file);
+    this.bytes = InputLimit.ofHeap(2).read(file);
     this.records = new SegmentRecords(bytes);
   }
 

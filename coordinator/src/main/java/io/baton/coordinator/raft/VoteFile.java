@@ -4,6 +4,7 @@ import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.disk.UnusableDirectoryException;
+import io.baton.files.InputLimit;
 import io.baton.tls.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +58,7 @@ final class VoteFile {
     if (!Files.exists(original)) {
       return; // Ratis is replacing the file.
     }
-    byte[] content = Files.readAllBytes(original);
+    byte[] content = InputLimit.SMALL_FILE.read(original);
     if (content.length > 0 && !Arrays.equals(content, lastCopied)) {
       DurableFiles.write(copy, content);
       lastCopied = content;
@@ -75,6 +76,7 @@ final class VoteFile {
       throw new UnusableDirectoryException(
           "the Raft vote file " + original + " is missing. " + DataDirectory.rejoinAdvice());
     }
+    InputLimit.SMALL_FILE.check(original);
     if (Files.size(original) == 0) {
       restore();
     }
@@ -91,7 +93,7 @@ final class VoteFile {
     }
     long term =
         TERMS_SKIPPED
-            + parseTerm(Files.readAllBytes(copy))
+            + parseTerm(InputLimit.SMALL_FILE.read(copy))
                 .orElseThrow(
                     () ->
                         new UnusableDirectoryException(

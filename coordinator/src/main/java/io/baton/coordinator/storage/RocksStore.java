@@ -2,6 +2,7 @@ package io.baton.coordinator.storage;
 
 import io.baton.coordinator.codec.CorruptDataException;
 import io.baton.coordinator.codec.EntityCodec;
+import io.baton.coordinator.codec.NewerDataException;
 import io.baton.coordinator.disk.DiskSpaceGuard;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.service.EventStore;
@@ -176,6 +177,10 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
       stateBytes = opened.stateSize();
       opened.deleteState();
       return new OpenedSnapshot(from, new HistoryStore(opened, state), state);
+    } catch (NewerDataException e) {
+      throw faults.fatal(
+          "storage: " + e.getMessage() + ". Keep the data directory, and start the newer version",
+          null);
     } catch (IOException | RocksDBException e) {
       throw fatal(from == null ? "cannot open the store" : unreadableMessage(from), e);
     }

@@ -2,6 +2,7 @@ package io.baton.coordinator.storage;
 
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.service.SnapshotStore.Position;
+import io.baton.files.InputLimit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -81,13 +82,14 @@ final class SnapshotCheck {
     if (!Files.exists(current)) {
       throw new CorruptSnapshotException(current + " is missing");
     }
-    String name = new String(Files.readAllBytes(current), StandardCharsets.ISO_8859_1);
+    String name = new String(InputLimit.SMALL_FILE.read(current), StandardCharsets.ISO_8859_1);
     Path manifest = snapshot.resolve(MANIFEST.matcher(name).matches() ? name.strip() : "MANIFEST");
     if (!Files.exists(manifest)) {
       throw new CorruptSnapshotException(
           current + " is corrupt: it does not name an existing MANIFEST");
     }
-    OptionalInt corruptOffset = new ManifestRecords(Files.readAllBytes(manifest)).findCorruption();
+    OptionalInt corruptOffset =
+        new ManifestRecords(InputLimit.ofHeap(2).read(manifest)).findCorruption();
     if (corruptOffset.isPresent()) {
       throw new CorruptSnapshotException(
           manifest + " is corrupt at byte " + corruptOffset.getAsInt());

@@ -146,7 +146,7 @@ class ConfigLoaderTest {
           insecure: true       | insecure: perhaps    | baton.yaml:3:11: insecure: 'perhaps' is neither true nor false
           insecure: true       | insecure: false      | baton.yaml:5:19: coordinators.api: 10.0.0.1:7000 is not a loopback address
           api: 10.0.0.2:7000   | api: 10.0.0.2        | baton.yaml:6:19: coordinators.api: '10.0.0.2' is not host:port
-          api: 10.0.0.2:7000   | api: a_b:7000         | baton.yaml:6:19: coordinators.api: 'a_b:7000' is not host:port
+          api: 10.0.0.2:7000   | api: a_b:7000         | baton.yaml:6:19: coordinators.api: 'a_b:7000' has an underscore
           api: 10.0.0.2:7000   | api: 10.0.0.2:0      | baton.yaml:6:19: coordinators.api: '10.0.0.2:0' needs a fixed port, so that other nodes can connect to it
           api: 10.0.0.2:7000   | api: 0.0.0.0:7000    | baton.yaml:6:19: coordinators.api: other nodes cannot connect to the wildcard address 0.0.0.0:7000
           api: 10.0.0.2:7000   | api: 10.0.0.1:7000   | baton.yaml:6:19: coordinators.api: 10.0.0.1:7000 is already in use (baton.yaml:5:19)

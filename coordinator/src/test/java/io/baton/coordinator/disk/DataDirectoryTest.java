@@ -125,4 +125,13 @@ class DataDirectoryTest {
       return directory.marker();
     }
   }
+
+  @Test
+  void aMarkerOfANewerVersionIsNotReportedAsDamaged(@TempDir Path newer) throws IOException {
+    Files.writeString(newer.resolve("baton.marker"), "format=7\n");
+
+    assertThatThrownBy(() -> DataDirectory.open(newer, "prod", "n1"))
+        .hasMessageContaining("newer version")
+        .hasMessageNotContaining("empty");
+  }
 }

@@ -1,6 +1,7 @@
 package io.baton.coordinator.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.disk.DiskSpaceGuard;
@@ -8,6 +9,7 @@ import io.baton.coordinator.disk.Disks;
 import io.baton.coordinator.service.SnapshotStore;
 import io.baton.coordinator.service.SnapshotStore.Position;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.HistoryRetention;
@@ -287,5 +289,16 @@ final class RocksStoreTest extends StoreOnDisk {
 
   private static HistoryRetention retentionOf(String group, long oldest) {
     return new HistoryRetention(group, List.of(new HistoryRetention.Page(oldest, 1, 0)));
+  }
+
+  @Test
+  void aSnapshotOfANewerVersionIsNotReportedAsDamaged() {
+    state.put(ClusterInfo.KEY, ClusterInfo.INITIAL.withFeatureLevel(99, "9.9.0"));
+    write(3, session(1, 10));
+    snapshot();
+
+    assertThatThrownBy(this::reopen)
+        .hasMessageContainingAll("Baton 9.9.0", "Keep the data directory")
+        .hasMessageNotContaining("empty");
   }
 }

@@ -1,5 +1,6 @@
 package io.baton.cli.spec;
 
+import io.baton.files.Placeholders;
 import io.baton.proto.v1.Check;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,7 +73,7 @@ record CheckKey(String name, String field, String kind, WireField wire) {
             .collect(Collectors.joining(", "));
     String command =
         check.getCommand().getArgvList().stream()
-            .map(SpecText::quoted)
+            .map(argument -> SpecText.quoted(argument, Placeholders.IN_COMMAND))
             .collect(Collectors.joining(", "));
     return kind.equals(CheckReader.COMMAND)
         ? "{" + kind + ": [" + command + "]" + (keys.isEmpty() ? "" : ", " + keys) + "}"

@@ -1,5 +1,6 @@
 package io.baton.cli.spec;
 
+import io.baton.files.Placeholders;
 import io.baton.files.YamlFile;
 import io.baton.proto.v1.Check;
 import io.baton.proto.v1.CheckList;
@@ -78,6 +79,9 @@ final class CheckReader {
     }
     reader.recordOrigin(SpecKey.SPEC + path, entry.node());
     CommandCheck.Builder command = check.getCommandBuilder();
-    reader.yaml().values(path, entry.node()).forEach(argument -> command.addArgv(argument.value()));
+    reader
+        .yaml()
+        .values(path, entry.node(), Placeholders.IN_COMMAND)
+        .forEach(argument -> command.addArgv(argument.value()));
   }
 }

@@ -1,5 +1,6 @@
 package io.baton.cli.spec;
 
+import io.baton.files.Placeholders;
 import io.baton.proto.v1.CheckList;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.MemberPreference;
@@ -69,11 +70,17 @@ public final class SpecText {
    * variable reference is escaped, so that it is read back literally.
    */
   static String quoted(String text) {
+    return quoted(text, Placeholders.IN_SETTING);
+  }
+
+  static String quoted(String text, Placeholders placeholders) {
     if (text.matches("[a-z][a-z0-9._-]*") && !text.equals("null")) {
       return text;
     }
     StringBuilder quoted = new StringBuilder("\"");
-    text.codePoints()
+    placeholders
+        .escape(text)
+        .codePoints()
         .forEach(
             c -> {
               if (c == '"' || c == '\\') {
@@ -84,7 +91,7 @@ public final class SpecText {
                 quoted.appendCodePoint(c);
               }
             });
-    return quoted.append('"').toString().replace("${", "${DOLLAR:-$}{");
+    return quoted.append('"').toString();
   }
 
   private static List<String> members(Preference preference) {

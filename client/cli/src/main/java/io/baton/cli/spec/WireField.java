@@ -93,7 +93,11 @@ final class WireField {
       case INT -> (int) number(text, Quantities.wholeNumber(text), Integer.MAX_VALUE);
       default -> {
         if (name.endsWith(MILLIS)) {
-          yield number(text, Quantities.duration(text).toMillis(), Long.MAX_VALUE);
+          Duration duration =
+              name.equals("history_millis")
+                  ? Quantities.longDuration(text)
+                  : Quantities.duration(text);
+          yield number(text, duration.toMillis(), Long.MAX_VALUE);
         }
         boolean bytes = name.endsWith(BYTES) && !text.strip().matches("[0-9]+");
         yield number(
@@ -152,6 +156,10 @@ final class WireField {
 
   private String text(Object value) {
     if (value instanceof EnumValueDescriptor word) {
+      if (word.getIndex() < 0) {
+        // This cannot be read back, so editing the group cannot reset a newer version's value.
+        return "unknown-to-this-version-" + word.getNumber();
+      }
       return enumValues.entrySet().stream()
           .filter(each -> each.getValue().equals(word))
           .findFirst()

@@ -53,7 +53,7 @@ public final class TimeArgument {
       if (input.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt ].*")) {
         return dateAndTime(input);
       }
-      return now.minus(Quantities.duration(input));
+      return now.minus(Quantities.longDuration(input));
     } catch (DateTimeException | IllegalArgumentException invalid) {
       throw new IllegalArgumentException(
           "'" + text + "' is not a valid time; use 30m, 1d, yesterday, 08:15 or '2026-11-21 08:15'",

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -82,6 +83,7 @@ public final class KubernetesRouter implements AutoCloseable {
       requireName("namespace", namespace);
     }
     try {
+      Config.getKubeconfigFilenames().forEach(KubernetesRouter::requireSmall);
       Config config = new ConfigBuilder().build();
       config.setNamespace(
           namespace.isEmpty() ? requireNonNullElse(config.getNamespace(), "default") : namespace);
@@ -93,6 +95,15 @@ public final class KubernetesRouter implements AutoCloseable {
           "cannot load the Kubernetes configuration: "
               + requireNonNullElse(e.getCause(), e).getMessage(),
           e);
+    }
+  }
+
+  /** Applies the limit of the client's YAML parser before the client reads the whole file. */
+  private static void requireSmall(String kubeconfig) {
+    long maxBytes = 3 << 20;
+    if (new File(kubeconfig).length() > maxBytes) {
+      throw new IllegalArgumentException(
+          kubeconfig + ": the file is larger than " + maxBytes + " bytes");
     }
   }
 

@@ -1,6 +1,7 @@
 package io.baton.cli.command.access;
 
 import io.baton.cli.command.CliContext;
+import io.baton.cli.command.LongDurationConverter;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.tls.authority.Authority;
@@ -26,6 +27,7 @@ public final class CertsInitCommand implements Runnable {
 
   @Option(
       names = "--valid",
+      converter = LongDurationConverter.class,
       paramLabel = "DURATION",
       description = "Validity period of the CA certificate. Default: 3650d.")
   Duration valid = Duration.ofDays(3650);

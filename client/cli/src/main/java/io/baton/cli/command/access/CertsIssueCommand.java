@@ -1,6 +1,7 @@
 package io.baton.cli.command.access;
 
 import io.baton.cli.command.CliContext;
+import io.baton.cli.command.LongDurationConverter;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.tls.authority.Authority;
@@ -54,6 +55,7 @@ public final class CertsIssueCommand implements Runnable {
 
   @Option(
       names = "--valid",
+      converter = LongDurationConverter.class,
       paramLabel = "DURATION",
       description = "Validity period of the certificate. Default: 365d.")
   Duration valid = Duration.ofDays(365);

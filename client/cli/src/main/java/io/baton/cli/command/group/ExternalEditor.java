@@ -44,12 +44,20 @@ final class ExternalEditor implements AutoCloseable {
             ExitCode.FAILED,
             "the editor (" + command + ") exited with status " + code + "; nothing was changed");
       }
-      return SavedText.decode(Files.readAllBytes(file));
+      return read();
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.FAILED, "cannot run the editor (" + command + "): " + e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandFailure(ExitCode.INTERRUPTED, "interrupted");
+    }
+  }
+
+  private String read() {
+    try {
+      return SavedText.decode(SpecFiles.LIMIT.read(file));
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCode.FAILED, "cannot read the edited group: " + e.getMessage());
     }
   }
 

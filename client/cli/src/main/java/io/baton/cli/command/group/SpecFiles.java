@@ -3,6 +3,7 @@ package io.baton.cli.command.group;
 import io.baton.cli.output.ProcessStreams;
 import io.baton.cli.spec.GroupFile;
 import io.baton.cli.spec.SpecFile;
+import io.baton.files.InputLimit;
 import io.baton.files.InvalidSettingsException;
 import io.baton.files.SavedText;
 import io.baton.operator.ExitCode;
@@ -18,7 +19,7 @@ import java.util.Map;
 
 /** Reads group files from disk or from standard input. */
 public final class SpecFiles {
-  private static final int MAX_BYTES = 16 << 20;
+  static final InputLimit LIMIT = InputLimit.ofMegabytes(16);
 
   private SpecFiles() {}
 
@@ -30,14 +31,14 @@ public final class SpecFiles {
     boolean piped = path.equals("-");
     String name = piped ? "stdin" : path;
     try (InputStream in = piped ? streams.in() : Files.newInputStream(Path.of(path))) {
-      byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-      if (bytes.length > MAX_BYTES) {
-        throw new CommandFailure(
-            ExitCode.USAGE, name + ": the file is larger than " + MAX_BYTES + " bytes");
-      }
-      return parse(name, SavedText.decode(bytes), streams.environment());
+      return parse(name, SavedText.decode(LIMIT.read(in)), streams.environment());
     } catch (IOException unreadable) {
       throw new CommandFailure(ExitCode.USAGE, name + ": " + describe(unreadable));
+    } catch (OutOfMemoryError e) {
+      // Everything that the parser allocated is unreachable by now.
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          name + ": the file does not fit in memory; split it, or " + InputLimit.HEAP_ADVICE);
     }
   }
 
@@ -47,7 +48,7 @@ public final class SpecFiles {
     }
     return unreadable instanceof AccessDeniedException
         ? "permission denied"
-        : "cannot read the file: " + unreadable.getMessage();
+        : String.valueOf(unreadable.getMessage());
   }
 
   static List<GroupFile> parse(String name, String text, Map<String, String> environment) {

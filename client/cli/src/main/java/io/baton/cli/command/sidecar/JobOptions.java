@@ -4,6 +4,7 @@ import static io.baton.cli.command.sidecar.LockingSubcommand.valid;
 
 import io.baton.agent.job.Job;
 import io.baton.agent.job.Schedule;
+import io.baton.cli.command.LongDurationConverter;
 import io.baton.files.Quantities;
 import io.baton.files.Spelling;
 import io.baton.operator.ExitCode;
@@ -20,6 +21,7 @@ import picocli.CommandLine.Option;
 final class JobOptions {
   @Option(
       names = "--every",
+      converter = LongDurationConverter.class,
       paramLabel = "DURATION",
       description =
           "Run the command for the current period unless another machine does, and exit. Periods"
