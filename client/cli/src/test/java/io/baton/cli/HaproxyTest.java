@@ -66,6 +66,7 @@ final class HaproxyTest {
         Files.readString(Path.of("../../deploy/src/main/dist/examples/haproxy.cfg"))
             .replace("bind :8080", "bind 127.0.0.1:" + port)
             .replace("/run/haproxy/baton.sock", path("worker"));
+    tolerateSlowChecks();
     join('a');
     join('b');
     assertThat(configuration).doesNotContain("10.0.0.", ":8080");
@@ -107,7 +108,6 @@ final class HaproxyTest {
   @Test
   void withTheMasterSocketConnectionsSurviveReloadsUntilTheSwitchover() throws Exception {
     configuration = configuration.replaceAll("(?m)^ *hard-stop-after.*", "");
-    tolerateSlowChecks();
     startHaproxy();
     Socket oldest = connect();
     reload();
@@ -125,7 +125,6 @@ final class HaproxyTest {
   @Test
   void serversWithOtherNamesAreReportedAndLeftToTheHealthChecks() throws Exception {
     configuration = configuration.replace("server node-", "server web-");
-    tolerateSlowChecks();
     startHaproxy();
     Socket open = connect();
     startUpdater("");
