@@ -84,4 +84,12 @@ class ServerArgumentsTest {
   void theBuildVersionIsAvailable() {
     assertThat(BuildVersion.current()).matches("\\d+\\.\\d+.*");
   }
+
+  @Test
+  void systemdNeverStopsRestartingTheShippedUnits() throws IOException {
+    for (String name : new String[] {"baton-server.service", "baton-run@.service"}) {
+      assertThat(Files.readAllLines(Path.of("../deploy/src/main/dist/examples", name)))
+          .containsSubsequence("[Unit]", "StartLimitIntervalSec=0", "[Service]");
+    }
+  }
 }
