@@ -29,13 +29,14 @@ public final class PrivateFile {
 
   /**
    * Replaces the file atomically, so that it is never left partially written. If the file exists,
-   * its owner, group and permissions are preserved.
+   * its owner, group and permissions are preserved. A symbolic link is followed.
    */
-  public static void write(Path file, Content content) throws IOException {
-    Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
-    if (Files.exists(file) && !Files.isRegularFile(file)) {
-      throw new IOException(file + " is not a regular file");
+  public static void write(Path path, Content content) throws IOException {
+    if (Files.exists(path) && !Files.isRegularFile(path)) {
+      throw new IOException(path + " is not a regular file");
     }
+    Path file = SymbolicLinks.follow(path);
+    Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory);
     }

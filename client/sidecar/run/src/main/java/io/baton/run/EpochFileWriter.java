@@ -1,11 +1,13 @@
 package io.baton.run;
 
+import io.baton.tls.SymbolicLinks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the {@code --epoch-file}, from which a running command can read the active member and its
@@ -13,6 +15,7 @@ import java.util.stream.Collectors;
  */
 final class EpochFileWriter {
   private final Path file;
+  private @Nullable Path target;
 
   EpochFileWriter(Path file) {
     this.file = file.toAbsolutePath();
@@ -29,7 +32,8 @@ final class EpochFileWriter {
             .collect(Collectors.joining());
     Path next = writeTemporary(text);
     try {
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(
+          next, target(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
       throw cannotWrite(e);
     }
@@ -45,7 +49,7 @@ final class EpochFileWriter {
 
   private Path writeTemporary(String text) throws IOException {
     try {
-      return Files.writeString(file.resolveSibling(file.getFileName() + ".new"), text);
+      return Files.writeString(target().resolveSibling(target().getFileName() + ".new"), text);
     } catch (IOException e) {
       throw cannotWrite(e);
     }
@@ -56,6 +60,14 @@ final class EpochFileWriter {
   }
 
   void delete() throws IOException {
-    Files.deleteIfExists(file);
+    Files.deleteIfExists(target());
+  }
+
+  /** Follows a symbolic link only once, so that the command cannot redirect later writes. */
+  private Path target() throws IOException {
+    if (target == null) {
+      target = SymbolicLinks.follow(file);
+    }
+    return target;
   }
 }

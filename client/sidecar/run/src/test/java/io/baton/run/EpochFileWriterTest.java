@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,5 +25,19 @@ final class EpochFileWriterTest {
     new EpochFileWriter(directory.resolve("epoch")).requireWritable();
 
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void writesAndDeletesTheTargetOfASymbolicLink(@TempDir Path parent) throws IOException {
+    Path target = parent.resolve("target");
+    Path link = Files.createSymbolicLink(parent.resolve("link"), target);
+    EpochFileWriter writer = new EpochFileWriter(link);
+
+    writer.write(Map.of("BATON_EPOCH", "7"));
+    assertThat(target).hasContent("BATON_EPOCH=7");
+
+    writer.delete();
+    assertThat(target).doesNotExist();
+    assertThat(link).isSymbolicLink();
   }
 }
