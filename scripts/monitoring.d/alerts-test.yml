@@ -44,6 +44,8 @@ tests:
   - name: a coordinator or member that cannot reach an existing leader fires an alert
     interval: 1m
     input_series:
+      - &scraped {series: 'up{job="baton", cluster="other"}', values: 1x400}
+      - &led {series: 'baton_raft_has_leader{cluster="other"}', values: 1x400}
       - {series: 'baton_raft_is_leader{cluster="a", instance="n1"}', values: 1x3}
       - {series: 'baton_raft_has_leader{cluster="a", instance="n1"}', values: 1x3}
       - {series: 'baton_raft_has_leader{cluster="a", instance="n2"}', values: 0x3}
@@ -60,6 +62,8 @@ tests:
   - name: BatonFollowerBehind fires only for a reachable follower
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_raft_peer_lag_entries{cluster="a", instance="n1", peer="n2"}', values: 5000x9}
       - {series: 'baton_raft_peer_silent_seconds{cluster="a", instance="n1", peer="n2"}', values: 0x9}
       - {series: 'baton_raft_peer_lag_entries{cluster="a", instance="n1", peer="dead"}', values: 5000x9}
@@ -74,6 +78,8 @@ tests:
   - name: a rolling restart does not fire BatonFrequentElections
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_raft_elections_total{cluster="a", instance="n1"}', values: 0 1 2 3x17}
       - {series: 'baton_raft_elections_total{cluster="b", instance="m1"}', values: 0+1x20}
     promql_expr_test:
@@ -85,6 +91,8 @@ tests:
   - name: a stuck coordinator, a full disk and a stuck member each fire an alert
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_core_responsive{instance="n1"}', values: 0x3}
       - {series: 'baton_core_responsive{instance="n2"}', values: 1x3}
       - {series: 'baton_read_only{instance="n1"}', values: 0x3}
@@ -102,6 +110,8 @@ tests:
   - name: latency alerts fire if 5% of samples are slow, but not if 0.1% are
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_raft_fsync_seconds_bucket{instance="slow", le="0.25"}', values: 0+950x20}
       - {series: 'baton_raft_fsync_seconds_bucket{instance="slow", le="0.5"}', values: 0+1000x20}
       - {series: 'baton_raft_fsync_seconds_bucket{instance="slow", le="+Inf"}', values: 0+1000x20}
@@ -125,6 +135,8 @@ tests:
   - name: overdue backups and expiring certificates fire alerts
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_backup_interval_seconds{instance="n1"}', values: 300x30}
       - {series: 'baton_backup_timestamp_seconds{instance="n1"}', values: 60x30}
       - {series: 'baton_backup_interval_seconds{instance="n2"}', values: 300x30}
@@ -145,6 +157,8 @@ tests:
   - name: a group fires only its most severe alert, and a paused group fires none for missing active members
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_group_slots{instance="n1", group="healthy"}', values: 1x5}
       - {series: 'baton_group_active_slots{instance="n1", group="healthy"}', values: 1x5}
       - {series: 'baton_group_standbys{instance="n1", group="healthy"}', values: 1x5}
@@ -181,6 +195,8 @@ tests:
   - name: a leader change does not reset a firing group alert
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_group_active_slots{instance="n1", group="g"}', values: 0x2 stale}
       - {series: 'baton_group_active_slots{instance="n2", group="g"}', values: _x3 0x2}
     promql_expr_test:
@@ -192,6 +208,8 @@ tests:
   - name: BatonFailover fires for five minutes, even if the current leader did not count the failover
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_group_last_failover_timestamp_seconds{instance="n1", group="g"}', values: 0 0 stale}
       - {series: 'baton_group_last_failover_timestamp_seconds{instance="n2", group="g"}', values: _x2 100x8}
       - {series: 'baton_group_flapping{instance="n1", group="f"}', values: 0x7 1x2}
@@ -210,6 +228,8 @@ tests:
   - name: BatonPausedTooLong fires after four hours, even across a leader change
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_group_paused{instance="n1", group="g"}', values: 1x99 stale}
       - {series: 'baton_group_paused{instance="n2", group="g"}', values: _x101 1x150}
     promql_expr_test:
@@ -222,6 +242,8 @@ tests:
   - name: BatonTooManyActives fires only if two members stay active
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_group_slots{instance="n1", group="g"}', values: 1x9}
       - {series: 'baton_agent_leases{instance="m1", group="g"}', values: 1 1 0 0 1x5}
       - {series: 'baton_agent_leases{instance="m2", group="g"}', values: 0 1x8}
@@ -236,6 +258,8 @@ tests:
   - name: BatonCommandFailing fires for repeated failures, but not for a single one
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_run_failures_total{instance="often"}', values: 0+1x15}
       - {series: 'baton_run_failures_total{instance="once"}', values: 0x5 1x9}
     promql_expr_test:
@@ -247,6 +271,8 @@ tests:
   - name: BatonForcedStop fires for ten minutes after a forced stop, and never for a clean stop
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_stops_total{cluster="a", instance="n1", kind="forced"}', values: 0x2 1x17}
       - {series: 'baton_stops_total{cluster="a", instance="n2", kind="forced"}', values: 0x20}
       - {series: 'baton_stops_total{cluster="b", instance="m1", kind="clean"}', values: 0+1x20}
@@ -261,6 +287,8 @@ tests:
   - name: BatonCommandDown fires on the active member, but not on a standby or during a restart
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_agent_active{instance="dead", group="g", member="a"}', values: 1x5}
       - {series: 'baton_run_command_up{instance="dead", group="g", member="a"}', values: 1 0x4}
       - {series: 'baton_agent_active{instance="standby", group="g", member="b"}', values: 0x5}
@@ -276,6 +304,8 @@ tests:
   - name: BatonJobOverdue fires while the problem lasts, and for ten minutes after one that no scrape saw
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_group_jobs_with_problem{instance="n1", group="lasting", problem="missed"}', values: 0 0 1x13 0x4}
       - {series: 'baton_group_jobs_with_problem{instance="n1", group="brief", problem="missed"}', values: 0x20}
       - {series: 'baton_group_last_job_problem_timestamp_seconds{instance="n1", group="brief", problem="missed"}', values: 0 0 100x18}
@@ -295,6 +325,8 @@ tests:
   - name: BatonJobFailed fires while the problem lasts, and for ten minutes after one that no scrape saw
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_group_jobs_with_problem{instance="n1", group="lasting", problem="failed"}', values: 0 0 1x13 0x4}
       - {series: 'baton_group_jobs_with_problem{instance="n1", group="brief", problem="failed"}', values: 0x20}
       - {series: 'baton_group_last_job_problem_timestamp_seconds{instance="n1", group="brief", problem="failed"}', values: 0 0 100x18}
@@ -314,6 +346,8 @@ tests:
   - name: BatonJobInterrupted fires while the problem lasts, and for ten minutes after one that no scrape saw
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_group_jobs_with_problem{instance="n1", group="lasting", problem="interrupted"}', values: 0 0 1x13 0x4}
       - {series: 'baton_group_jobs_with_problem{instance="n1", group="brief", problem="interrupted"}', values: 0x20}
       - {series: 'baton_group_last_job_problem_timestamp_seconds{instance="n1", group="brief", problem="interrupted"}', values: 0 0 100x18}
@@ -333,6 +367,8 @@ tests:
   - name: a group that is used only for jobs needs neither an active member nor a standby
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_group_slots{group="batch"}', values: 0x5}
       - {series: 'baton_group_active_slots{group="batch"}', values: 0x5}
       - {series: 'baton_group_standbys{group="batch"}', values: 0x5}
@@ -343,6 +379,8 @@ tests:
   - name: a replication problem fires one alert, and an asynchronous group needs no in-sync standby
     interval: 1m
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_group_slots{group="alone"}', values: 1x8}
       - {series: 'baton_group_active_slots{group="alone"}', values: 1x8}
       - {series: 'baton_group_standbys{group="alone"}', values: 0x8}
@@ -372,6 +410,8 @@ tests:
   - name: a lasting wait to cross zones fires an alert, and a quick restart does not
     interval: 15s
     input_series:
+      - *scraped
+      - *led
       - {series: 'baton_group_cross_zone_waits{group="lost"}', values: 1x12}
       - {series: 'baton_group_cross_zone_waits{group="restarted"}', values: 0x7 1 0x3}
     promql_expr_test:
@@ -379,3 +419,39 @@ tests:
         eval_time: 2m
         exp_samples:
           - {labels: '{alertname="BatonCrossZoneFailoverNeeded", group="lost"}', value: 1}
+
+  - name: a cluster whose coordinators vanish from service discovery fires an alert, even if another cluster remains
+    interval: 1m
+    input_series:
+      - *scraped
+      - *led
+      - {series: 'up{job="baton", cluster="a", instance="n1"}', values: 1 1 stale}
+      - {series: 'baton_raft_has_leader{cluster="a", instance="n1"}', values: 1 1 stale}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 2m}
+      - expr: *firing
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="BatonCoordinatorsMissing", cluster="a"}', value: 1}
+
+  - name: an alert fires if no coordinator was ever discovered
+    interval: 1m
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="BatonCoordinatorsMissing"}', value: 1}
+
+  - name: an expiring CA fires one alert per cluster
+    interval: 1m
+    input_series:
+      - *scraped
+      - *led
+      - {series: 'baton_ca_end_timestamp_seconds{cluster="a", instance="n1"}', values: 2500000x20}
+      - {series: 'baton_ca_end_timestamp_seconds{cluster="a", instance="n2"}', values: 2500000x20}
+      - {series: 'baton_ca_end_timestamp_seconds{cluster="b", instance="n1"}', values: 2700000x20}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="BatonCaEnds", cluster="a"}', value: 1}

@@ -7,6 +7,7 @@ import json
 import os
 import re
 import ssl
+import subprocess
 import sys
 import time
 import urllib.error
@@ -32,12 +33,14 @@ def fetch(request, context=None):
         return error_response
 
 
-def scrape(address, keys):
+def scrape(address, keys, accept="*/*"):
+    url = f"{'https' if keys else 'http'}://{address}/metrics"
+    request = urllib.request.Request(url, headers={"Accept": accept})
     if not keys:
-        return fetch(f"http://{address}/metrics")
+        return fetch(request)
     context = ssl.create_default_context(cafile=f"{keys}/ca.crt")
     context.load_cert_chain(f"{keys}/tls.crt", f"{keys}/tls.key")
-    return fetch(f"https://{address}/metrics", context)
+    return fetch(request, context)
 
 
 def call_api(path, **parameters):
@@ -77,8 +80,17 @@ def status(expected, address, keys=None):
         fail(f"{address} returned {response.status} for {keys or 'an anonymous client'}, expected {expected}: {text[:200]}")
 
 
+def lint(address, keys):
+    """Checks the default format. promtool objects to the names of two of Micrometer's standard metrics."""
+    result = subprocess.run(["promtool", "check", "metrics"], input=scrape(address, keys).read(), capture_output=True)
+    for line in result.stderr.decode().splitlines():
+        if not line.startswith(("process_cpu_time_ns_total ", "system_cpu_count ")):
+            fail(f"promtool rejects the metrics of {address}: {line}")
+
+
 def openmetrics(address, keys):
-    response = scrape(address, keys)
+    lint(address, keys)
+    response = scrape(address, keys, "application/openmetrics-text")
     if not response.headers["Content-Type"].startswith("application/openmetrics-text; version=1.0.0"):
         fail(f"{address} did not return OpenMetrics: {response.status}, {response.headers['Content-Type']}")
     families = list(parser.text_string_to_metric_families(response.read().decode()))

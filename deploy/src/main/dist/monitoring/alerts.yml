@@ -12,6 +12,17 @@ groups:
           summary: "The cluster has no leader. Leases are expiring, and no new leases can be granted."
           action: "Make sure that a majority of the coordinators are running and can reach each other. Run: baton status"
 
+      - alert: BatonCoordinatorsMissing
+        # A target that leaves service discovery has no "up" series, so compare with the clusters of the last day.
+        expr: |
+          count by (cluster) (last_over_time(up{job="baton"}[1d])) unless on (cluster) up{job="baton"}
+          or absent_over_time(up{job="baton"}[1d])
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Prometheus discovers no coordinator of the cluster, so the alerts for coordinators and groups cannot fire."
+          action: "Check that the coordinators exist, and that the scrape job baton selects them. If the cluster was retired, silence this alert."
+
       - alert: BatonCoordinatorDown
         expr: up{job="baton"} == 0
         for: 1m
@@ -82,6 +93,14 @@ groups:
         annotations:
           summary: "The TLS certificate of {{ $labels.instance }} expires within 14 days."
           action: "Replace the certificate. It is reloaded without a restart."
+
+      - alert: BatonCaEnds
+        expr: min by (cluster) (baton_ca_end_timestamp_seconds) - time() < 30 * 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A certificate authority that the cluster depends on expires within 30 days."
+          action: "Rotate the CA. The metric baton_ca_end_timestamp_seconds shows which processes still depend on the old one."
 
   - name: baton-groups
     rules:

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves {@code /metrics}. The format is OpenMetrics, or the older Prometheus text format if the
- * client accepts plain text or, like a browser, HTML.
+ * Serves {@code /metrics}. The format is OpenMetrics if the client asks for it, and otherwise the
+ * Prometheus text format.
  *
  * <p>The first request loads Micrometer and starts the metrics thread. The port's thread never
  * waits for it, so probes are served in the meantime. Every response contains values collected
@@ -89,8 +89,7 @@ public final class MetricsPage implements Route, AutoCloseable {
   }
 
   private static String typeFor(String accepted) {
-    boolean plain = accepted.contains("text/plain") || accepted.contains("text/html");
-    return plain && !accepted.contains("application/openmetrics-text") ? TEXT : OPEN_METRICS;
+    return accepted.contains("application/openmetrics-text") ? OPEN_METRICS : TEXT;
   }
 
   private synchronized CompletionStage<RouteResponse> awaitNextCollection(String type) {

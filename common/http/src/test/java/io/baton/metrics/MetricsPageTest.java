@@ -56,7 +56,7 @@ class MetricsPageTest {
   }
 
   @Test
-  void servesOpenMetricsUnlessOnlyPlainTextIsAccepted() {
+  void servesOpenMetricsOnlyOnRequest() {
     RouteResponse open =
         send("GET", "/metrics", "application/openmetrics-text,text/plain;q=0.5").join();
     RouteResponse plain = send("GET", "/metrics", "text/plain").join();
@@ -68,6 +68,9 @@ class MetricsPageTest {
     assertThat(plain.headers().get("content-type")).startsWith("text/plain; version=0.0.4");
     assertThat(plain.text()).contains("baton_readings_total 2.0\n").doesNotContain("# EOF");
     assertThat(descriptions).hasValue(1);
+    for (String accept : List.of("", "*/*", "text/html")) {
+      assertThat(send("GET", "/metrics", accept).join().text()).doesNotContain("# EOF");
+    }
   }
 
   @Test
