@@ -5,10 +5,11 @@
 -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener" />
+  <conversionRule conversionWord="escape" class="io.baton.coordinator.logs.EscapingConverter" />
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
-      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z', UTC} %-5level %logger{0}: %msg%replace(%replace( %ex{12}){'\s*[\r\n]+\s*', ' | '}){'^ $', ''}%nopex%n</pattern>
+      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z', UTC} %-5level %logger{0}: %escape(%msg%replace(%replace( %ex{12}){'\s*[\r\n]+\s*', ' | '}){'^ $', ''}){}%nopex%n</pattern>
     </encoder>
   </appender>
   <appender name="async" class="ch.qos.logback.classic.AsyncAppender">
@@ -20,7 +21,7 @@
   <appender name="audit-stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
-      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z', UTC} %-5level audit: %msg%n</pattern>
+      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z', UTC} %-5level audit: %escape(%msg){}%nopex%n</pattern>
     </encoder>
   </appender>
   <appender name="audit" class="ch.qos.logback.classic.AsyncAppender">

@@ -1,6 +1,7 @@
 package io.baton.coordinator;
 
 import io.baton.coordinator.service.FaultHandler;
+import io.baton.tls.TerminalText;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,8 @@ final class HaltingFaultHandler implements FaultHandler {
     if (cause != null && !(cause instanceof IOException)) {
       cause.printStackTrace();
     }
-    System.err.println("baton: fatal: " + what + (cause == null ? "" : ": " + cause));
+    System.err.println(
+        TerminalText.escape("baton: fatal: " + what + (cause == null ? "" : ": " + cause)));
     Runtime.getRuntime().halt(1);
     return new IllegalStateException(what, cause);
   }

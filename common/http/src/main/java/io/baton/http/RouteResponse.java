@@ -2,6 +2,7 @@ package io.baton.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.baton.tls.TerminalText;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -33,7 +34,7 @@ public final class RouteResponse {
 
   /** Creates a response with a JSON body. */
   public static RouteResponse json(int status, String json) {
-    return of(status, "application/json", json.getBytes(UTF_8));
+    return of(status, "application/json", TerminalText.escapeLines(json).getBytes(UTF_8));
   }
 
   /**

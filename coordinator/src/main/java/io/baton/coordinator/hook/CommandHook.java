@@ -1,6 +1,7 @@
 package io.baton.coordinator.hook;
 
 import io.baton.files.Quantities;
+import io.baton.tls.TerminalText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -62,7 +63,8 @@ record CommandHook(String line, Duration timeout) implements HookTarget {
       output.append(new String(out.readNBytes(out.available()), StandardCharsets.UTF_8));
       output.delete(0, Math.max(0, output.length() - OUTPUT_TAIL_CHARS));
     }
-    String tail = output.toString().replaceAll("\\p{Cntrl}+", " ").strip();
+    String tail =
+        TerminalText.withoutSequences(output.toString()).replaceAll("\\p{Cntrl}+", " ").strip();
     String suffix = tail.isEmpty() ? "" : ": " + tail;
     if (!exited) {
       throw new IOException("killed after " + Quantities.text(timeout) + suffix);

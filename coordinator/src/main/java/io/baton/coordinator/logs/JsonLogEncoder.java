@@ -6,6 +6,7 @@ import ch.qos.logback.core.encoder.EncoderBase;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
+import io.baton.tls.TerminalText;
 import java.nio.charset.StandardCharsets;
 
 /** Encodes each log event as one line of JSON, using the field names that log collectors expect. */
@@ -25,7 +26,7 @@ final class JsonLogEncoder extends EncoderBase<ILoggingEvent> {
     if (record.getThrowableProxy() != null) {
       line.addProperty("exception", ThrowableProxyUtil.asString(record.getThrowableProxy()));
     }
-    return (gson.toJson(line) + "\n").getBytes(StandardCharsets.UTF_8);
+    return (TerminalText.escape(gson.toJson(line)) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
   @Override

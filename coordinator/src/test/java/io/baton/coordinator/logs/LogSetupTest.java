@@ -2,10 +2,13 @@ package io.baton.coordinator.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.OutputStreamAppender;
 import com.google.gson.JsonObject;
@@ -18,6 +21,8 @@ import java.util.Map;
 import java.util.logging.LogRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class LogSetupTest {
   private final LoggerContext logback = new LoggerContext();
@@ -101,5 +106,32 @@ final class LogSetupTest {
 
   private List<String> lines() {
     return written.toString(StandardCharsets.UTF_8).lines().toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theShippedConfigurationEscapesControlCharacters(boolean json) throws Exception {
+    LoggerContext shipped = new LoggerContext();
+    shipped.setMDCAdapter(new LogbackMDCAdapter());
+    JoranConfigurator configurator = new JoranConfigurator();
+    configurator.setContext(shipped);
+    configurator.doConfigure("src/main/resources/logback.xml");
+    LogSetup.apply(shipped, new LogConfig(LogLevels.NONE, json));
+    String text = "a\u001b[2J\u009b\u202e\nb";
+    try {
+      for (String name : List.of("ROOT", "audit")) {
+        var logger = shipped.getLogger(name);
+        var queue = (AsyncAppender) logger.iteratorForAppenders().next();
+        var console = (OutputStreamAppender<ILoggingEvent>) queue.iteratorForAppenders().next();
+        var event =
+            new LoggingEvent("", logger, Level.WARN, text, new IllegalStateException(text), null);
+
+        assertThat(new String(console.getEncoder().encode(event), StandardCharsets.UTF_8))
+            .contains("a\\u001b[2J\\u009b\\u202e\\nb")
+            .matches("[ -~]+\n");
+      }
+    } finally {
+      shipped.stop();
+    }
   }
 }

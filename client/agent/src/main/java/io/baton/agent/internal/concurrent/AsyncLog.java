@@ -1,5 +1,6 @@
 package io.baton.agent.internal.concurrent;
 
+import io.baton.tls.TerminalText;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
@@ -53,7 +54,7 @@ public final class AsyncLog implements AutoCloseable {
 
   private void write(Level level, String line, @Nullable Throwable cause) {
     try {
-      write(() -> writeWithFallback(level, line, cause));
+      write(() -> writeWithFallback(level, TerminalText.escape(line), cause));
     } catch (RuntimeException | Error e) { // out of memory
       dropped.incrementAndGet();
     }

@@ -5,6 +5,7 @@ import io.baton.agent.internal.protocol.JobStatus;
 import io.baton.agent.job.Job;
 import io.baton.agent.job.JobRun;
 import io.baton.agent.lock.LockLostException;
+import io.baton.tls.TerminalText;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,7 @@ public final class JobLog {
 
   void requestFailed(Job job, String reason) {
     if (isDue(nextFailureWarningNanos, TimeUnit.MINUTES.toNanos(1))) {
-      LOG.warn("cannot register or claim {}, retrying: {}", job, reason);
+      LOG.warn("cannot register or claim {}, retrying: {}", job, TerminalText.escape(reason));
     }
   }
 
@@ -63,7 +64,8 @@ public final class JobLog {
       LOG.error(
           "{} failed: {}",
           run,
-          Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+          TerminalText.escape(
+              Objects.requireNonNullElse(failure.getMessage(), failure.toString())));
     } else {
       LOG.error("{} failed", run, failure);
     }

@@ -46,7 +46,7 @@ final class ActionOutput {
   }
 
   private void endLine() {
-    String line = partialLine.toString(UTF_8).replaceAll("\\p{Cc}", " ").strip();
+    String line = PlainText.of(partialLine.toString(UTF_8));
     partialLine.reset();
     if (line.isEmpty()) {
       return;

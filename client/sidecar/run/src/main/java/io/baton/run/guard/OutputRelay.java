@@ -90,13 +90,13 @@ final class OutputRelay {
     for (int i = 0; i < length; i++) {
       ordered[i] = tail[(int) ((totalBytes - length + i) % KEPT_BYTES)];
     }
-    List<String> lines =
-        new String(ordered, UTF_8).lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
-    return excerpt(lines);
+    return excerpt(new String(ordered, UTF_8).lines().toList());
   }
 
   /** Returns the last lines, or slightly earlier ones if a shutdown has followed a fatal error. */
-  static List<String> excerpt(List<String> lines) {
+  static List<String> excerpt(List<String> output) {
+    List<String> lines =
+        output.stream().map(PlainText::of).filter(line -> !line.isEmpty()).toList();
     int start = Math.max(0, lines.size() - KEPT_LINES);
     for (int i = lines.size() - 1; i >= Math.max(0, start - KEPT_LINES); i--) {
       if (FATAL.matcher(lines.get(i)).find()) {

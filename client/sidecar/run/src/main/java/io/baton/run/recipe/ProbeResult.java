@@ -2,6 +2,7 @@ package io.baton.run.recipe;
 
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicaStatus.ServiceRole;
+import io.baton.tls.TerminalText;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.Map;
@@ -51,7 +52,7 @@ public record ProbeResult(ReplicaStatus status, boolean empty) {
             ready,
             following,
             standbys,
-            detail.replaceAll("\\p{Cc}", " ")),
+            TerminalText.withoutSequences(detail).replaceAll("\\p{Cc}", " ")),
         empty);
   }
 

@@ -21,4 +21,16 @@ final class OutputExcerptTest {
     assertThat(excerpt("FATAL: 2 3 4 5 6 7 8 9 10 11")).isEqualTo("7 8 9 10 11");
     assertThat(excerpt("FATAL: 2 3 4 5 PANIC: 7")).isEqualTo("3 4 5 PANIC: 7");
   }
+
+  @Test
+  void colorsAndOtherEscapeSequencesAreRemoved() {
+    assertThat(
+            OutputRelay.excerpt(
+                List.of(
+                    "\u001b[1;31mERROR\u001b(B\u001b[m: disk\tfull",
+                    "\u001b[0m",
+                    "\u001b]0;title\u0007see \u001b]8;;file:///log\u001b\\the log\u009b2K")))
+        .containsExactly("ERROR: disk full", "see the log");
+    assertThat(excerpt("1 \u001b[31mFATAL\u001b[0m 3 4 5 6 7 8")).isEqualTo("FATAL 3 4 5 6");
+  }
 }
