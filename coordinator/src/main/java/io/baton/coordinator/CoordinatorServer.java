@@ -99,7 +99,7 @@ final class CoordinatorServer {
    * @throws IOException if startup fails; the message gives the reason
    */
   void start() throws IOException, InterruptedException {
-    TrustSettings trust = config.readTrust();
+    TrustSettings trust = RaftWiring.readTrust(config);
     resources.add(trust.credentials().startReloading(LOG::info, LOG::warn));
     RaftConfig raft = RaftWiring.of(config);
     Path data = raft.directory();

@@ -14,6 +14,7 @@ import io.baton.coordinator.logs.LogSetup;
 import io.baton.files.InputLimit;
 import io.baton.files.InvalidSettingsException;
 import io.baton.files.SavedText;
+import io.baton.tls.TerminalText;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -79,9 +80,11 @@ public final class Main {
 
   /** Validates the TLS settings, and prints the effective configuration and any warnings. */
   private static void check(ConfigLoader.LoadedConfig loaded) throws IOException {
-    var unused = loaded.config().readTrust();
-    loaded.effective().forEach(System.out::println);
-    loaded.warnings().forEach(warning -> System.err.println("baton: warning: " + warning));
+    var unused = RaftWiring.readTrust(loaded.config());
+    loaded.effective().stream().map(TerminalText::escape).forEach(System.out::println);
+    loaded
+        .warnings()
+        .forEach(warning -> System.err.println("baton: warning: " + TerminalText.escape(warning)));
   }
 
   static ConfigLoader.LoadedConfig load(ServerArguments arguments)
@@ -228,7 +231,7 @@ public final class Main {
       return;
     }
     flushLog();
-    System.err.println(lastLine);
+    System.err.println(TerminalText.escapeLines(lastLine));
     Runtime.getRuntime().halt(code);
   }
 

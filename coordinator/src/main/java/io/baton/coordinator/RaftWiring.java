@@ -4,8 +4,11 @@ import io.baton.coordinator.config.AdvancedConfig;
 import io.baton.coordinator.config.CoordinatorEntry;
 import io.baton.coordinator.config.ServerConfig;
 import io.baton.coordinator.raft.RaftConfig;
+import io.baton.coordinator.raft.RaftTrialHandshake;
+import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.tls.HostPort;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -22,6 +25,11 @@ final class RaftWiring {
   private static final long MAX_REPLAY_BYTES = 4 << 20;
 
   private RaftWiring() {}
+
+  /** Reads the TLS files, if any, and accepts only certificates that also work on the Raft port. */
+  static TrustSettings readTrust(ServerConfig config) throws IOException {
+    return config.readTrust(RaftTrialHandshake::check);
+  }
 
   static RaftConfig of(ServerConfig config) {
     CoordinatorEntry own = config.localEntry();

@@ -172,7 +172,7 @@ public final class RecoveryTool implements ToolProvider {
               + ", but the configuration is for cluster "
               + config.cluster());
     }
-    TrustSettings trust = config.readTrust();
+    TrustSettings trust = RaftWiring.readTrust(config);
     if (backup.state().access().enforced() && !trust.requiresAuthentication()) {
       throw new UnusableDirectoryException(
           "access control is enabled in the backup, but the configuration does not require TLS. Set"

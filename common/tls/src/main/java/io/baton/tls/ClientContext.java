@@ -18,15 +18,15 @@ final class ClientContext extends SslContext {
   private final Supplier<SslContext> current;
 
   ClientContext(Credentials credentials) {
-    current =
-        credentials.cachePerKeys(
-            keys -> {
-              SslContextBuilder builder =
-                  GrpcSslContexts.forClient().protocols(Keys.PROTOCOLS).trustManager(keys.trust());
-              keys.key().ifPresent(key -> builder.keyManager(key, keys.chain()));
-              return builder.build();
-            });
+    current = credentials.cachePerKeys(keys -> builder(keys).build());
     var unused = current.get(); // building the first context is slow, so do it now
+  }
+
+  static SslContextBuilder builder(Keys keys) {
+    SslContextBuilder builder =
+        GrpcSslContexts.forClient().protocols(Keys.PROTOCOLS).trustManager(keys.trust());
+    keys.key().ifPresent(key -> builder.keyManager(key, keys.chain()));
+    return builder;
   }
 
   @Override

@@ -192,6 +192,9 @@ public final class Credentials implements AutoCloseable {
               authorities,
               chain,
               hasOwnCertificate ? next.key().parseWith(text -> Pem.key(text, chain.get(0))) : null);
+      if (hasOwnCertificate) {
+        TrialHandshake.check(fresh);
+      }
       requirement.check(fresh);
       keys = fresh;
     } catch (GeneralSecurityException e) {

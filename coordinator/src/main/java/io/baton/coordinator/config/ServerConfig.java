@@ -4,6 +4,7 @@ import io.baton.coordinator.logs.LogConfig;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TlsMode;
 import io.baton.coordinator.security.TrustSettings;
+import io.baton.tls.Credentials;
 import io.baton.tls.HostPort;
 import java.io.IOException;
 import java.util.List;
@@ -49,8 +50,8 @@ public record ServerConfig(
   }
 
   /** Returns the trust settings, reading the TLS files if any are configured. */
-  public TrustSettings readTrust() throws IOException {
-    return tls.isPresent() ? tls.get().read() : TrustSettings.NONE;
+  public TrustSettings readTrust(Credentials.Demand transportCheck) throws IOException {
+    return tls.isPresent() ? tls.get().read(transportCheck) : TrustSettings.NONE;
   }
 
   /** Returns whether clients on other machines can be served without authentication. */

@@ -23,11 +23,16 @@ public record TlsConfig(Path ca, Path cert, Path key, TlsMode mode, List<String>
   /**
    * Reads the TLS files.
    *
+   * @param transportCheck an additional check of the keys, at startup and on every reload
    * @throws IOException if they are invalid, or if other coordinators would reject the certificate
    */
-  public TrustSettings read() throws IOException {
-    return new TrustSettings(
-        Credentials.of(ca, cert, key, this::requireCoordinator), mode, coordinatorNames);
+  public TrustSettings read(Credentials.Demand transportCheck) throws IOException {
+    Credentials.Demand requirement =
+        keys -> {
+          requireCoordinator(keys);
+          transportCheck.check(keys);
+        };
+    return new TrustSettings(Credentials.of(ca, cert, key, requirement), mode, coordinatorNames);
   }
 
   private void requireCoordinator(Keys keys) throws CertificateException {

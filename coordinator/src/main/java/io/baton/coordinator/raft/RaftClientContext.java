@@ -20,15 +20,15 @@ final class RaftClientContext extends SslContext {
   private final Supplier<SslContext> current;
 
   RaftClientContext(Credentials credentials) {
-    current =
-        credentials.cachePerKeys(
-            keys -> {
-              SslContextBuilder builder =
-                  GrpcSslContexts.forClient().protocols(Keys.PROTOCOLS).trustManager(keys.trust());
-              keys.key().ifPresent(key -> builder.keyManager(key, keys.chain()));
-              return builder.build();
-            });
+    current = credentials.cachePerKeys(keys -> builder(keys).build());
     var unused = current.get(); // warm up, since the first build is slow
+  }
+
+  static SslContextBuilder builder(Keys keys) {
+    SslContextBuilder builder =
+        GrpcSslContexts.forClient().protocols(Keys.PROTOCOLS).trustManager(keys.trust());
+    keys.key().ifPresent(key -> builder.keyManager(key, keys.chain()));
+    return builder;
   }
 
   @Override

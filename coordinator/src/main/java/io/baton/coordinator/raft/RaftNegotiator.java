@@ -36,18 +36,18 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
   RaftNegotiator(Credentials credentials, RaftConnectionLimiter connections) {
     this.connections = connections;
     secure = credentials.isSecure();
-    tls =
-        credentials.cachePerKeys(
-            keys ->
-                GrpcSslContexts.configure(
-                        SslContextBuilder.forServer(keys.key().orElseThrow(), keys.chain()))
-                    .protocols(Keys.PROTOCOLS)
-                    .clientAuth(ClientAuth.REQUIRE)
-                    .trustManager(keys.trust())
-                    .build());
+    tls = credentials.cachePerKeys(keys -> builder(keys).build());
     if (secure) {
       var unused = tls.get(); // The first build is slow; keep it off the event loop.
     }
+  }
+
+  static SslContextBuilder builder(Keys keys) {
+    return GrpcSslContexts.configure(
+            SslContextBuilder.forServer(keys.key().orElseThrow(), keys.chain()))
+        .protocols(Keys.PROTOCOLS)
+        .clientAuth(ClientAuth.REQUIRE)
+        .trustManager(keys.trust());
   }
 
   @Override

@@ -1,0 +1,116 @@
+package io.baton.tls;
+
+import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.netty.buffer.UnpooledByteBufAllocator;
+import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
+import java.nio.ByteBuffer;
+import java.security.cert.CertificateException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+
+/**
+ * Tests a certificate with a TLS handshake in memory. The JDK parses the files, but connections use
+ * BoringSSL, which supports fewer key types. Only a handshake shows that a certificate works.
+ */
+public final class TrialHandshake {
+  /** Several TLS records. A longer flight is sent in parts. */
+  private static final int BUFFER_BYTES = 64 * 1024;
+
+  private static final int MAX_ROUNDS = 100;
+
+  private TrialHandshake() {}
+
+  /**
+   * Tests the keys in the TLS stack of the API and HTTP ports. Trust is not checked, because a
+   * client's certificate may come from a CA that only the server trusts.
+   */
+  static void check(Keys keys) throws CertificateException {
+    Deque<Object> resources = new ArrayDeque<>();
+    try {
+      SslContextBuilder client =
+          ClientContext.builder(keys).trustManager(InsecureTrustManagerFactory.INSTANCE);
+      SslContextBuilder server =
+          GrpcSslContexts.configure(TlsOrPlain.server(keys)).clientAuth(ClientAuth.REQUIRE);
+      run(engine(client, resources), engine(server, resources));
+    } catch (SSLException e) {
+      throw failure(e, "use an EC key on P-256 or P-384, or an RSA key of at least 2048 bits");
+    } finally {
+      resources.forEach(ReferenceCountUtil::release);
+    }
+  }
+
+  private static SSLEngine engine(SslContextBuilder builder, Deque<Object> resources)
+      throws SSLException {
+    SslContext context = builder.build();
+    resources.push(context);
+    SSLEngine engine = context.newEngine(UnpooledByteBufAllocator.DEFAULT);
+    resources.push(engine);
+    return engine;
+  }
+
+  /**
+   * Completes a handshake between two new engines. Host names are not verified.
+   *
+   * @throws SSLException if either side rejects the handshake
+   */
+  public static void run(SSLEngine client, SSLEngine server) throws SSLException {
+    SSLParameters parameters = client.getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("");
+    client.setSSLParameters(parameters);
+    ByteBuffer toServer = ByteBuffer.allocate(BUFFER_BYTES);
+    ByteBuffer toClient = ByteBuffer.allocate(BUFFER_BYTES);
+    ByteBuffer plaintext = ByteBuffer.allocate(BUFFER_BYTES);
+    client.beginHandshake();
+    server.beginHandshake();
+    for (int round = 0; round < MAX_ROUNDS; round++) {
+      step(client, toClient, toServer, plaintext);
+      step(server, toServer, toClient, plaintext);
+      if (isConnected(client) && isConnected(server)) {
+        return;
+      }
+    }
+    throw new SSLException("the handshake did not complete");
+  }
+
+  private static void step(SSLEngine engine, ByteBuffer in, ByteBuffer out, ByteBuffer plaintext)
+      throws SSLException {
+    if (in.position() > 0) {
+      engine.unwrap(in.flip(), plaintext);
+      in.compact();
+    }
+    for (Runnable task = engine.getDelegatedTask();
+        task != null;
+        task = engine.getDelegatedTask()) {
+      task.run();
+    }
+    engine.wrap(ByteBuffer.allocate(0), out);
+  }
+
+  private static boolean isConnected(SSLEngine engine) {
+    return engine.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.NOT_HANDSHAKING
+        && !engine.isOutboundDone()
+        && Keys.peerCertificates(engine.getSession()).length > 0;
+  }
+
+  /**
+   * Returns the refusal of a certificate, with the root cause of the failed handshake and the given
+   * advice.
+   */
+  public static CertificateException failure(SSLException failure, String advice) {
+    Throwable cause = failure;
+    while (cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    return new CertificateException(
+        "a TLS handshake with this certificate failed (" + cause.getMessage() + "); " + advice,
+        failure);
+  }
+}
