@@ -21,6 +21,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * A fake coordinator that responds to every request with all fields of the response set to minimal
@@ -28,8 +29,15 @@ import java.util.List;
  */
 final class EveryField implements AutoCloseable {
   private final Server server;
+  private final UnaryOperator<String> textByField;
 
   EveryField() throws IOException {
+    this(field -> "");
+  }
+
+  /** Creates a coordinator that responds with the given text in its string fields. */
+  EveryField(UnaryOperator<String> textByField) throws IOException {
+    this.textByField = textByField;
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
             .addService(service(AccessServiceGrpc.getServiceDescriptor()))
@@ -48,7 +56,7 @@ final class EveryField implements AutoCloseable {
     server.shutdownNow();
   }
 
-  private static ServerServiceDefinition service(ServiceDescriptor descriptor) {
+  private ServerServiceDefinition service(ServiceDescriptor descriptor) {
     ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(descriptor);
     for (MethodDescriptor<?, ?> method : descriptor.getMethods()) {
       add(service, method);
@@ -56,8 +64,7 @@ final class EveryField implements AutoCloseable {
     return service.build();
   }
 
-  private static <Q, A> void add(
-      ServerServiceDefinition.Builder service, MethodDescriptor<Q, A> method) {
+  private <Q, A> void add(ServerServiceDefinition.Builder service, MethodDescriptor<Q, A> method) {
     PrototypeMarshaller<A> marshaller = (PrototypeMarshaller<A>) method.getResponseMarshaller();
     Message prototype = (Message) marshaller.getMessagePrototype();
     @SuppressWarnings("unchecked")
@@ -84,7 +91,7 @@ final class EveryField implements AutoCloseable {
    * Returns one filled message per alternative of the prototype's oneof, or a single message if it
    * has no oneof.
    */
-  private static List<Message> responses(Message prototype) {
+  private List<Message> responses(Message prototype) {
     Descriptor type = prototype.getDescriptorForType();
     List<Message> responses = new ArrayList<>();
     for (FieldDescriptor choice : type.getFields()) {
@@ -99,7 +106,7 @@ final class EveryField implements AutoCloseable {
         : responses;
   }
 
-  private static Message fillCommonFields(Message.Builder response) {
+  private Message fillCommonFields(Message.Builder response) {
     for (FieldDescriptor field : response.getDescriptorForType().getFields()) {
       if (field.getRealContainingOneof() == null) {
         fill(response, field);
@@ -108,7 +115,7 @@ final class EveryField implements AutoCloseable {
     return response.build();
   }
 
-  private static void fill(Message.Builder response, FieldDescriptor field) {
+  private void fill(Message.Builder response, FieldDescriptor field) {
     List<?> values =
         field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
             ? responses(response.newBuilderForField(field).build())
@@ -120,7 +127,7 @@ final class EveryField implements AutoCloseable {
     }
   }
 
-  private static Object minimalValue(FieldDescriptor field) {
+  private Object minimalValue(FieldDescriptor field) {
     return switch (field.getJavaType()) {
       case INT -> 0;
       // Events without a revision would be dropped as already seen.
@@ -132,12 +139,15 @@ final class EveryField implements AutoCloseable {
     };
   }
 
-  private static String text(String field) {
+  private String text(String field) {
     return switch (field) {
       // The CLI checks that the coordinator supports the features that it needs.
       case "features" -> "whole-specs";
       case "group" -> "g";
-      default -> "";
+      // The CLI would connect to these addresses.
+      case "api_address", "http_address", "raft_address" -> "";
+      // A page token would make the CLI request pages forever.
+      default -> field.equals("next") ? "" : textByField.apply(field);
     };
   }
 }

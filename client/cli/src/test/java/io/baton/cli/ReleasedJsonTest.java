@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Timeout(300)
 class ReleasedJsonTest {
-  private static final List<String> CALLS =
+  static final List<String> CALLS =
       List.of(
           "ack g",
           "apply -f -",
@@ -51,7 +51,7 @@ class ReleasedJsonTest {
           "watch g --snapshot");
 
   /** Subcommands that were added after the first release. */
-  private static final List<String> LATER_CALLS =
+  static final List<String> LATER_CALLS =
       List.of(
           "access list",
           "cluster raise-level",

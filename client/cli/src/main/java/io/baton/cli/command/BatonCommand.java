@@ -66,6 +66,7 @@ import io.baton.cli.text.TimeArgument;
 import io.baton.files.Quantities;
 import io.baton.operator.internal.EnumNames;
 import io.baton.proto.v1.Cause;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -204,6 +205,7 @@ public final class BatonCommand implements Runnable {
   private static CommandLine configureParser(CommandLine line) {
     return line.setExpandAtFiles(false)
         .registerConverter(Duration.class, BatonCommand::duration)
+        .registerConverter(Path.class, FileArgument::parsePath)
         .registerConverter(Instant.class, BatonCommand::instant)
         .registerConverter(OutputFormat.class, BatonCommand::format)
         .registerConverter(Cause.class, BatonCommand::cause);

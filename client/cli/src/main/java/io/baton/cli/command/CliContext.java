@@ -56,6 +56,18 @@ public final class CliContext {
     };
   }
 
+  /**
+   * Fails if {@code --output} asks for a result on standard output, which is needed for the given
+   * content.
+   */
+  public void reserveStandardOutput(String content) {
+    if (isMachineReadable()) {
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          "--output cannot be used if " + content + " is written to standard output");
+    }
+  }
+
   public OutputFormat format() {
     return options.output;
   }
@@ -234,10 +246,10 @@ public final class CliContext {
 
   /**
    * Prints a line to standard output and flushes it, so that a reader of a pipe receives it
-   * immediately.
+   * immediately. Control characters are escaped.
    */
   public void print(String line) {
-    streams.out().println(line);
+    streams.out().println(new Display(0, streams.isColoured()).escape(line));
     streams.out().flush();
   }
 

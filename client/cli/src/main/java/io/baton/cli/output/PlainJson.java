@@ -11,6 +11,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.baton.tls.TerminalText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -34,12 +35,12 @@ public final class PlainJson {
   private PlainJson() {}
 
   public static String pretty(JsonElement json) {
-    return JsonEscapes.escapeControls(PRETTY.toJson(json));
+    return TerminalText.escapeLines(PRETTY.toJson(json));
   }
 
   /** Formats the JSON on one line, for streaming output. */
   public static String line(JsonElement json) {
-    return JsonEscapes.escapeControls(LINE.toJson(json));
+    return TerminalText.escapeLines(LINE.toJson(json));
   }
 
   public static JsonArray of(Collection<? extends Message> messages) {

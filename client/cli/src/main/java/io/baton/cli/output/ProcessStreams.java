@@ -3,22 +3,28 @@ package io.baton.cli.output;
 import io.baton.agent.internal.identity.HostName;
 import io.baton.cli.text.Display;
 import io.baton.cli.text.WrappedText;
+import io.baton.tls.TerminalText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * The standard streams, environment and terminal of the CLI process.
  *
  * @param out the stream for results
- * @param err the stream for errors, notices and prompts
+ * @param err the stream for errors and notices
  * @param in the stream for answers to prompts, and for piped files
  * @param interactive whether a user can answer prompts
  * @param environment the environment variables
  * @param terminal the terminal that displays {@code out}
+ * @param prompter shows a prompt to the user
  */
 public record ProcessStreams(
     PrintStream out,
@@ -26,7 +32,19 @@ public record ProcessStreams(
     InputStream in,
     boolean interactive,
     Map<String, String> environment,
-    Terminal terminal) {
+    Terminal terminal,
+    Consumer<String> prompter) {
+
+  /** Creates streams that show prompts on {@code err}. */
+  public ProcessStreams(
+      PrintStream out,
+      PrintStream err,
+      InputStream in,
+      boolean interactive,
+      Map<String, String> environment,
+      Terminal terminal) {
+    this(out, err, in, interactive, environment, terminal, prompt -> err.append(prompt).flush());
+  }
 
   /** Creates streams that are not attached to a terminal. */
   public ProcessStreams(
@@ -40,11 +58,12 @@ public record ProcessStreams(
 
   /**
    * Returns the streams of this process. The launcher script selects the {@code java.base} console,
-   * so {@code System.console()} is null without a terminal in every Java version.
+   * so {@code System.console()} is null without a terminal in every Java version. It is also null
+   * if only standard output is redirected, so the launcher reports on standard input.
    */
   @SuppressWarnings("SystemConsoleNull")
   public static ProcessStreams ofThisProcess() {
-    boolean interactive = System.console() != null;
+    boolean interactive = Boolean.getBoolean("baton.terminal.input") || System.console() != null;
     return new ProcessStreams(
         new PrintStream(System.out, false, StandardCharsets.UTF_8),
         new PrintStream(System.err, true, StandardCharsets.UTF_8),
@@ -54,7 +73,22 @@ public record ProcessStreams(
         Terminal.ofThisProcess(
             Boolean.getBoolean("baton.terminal"),
             Boolean.getBoolean("baton.terminal.errors"),
-            System.getenv()));
+            System.getenv()),
+        ProcessStreams::promptOnTerminal);
+  }
+
+  /**
+   * Writes to the terminal itself, so that the prompt is visible even if standard error is
+   * redirected.
+   */
+  private static void promptOnTerminal(String prompt) {
+    byte[] bytes = prompt.getBytes(StandardCharsets.UTF_8);
+    try {
+      Files.write(Path.of("/dev/tty"), bytes, StandardOpenOption.WRITE);
+    } catch (IOException noControllingTerminal) {
+      System.err.writeBytes(bytes);
+      System.err.flush();
+    }
   }
 
   /**
@@ -62,13 +96,14 @@ public record ProcessStreams(
    * the width is unlimited by default, because a program may parse the output.
    */
   public Display display() {
-    if (!terminal.stdoutIsTerminal()) {
-      return new Display(columns(false), false);
-    }
-    boolean coloured =
-        environment.getOrDefault("NO_COLOR", "").isEmpty()
-            && !environment.getOrDefault("TERM", "").equals("dumb");
-    return new Display(columns(true), coloured);
+    return new Display(columns(terminal.stdoutIsTerminal()), isColoured());
+  }
+
+  /** Returns whether standard output uses colors. */
+  public boolean isColoured() {
+    return terminal.stdoutIsTerminal()
+        && environment.getOrDefault("NO_COLOR", "").isEmpty()
+        && !environment.getOrDefault("TERM", "").equals("dumb");
   }
 
   /** Returns the maximum line length, or 0 if there is no limit. */
@@ -79,13 +114,14 @@ public record ProcessStreams(
 
   /** Prints an error or a notice to standard error, prefixed with {@code baton:}. */
   public void printDiagnostic(String line) {
-    err.println(WrappedText.fit("baton: " + line, columns(terminal.stderrIsTerminal())));
+    err.println(
+        WrappedText.fit(
+            "baton: " + TerminalText.escape(line), columns(terminal.stderrIsTerminal())));
   }
 
   /** Prompts with a yes/no question, blocks until the user answers, and returns true for yes. */
   public boolean confirm(String question) {
-    err.print(question + " [y/N] ");
-    err.flush();
+    prompter.accept(TerminalText.escape(question) + " [y/N] ");
     try {
       StringBuilder answer = new StringBuilder();
       for (int next = in.read(); next >= 0 && next != '\n'; next = in.read()) {

@@ -3,6 +3,7 @@ package io.baton.cli.output;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.util.JsonFormat;
+import io.baton.tls.TerminalText;
 import java.io.UncheckedIOException;
 
 /**
@@ -26,7 +27,7 @@ public final class ProtoJson {
 
   private static String print(JsonFormat.Printer printer, MessageOrBuilder message) {
     try {
-      return JsonEscapes.escapeControls(printer.print(message));
+      return TerminalText.escapeLines(printer.print(message));
     } catch (InvalidProtocolBufferException impossible) {
       throw new UncheckedIOException(impossible);
     }

@@ -1,5 +1,9 @@
 package io.baton.cli.text;
 
+import io.baton.tls.TerminalText;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * The width and color support of the output.
  *
@@ -9,6 +13,21 @@ package io.baton.cli.text;
 public record Display(int columns, boolean coloured) {
   /** The display for a file or a pipe: unlimited width and no colors. */
   public static final Display PLAIN = new Display(0, false);
+
+  private static final Pattern PAINTED = Pattern.compile("\\e\\[[0-9]+m([A-Z][^\\e]*+)\\e\\[0m");
+
+  /**
+   * Escapes all control characters, except for line feeds and the colors that {@link #paint} adds.
+   */
+  public String escape(String text) {
+    StringBuilder safe = new StringBuilder();
+    int end = 0;
+    for (Matcher word = PAINTED.matcher(text); word.find(); end = word.end()) {
+      safe.append(TerminalText.escapeLines(text.substring(end, word.start())));
+      safe.append(paint(TerminalText.escapeLines(word.group(1))));
+    }
+    return safe.append(TerminalText.escapeLines(text.substring(end))).toString();
+  }
 
   /** Returns a copy with unlimited width. */
   public Display wide() {

@@ -33,6 +33,7 @@ public final class TopText {
     if (status.getDrainedZonesCount() > 0) {
       parts.add("DRAINED ZONES   " + String.join(", ", status.getDrainedZonesList()));
     }
+    parts.replaceAll(EnumNames::printable);
     parts.add("");
     parts.add(groups(status, display));
     List<UnfilledSlots> unfilled =

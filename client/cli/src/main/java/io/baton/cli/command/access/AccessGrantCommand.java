@@ -3,6 +3,7 @@ package io.baton.cli.command.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.baton.cli.command.CliContext;
+import io.baton.cli.command.FileArgument;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
@@ -72,9 +73,10 @@ public final class AccessGrantCommand extends AccessChangeCommand {
   @Option(
       names = "--token",
       paramLabel = "FILE",
+      converter = FileArgument.class,
       description =
-          "Generate a token for the account and write it to this file. The previous token is"
-              + " revoked.")
+          "Generate a token for the account and write it to this file, or to standard output"
+              + " for -. The previous token is revoked.")
   @Nullable Path token;
 
   @Spec CommandSpec spec = CommandSpec.create();
@@ -112,6 +114,11 @@ public final class AccessGrantCommand extends AccessChangeCommand {
             ? ""
             : " for the groups " + String.join(", ", groups);
     String text = name + " has the role " + role + limit + ".";
+    if (token != null && FileArgument.isStandardOutput(token)) {
+      grantAndPrintToken(cluster, account);
+      context.notice(text);
+      return ExitCode.OK;
+    }
     return token == null
         ? printResult(change(cluster, ChangeAccessRequest.newBuilder().setGrant(account)), text)
         : printResult(
@@ -161,5 +168,21 @@ public final class AccessGrantCommand extends AccessChangeCommand {
       throw new CommandFailure(ExitCode.FAILED, "--token: cannot write " + file + ": " + e);
     }
     return response.build();
+  }
+
+  private void grantAndPrintToken(ClusterClient cluster, Account.Builder account) {
+    context.reserveStandardOutput("the token");
+    String secret = Tokens.create();
+    var unused =
+        change(
+            cluster,
+            ChangeAccessRequest.newBuilder().setGrant(account.setTokenHash(Tokens.hash(secret))));
+    context.print(secret);
+    if (context.streams().out().checkError()) {
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "--token: cannot write to standard output, and the previous token is already revoked;"
+              + " repeat the command");
+    }
   }
 }

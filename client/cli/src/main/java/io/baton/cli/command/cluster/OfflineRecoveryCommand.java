@@ -23,7 +23,7 @@ final class OfflineRecoveryCommand {
       required = true,
       paramLabel = "FILE",
       description = "Configuration file that the coordinators will be started with.")
-  String config = "";
+  Path config = Path.of("");
 
   @Option(
       names = "--node.id",
@@ -35,7 +35,7 @@ final class OfflineRecoveryCommand {
       names = "--node.data-dir",
       paramLabel = "DIR",
       description = "Data directory of this coordinator, as for baton server.")
-  String directory = "";
+  Path directory = Path.of("");
 
   @Option(
       names = "--alone",
@@ -63,8 +63,8 @@ final class OfflineRecoveryCommand {
   boolean yes;
 
   /** Prints the plan, prompts for confirmation, and runs the action. */
-  void confirmAndRun(CliContext context, String action, Path file) {
-    run(context, arguments(context, "plan-" + action, file));
+  void confirmAndRun(CliContext context, String action, Path file, boolean piped) {
+    run(context, piped, arguments(context, "plan-" + action, file));
     if (dryRun) {
       context.printText("Nothing was changed.");
       return;
@@ -79,7 +79,7 @@ final class OfflineRecoveryCommand {
             .confirm("All old coordinators must be stopped permanently. Continue?")) {
       throw new CommandFailure(ExitCode.FAILED, "nothing was changed");
     }
-    run(context, arguments(context, action, file));
+    run(context, piped, arguments(context, action, file));
   }
 
   private String[] arguments(CliContext context, String action, Path file) {
@@ -97,7 +97,13 @@ final class OfflineRecoveryCommand {
     return arguments.toArray(String[]::new);
   }
 
-  static void run(CliContext context, String... arguments) {
+  /**
+   * Runs the tool, whose first arguments are the action and the backup file.
+   *
+   * @param piped whether that file is a copy of standard input, whose name would mean nothing to
+   *     the user
+   */
+  static void run(CliContext context, boolean piped, String... arguments) {
     if (context.isMachineReadable()) {
       throw new CommandFailure(
           ExitCode.USAGE,
@@ -113,14 +119,15 @@ final class OfflineRecoveryCommand {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int code = tool.run(new PrintWriter(out), new PrintWriter(err), arguments);
-    out.toString().lines().forEach(context::printText);
+    String file = arguments[1];
+    out.toString().replace(file, piped ? "-" : file).lines().forEach(context::printText);
     if (code != 0) {
       throw new CommandFailure(
           Arrays.stream(ExitCode.values())
               .filter(known -> known.number() == code)
               .findFirst()
               .orElse(ExitCode.FAILED),
-          err.toString().lines().toList());
+          err.toString().replace(file, piped ? "stdin" : file).lines().toList());
     }
   }
 }

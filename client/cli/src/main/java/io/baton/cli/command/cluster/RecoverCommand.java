@@ -34,6 +34,6 @@ public final class RecoverCommand implements Runnable {
 
   @Override
   public void run() {
-    recovery.confirmAndRun(context, "recover", file);
+    recovery.confirmAndRun(context, "recover", file, /* piped= */ false);
   }
 }

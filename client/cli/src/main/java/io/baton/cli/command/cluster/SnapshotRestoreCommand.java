@@ -1,6 +1,7 @@
 package io.baton.cli.command.cluster;
 
 import io.baton.cli.command.CliContext;
+import io.baton.cli.command.FileArgument;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,7 +17,10 @@ import picocli.CommandLine.Parameters;
 public final class SnapshotRestoreCommand implements Runnable {
   private final CliContext context;
 
-  @Parameters(paramLabel = "FILE", description = "Backup file to restore.")
+  @Parameters(
+      paramLabel = "FILE",
+      converter = FileArgument.class,
+      description = "Backup file to restore, or - for standard input.")
   Path file = Path.of("");
 
   @Mixin OfflineRecoveryCommand recovery = new OfflineRecoveryCommand();
@@ -27,6 +31,10 @@ public final class SnapshotRestoreCommand implements Runnable {
 
   @Override
   public void run() {
-    recovery.confirmAndRun(context, "restore", file);
+    PipedBackup.read(
+        file,
+        context.streams(),
+        path ->
+            recovery.confirmAndRun(context, "restore", path, FileArgument.isStandardInput(file)));
   }
 }

@@ -2,6 +2,7 @@ package io.baton.cli.command.cluster;
 
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.FileArgument;
 import io.baton.cli.command.ReadOptions;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
@@ -9,6 +10,7 @@ import io.baton.proto.v1.SaveBackupRequest;
 import io.baton.proto.v1.SaveBackupResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.ToLongFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -21,7 +23,10 @@ import picocli.CommandLine.Parameters;
 public final class SnapshotSaveCommand extends ClusterSubcommand {
   private static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(10);
 
-  @Parameters(paramLabel = "FILE", description = "Backup file to write.")
+  @Parameters(
+      paramLabel = "FILE",
+      converter = FileArgument.class,
+      description = "Backup file to write, or - for standard output.")
   Path file = Path.of("");
 
   @Mixin ReadOptions read = new ReadOptions();
@@ -34,11 +39,18 @@ public final class SnapshotSaveCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient cluster) {
     context.warnIfStale(cluster, read);
     SaveBackupRequest request = SaveBackupRequest.newBuilder().setLocal(read.local).build();
-    long revision =
-        context
-            .operator(cluster)
-            .cluster()
-            .saveBackup(request, file, context.timeoutOr(TRANSFER_TIMEOUT));
+    ToLongFunction<Path> download =
+        target ->
+            context
+                .operator(cluster)
+                .cluster()
+                .saveBackup(request, target, context.timeoutOr(TRANSFER_TIMEOUT));
+    if (FileArgument.isStandardOutput(file)) {
+      context.reserveStandardOutput("the backup");
+      context.notice("saved revision " + PipedBackup.write(context.streams(), download));
+      return ExitCode.OK;
+    }
+    long revision = download.applyAsLong(file);
     SaveBackupResponse saved = SaveBackupResponse.newBuilder().setRevision(revision).build();
     context.print(saved, () -> "Saved revision " + revision + " to " + file + ".");
     return ExitCode.OK;

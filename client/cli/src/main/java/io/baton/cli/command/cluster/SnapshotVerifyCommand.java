@@ -1,6 +1,7 @@
 package io.baton.cli.command.cluster;
 
 import io.baton.cli.command.CliContext;
+import io.baton.cli.command.FileArgument;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -12,7 +13,10 @@ import picocli.CommandLine.Parameters;
 public final class SnapshotVerifyCommand implements Runnable {
   private final CliContext context;
 
-  @Parameters(paramLabel = "FILE", description = "Backup file to verify.")
+  @Parameters(
+      paramLabel = "FILE",
+      converter = FileArgument.class,
+      description = "Backup file to verify, or - for standard input.")
   Path file = Path.of("");
 
   public SnapshotVerifyCommand(CliContext context) {
@@ -21,6 +25,11 @@ public final class SnapshotVerifyCommand implements Runnable {
 
   @Override
   public void run() {
-    OfflineRecoveryCommand.run(context, "verify", file.toString());
+    PipedBackup.read(
+        file,
+        context.streams(),
+        path ->
+            OfflineRecoveryCommand.run(
+                context, FileArgument.isStandardInput(file), "verify", path.toString()));
   }
 }

@@ -94,7 +94,8 @@ public final class TopCommand extends ClusterSubcommand {
     try (screen) {
       String frame = last;
       while (!context.streams().out().checkError()) {
-        screen.draw(frame, context.streams().terminal().size().get().rows());
+        screen.draw(
+            context.display().escape(frame), context.streams().terminal().size().get().rows());
         sleep();
         try {
           last = text(cluster, StatusCommand.fetchStatus(context.operator(cluster), read.local));
