@@ -28,7 +28,7 @@ public final class Expansion {
     Matcher variable = VARIABLE.matcher(text).region(0, text.lastIndexOf('}') + 1);
     StringBuilder expanded = new StringBuilder();
     StringBuilder literal = new StringBuilder();
-    int end = 0;
+    int copied = 0;
     while (variable.find()) {
       String defaultValue = variable.group(2);
       String value = value(variable.group(1), defaultValue, variable.end() == text.length());
@@ -36,16 +36,16 @@ public final class Expansion {
       if (defaultValue != null && defaultValue.contains("${") && !leftToShell) {
         throw new IllegalArgumentException("variables cannot be nested");
       }
-      expanded.append(text, end, variable.start()).append(value);
-      literal.append(text, end, variable.start()).append('\0');
-      end = variable.end();
+      expanded.append(text, copied, variable.start()).append(value);
+      literal.append(text, copied, variable.start()).append('\0');
+      copied = variable.end();
       if (expanded.length() > YamlLimits.MAX_VALUE_CHARS) {
         throw new IllegalArgumentException(
             "expands to more than " + YamlLimits.MAX_VALUE_CHARS + " characters");
       }
     }
-    placeholders.reject(literal.append(text, end, text.length()));
-    return expanded.append(text, end, text.length()).toString();
+    placeholders.reject(literal.append(text, copied, text.length()));
+    return expanded.append(text, copied, text.length()).toString();
   }
 
   /** Removes the carriage return that an environment file from Windows leaves after a value. */

@@ -30,9 +30,23 @@ public final class SavedText {
 
   /** Replaces Unicode spaces with plain spaces and removes invisible characters. */
   static String clean(String text) {
+    if (isPlainAscii(text)) {
+      return text;
+    }
     return text.replaceAll("[\ufeff\u200b\u200e\u200f\u2060]", "")
         .replaceAll("[\u00a0\u2000-\u200a\u202f\u205f\u3000]", " ")
         .replaceAll("(?<!\u001a)\u001a++\\s*+$", "");
+  }
+
+  /** Returns whether the text has only printable ASCII, tabs and line breaks, as most files do. */
+  static boolean isPlainAscii(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c > '~' || (c < ' ' && c != '\n' && c != '\r' && c != '\t')) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /**

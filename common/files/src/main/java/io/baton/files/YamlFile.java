@@ -124,7 +124,7 @@ public final class YamlFile {
 
   private boolean hasControlCharacters(String text) {
     Matcher control = CONTROL.matcher(text);
-    if (!control.find()) {
+    if (SavedText.isPlainAscii(text) || !control.find()) {
       return false;
     }
     String before = text.substring(0, control.start());

@@ -14,9 +14,11 @@ import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.ComposerException;
 import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.parser.Parser;
 import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
@@ -36,6 +38,13 @@ final class YamlLimits {
   private static final int MAX_DEPTH = 100;
   private static final long MAX_TOTAL_CHARS = 64 << 20;
 
+  /**
+   * Lower bounds for the memory that a node takes, and that a value read through an alias takes.
+   */
+  private static final int NODE_BYTES = 200;
+
+  private static final int ALIASED_NODE_BYTES = 24;
+
   private record Size(long nodes, long chars) {}
 
   private record OpenCollection(Optional<Anchor> anchor, Size totalBefore) {}
@@ -48,7 +57,9 @@ final class YamlLimits {
   private final Parser parser;
   private final Deque<OpenCollection> open = new ArrayDeque<>();
   private final Map<Anchor, Size> anchored = new HashMap<>();
+  private final long heapBytes = Runtime.getRuntime().maxMemory();
   private Size total = new Size(0, 0);
+  private long writtenNodes;
 
   YamlLimits(String text, LoadSettings settings, int maxNodes) {
     this.maxNodes = maxNodes;
@@ -73,6 +84,17 @@ final class YamlLimits {
           MAX_TOTAL_CHARS,
           "the file has more than %,d characters, with aliases expanded",
           at);
+      writtenNodes += event instanceof NodeEvent ? 1 : 0;
+      requireHeap(writtenNodes * NODE_BYTES);
+    }
+    requireHeap(total.nodes() * ALIASED_NODE_BYTES);
+  }
+
+  /** Rejects a file that cannot fit, because running out of memory takes many slow collections. */
+  private void requireHeap(long bytes) {
+    if (bytes > heapBytes) {
+      throw new YamlEngineException(
+          "the file does not fit in memory; split it, or " + InputLimit.HEAP_ADVICE);
     }
   }
 

@@ -57,7 +57,10 @@ public final class SettingFields {
       if (setting.level() > clientLevel && !wire.hasField(field(setting))) {
         throw InvalidRequestException.field(
             "spec." + setting.field(),
-            "is set in the group, and this client is too old to keep it; upgrade the client");
+            // An older CLI omits a field name that it does not know, so the message repeats it.
+            "the group sets "
+                + setting.field()
+                + ", and this client is too old to keep it; upgrade the client");
       }
     }
   }
