@@ -29,10 +29,11 @@ record EpochFile(Path file) {
     }
   }
 
-  /** Replaces the file atomically and durably. */
+  /** Replaces the file atomically and durably. A symbolic link is followed. */
   void write(long epoch) {
-    Path next = file.resolveSibling(file.getFileName() + ".new");
     try {
+      Path target = target();
+      Path next = target.resolveSibling(target.getFileName() + ".new");
       try (FileChannel channel =
           FileChannel.open(
               next,
@@ -45,20 +46,32 @@ record EpochFile(Path file) {
         }
         channel.force(true);
       }
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-      syncDirectory();
+      Files.move(next, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      syncDirectory(target);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   /** Makes the rename durable. This is skipped on Windows, which cannot open a directory. */
-  private void syncDirectory() throws IOException {
-    Path directory = file.toAbsolutePath().getParent();
+  private void syncDirectory(Path target) throws IOException {
+    Path directory = target.toAbsolutePath().getParent();
     if (directory != null && !file.getFileSystem().getSeparator().equals("\\")) {
       try (FileChannel entries = FileChannel.open(directory)) {
         entries.force(true);
       }
     }
+  }
+
+  private Path target() throws IOException {
+    Path target = file;
+    while (Files.isSymbolicLink(target)) {
+      // Both are false if the link is part of a loop, or if the kernel refuses to follow it.
+      if (!Files.exists(target) && !Files.notExists(target)) {
+        throw new IOException("cannot follow the symbolic link " + target);
+      }
+      target = target.resolveSibling(Files.readSymbolicLink(target));
+    }
+    return target;
   }
 }

@@ -133,4 +133,11 @@ final class EpochGateTest {
       throw new IllegalStateException(e);
     }
   }
+
+  @Test
+  void storesTheEpochInTheTargetOfASymbolicLink() throws Exception {
+    Path link = Files.createSymbolicLink(directory.resolve("link"), Path.of("target"));
+    new EpochFile(link).write(7);
+    assertThat(directory.resolve("target")).hasContent("7");
+  }
 }

@@ -76,4 +76,10 @@ final class CommandHookTest {
     // A killed process that has not been reaped yet has no command.
     await().atMost(TIMEOUT).until(() -> child.info().command().isEmpty());
   }
+
+  @Test
+  void removesColorsFromTheOutputOfAFailedCommand() {
+    CommandHook colored = new CommandHook("printf '\\033[31mERROR\\033[0m'; exit 3", TIMEOUT);
+    assertThatThrownBy(() -> colored.deliver(notification)).hasMessage("exit code 3: ERROR");
+  }
 }
