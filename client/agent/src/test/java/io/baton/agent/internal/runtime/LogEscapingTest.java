@@ -12,7 +12,7 @@ final class LogEscapingTest {
   void theAgentEscapesControlCharacters() {
     try (LoggedLines logged = new LoggedLines();
         AsyncLog log = new AsyncLog(Thread::new)) {
-      log.info("reason: \u009b2J\nforged");
+      log.error("reason: \u009b2J\nforged");
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> logged.lines().toString().contains("forged"));
