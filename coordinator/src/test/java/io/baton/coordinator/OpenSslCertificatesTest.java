@@ -59,6 +59,7 @@ final class OpenSslCertificatesTest {
 
     assertThat(server.reload()).isTrue();
     assertConnects(Credentials.in(own), server);
+    assertConnects(Credentials.forCommand(own.toString()), server);
   }
 
   @ParameterizedTest
@@ -84,6 +85,7 @@ final class OpenSslCertificatesTest {
     assertThatThrownBy(this::coordinator)
         .isInstanceOf(IOException.class)
         .hasMessageNotContaining("\n");
+    assertThatThrownBy(() -> Credentials.forCommand(own.toString())).hasMessageContaining("/tls.");
     assertConnects(client, server);
   }
 

@@ -155,6 +155,24 @@ public final class Credentials implements AutoCloseable {
     return directory == null || directory.isEmpty() ? NONE : in(Path.of(directory));
   }
 
+  /**
+   * Loads credentials like {@link #named}, for a command that connects immediately. That connection
+   * tests the certificate, so a common key type gets no {@link TrialHandshake}, which would delay
+   * every command. Reloads are always tested.
+   */
+  public static Credentials forCommand(@Nullable String directory) {
+    if (directory == null || directory.isEmpty()) {
+      return NONE;
+    }
+    Credentials credentials = new Credentials(() -> contentsIn(Path.of(directory)), any -> {});
+    try {
+      credentials.load(/* testCommonKeys= */ false);
+    } catch (IOException e) {
+      throw new IllegalArgumentException("credentials: " + e.getMessage(), e);
+    }
+    return credentials;
+  }
+
   private static FileContents contentsIn(Path directory) throws IOException {
     FileContent ca = FileContent.of(directory.resolve("ca.crt"));
     return !ca.isPresent() && Files.exists(directory.resolve("insecure"))
@@ -174,6 +192,10 @@ public final class Credentials implements AutoCloseable {
 
   /** Reloads the files and returns whether they have changed. Blocks on disk I/O. */
   public synchronized boolean reload() throws IOException {
+    return load(/* testCommonKeys= */ true);
+  }
+
+  private boolean load(boolean testCommonKeys) throws IOException {
     FileContents next = source.read();
     if (next.equals(contents) || next.equals(FileContents.NONE)) {
       return false;
@@ -192,7 +214,8 @@ public final class Credentials implements AutoCloseable {
               authorities,
               chain,
               hasOwnCertificate ? next.key().parseWith(text -> Pem.key(text, chain.get(0))) : null);
-      if (hasOwnCertificate) {
+      if (hasOwnCertificate
+          && (testCommonKeys || !TrialHandshake.isCommon(chain.get(0).getPublicKey()))) {
         TrialHandshake.check(fresh);
       }
       requirement.check(fresh);

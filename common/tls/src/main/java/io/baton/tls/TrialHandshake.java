@@ -8,9 +8,13 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import java.nio.ByteBuffer;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
+import java.security.interfaces.ECKey;
+import java.security.interfaces.RSAKey;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Set;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
@@ -45,6 +49,14 @@ public final class TrialHandshake {
     } finally {
       resources.forEach(ReferenceCountUtil::release);
     }
+  }
+
+  /** Returns whether the key has one of the usual types and sizes. */
+  static boolean isCommon(PublicKey key) {
+    return (key instanceof ECKey ec
+            && Set.of(256, 384).contains(ec.getParams().getOrder().bitLength()))
+        || (key instanceof RSAKey rsa
+            && Set.of(2048, 3072, 4096).contains(rsa.getModulus().bitLength()));
   }
 
   private static SSLEngine engine(SslContextBuilder builder, Deque<Object> resources)

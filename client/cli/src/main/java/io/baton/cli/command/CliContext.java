@@ -122,7 +122,7 @@ public final class CliContext {
 
   public Credentials credentials() {
     try {
-      return Credentials.named(streams.environment().get(Credentials.VARIABLE))
+      return Credentials.forCommand(streams.environment().get(Credentials.VARIABLE))
           .startReloading(renewed -> {}, this::notice);
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(ExitCode.USAGE, e.getMessage() + "; see " + Credentials.VARIABLE);
