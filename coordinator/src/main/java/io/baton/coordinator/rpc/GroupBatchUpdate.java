@@ -17,7 +17,6 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.RequestId;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.GroupInfo;
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.proto.v1.AppliedGroup;
 import io.baton.proto.v1.ApplyGroupsRequest;
@@ -130,9 +129,7 @@ final class GroupBatchUpdate {
     FieldValidation.name("name", requested.getName());
     if (before != null && !before.deleting()) {
       SettingFields.requireNoneDropped(
-          requested.getSpec(),
-          before.spec(),
-          Math.max(FeatureLevel.SECOND, request.getClientLevel()));
+          requested.getSpec(), before.spec(), request.getClientLevel());
     }
     GroupSpec base =
         before == null

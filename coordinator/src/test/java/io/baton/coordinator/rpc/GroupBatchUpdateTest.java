@@ -188,28 +188,18 @@ class GroupBatchUpdateTest extends AdminTest {
   }
 
   @Test
-  void aClientOfTheFirstReleaseCannotResetASettingByReplacingTheSpec() {
+  void aClientOfTheFirstReleaseIsWarnedIfItResetsASetting() {
     api.apply(CommandRequest.of(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0")));
     admin.createGroup(create("g").setSpec(GroupSpec.newBuilder().setGatherMillis(9_000)).build());
-    api.submitted.clear();
+    var replace = update("g", ttl(6_000)).setReplace(true);
 
-    assertInvalid(
-        "spec.gather_millis",
-        () -> admin.updateGroup(update("g", ttl(6_000)).setReplace(true).build()));
-    assertThat(
-            admin
-                .updateGroup(update("g", ttl(6_000)).build())
-                .getGroup()
-                .getSpec()
-                .getGatherMillis())
-        .isEqualTo(9_000);
-    assertThat(
-            admin
-                .updateGroup(update("g", ttl(6_000)).setReplace(true).setClientLevel(2).build())
-                .getGroup()
-                .getSpec()
-                .getGatherMillis())
-        .isEqualTo(3_000);
+    var ofNewerClient =
+        admin.updateGroup(replace.clone().setValidateOnly(true).setClientLevel(2).build());
+    var replaced = admin.updateGroup(replace.build()).getGroup();
+
+    assertThat(ofNewerClient.getGroup().getWarningsList()).isEmpty();
+    assertThat(replaced.getSpec().getGatherMillis()).isEqualTo(3_000);
+    assertThat(replaced.getWarningsList()).singleElement().asString().contains("resets gather");
   }
 
   @Test
