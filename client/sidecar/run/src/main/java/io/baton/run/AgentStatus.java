@@ -19,6 +19,7 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   private Readiness readiness = Readiness.SYNCING;
   private String reason = "";
   private String startProblem = "";
+  private boolean withheld;
 
   AgentStatus(String group, Consumer<String> log, Runnable onFinished) {
     this.group = group;
@@ -41,6 +42,12 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
       startProblem = problem;
       report(readiness, reason);
     }
+  }
+
+  /** Sets whether the member stays SYNCING, and so gets no lease, whatever its other state. */
+  synchronized void setWithheld(boolean value) {
+    withheld = value;
+    report(readiness, reason);
   }
 
   @Override
@@ -92,7 +99,9 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   private synchronized void report(Readiness next, String why) {
     readiness = next;
     reason = why;
-    if (startProblem.isEmpty()) {
+    if (withheld) {
+      agent().setReadiness(group, Readiness.SYNCING, "");
+    } else if (startProblem.isEmpty()) {
       agent().setReadiness(group, next, why);
     } else {
       agent().setReadiness(group, Readiness.UNHEALTHY, startProblem);

@@ -61,6 +61,6 @@ final class HttpSwitch implements RoleSwitch {
 
   @Override
   public String toString() {
-    return option + " " + uri;
+    return option + " " + uri.toString().replaceFirst("//[^/@]*@", "//***@");
   }
 }

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Supervisor implements AutoCloseable {
   private static final Duration DEADLINE_REFRESH = Duration.ofMillis(100);
+  private static final Duration JOIN_POLL = Duration.ofMillis(50);
   private static final Duration ONE_SECOND = Duration.ofSeconds(1);
 
   /** The time allowed for closing the agent, in addition to the time to stop the command. */
@@ -58,7 +59,6 @@ public final class Supervisor implements AutoCloseable {
   private final Agent agent;
   private final ProblemLog problems;
   private final String group;
-  private boolean groupChecked;
   private volatile String refusal = "";
   private boolean closed;
 
@@ -221,6 +221,10 @@ public final class Supervisor implements AutoCloseable {
       log.accept(systemd.problem());
     }
     systemd.send("READY=1\nSTATUS=passive");
+    if (addresses.isPresent()) {
+      status.setWithheld(true);
+      checkGroupOnce();
+    }
     probeStart();
     schedulePeriodically(ONE_SECOND, new GuardMonitor(guard, log));
     schedulePeriodically(ONE_SECOND, this::probeStart);
@@ -264,18 +268,19 @@ public final class Supervisor implements AutoCloseable {
    * Unsafe settings at the first join are a usage error. Later ones only make the member UNHEALTHY.
    */
   private void checkGroupOnce() {
-    if (addresses.isPresent() && !groupChecked) {
-      Optional<String> obstacle = status.floatingIpObstacle();
-      groupChecked = obstacle.isPresent();
-      refusal = obstacle.orElse("");
-      if (!refusal.isEmpty()) {
-        finished.countDown();
-      }
+    Optional<String> obstacle = status.floatingIpObstacle();
+    refusal = obstacle.orElse("");
+    if (obstacle.isEmpty()) {
+      var unused =
+          timers.schedule(this::checkGroupOnce, JOIN_POLL.toMillis(), TimeUnit.MILLISECONDS);
+    } else if (refusal.isEmpty()) {
+      status.setWithheld(false);
+    } else {
+      finished.countDown();
     }
   }
 
   private void reportLiveness() {
-    checkGroupOnce();
     systemd.send("WATCHDOG=1");
     problems.sample(agent.problem().orElse(""));
   }

@@ -44,7 +44,8 @@ final class RefusalCases {
     expectRefusal(List.of(), "eth0", "ttl: 4s", "ttl");
     expectRefusal(List.of(), "eth0", "on-coordinator-loss: hold-if-fenced", "hold-if-fenced");
     expectRefusal(List.of(), "eth0", "disconnect-grace: 1s", "disconnect-grace");
-    for (String mode : List.of("all-active", "n-active\nslots: 2", "sharded\nslots: 8")) {
+    // A supervisor cannot join a sharded group at all, with or without an address.
+    for (String mode : List.of("all-active", "n-active\nslots: 2")) {
       expectRefusal(List.of(), "eth0", "mode: " + mode, "active-passive");
     }
   }
@@ -73,6 +74,7 @@ final class RefusalCases {
     member.close();
     String output = host.readLog(group).strip();
     context.log().print("  %s", output);
+    context.check(!output.contains("could not be started"), "the member was granted a lease");
     context.check(!answered.getAsBoolean(), "the addresses were set; see " + host.log(group));
     context.check(
         member.exitCode().orElseThrow() == 2,
