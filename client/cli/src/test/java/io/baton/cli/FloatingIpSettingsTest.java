@@ -52,6 +52,21 @@ final class FloatingIpSettingsTest {
   }
 
   @Test
+  void theStatusShowsTheHolderAndWarnsOfDifferentAddresses() {
+    cluster.createGroup("web", Mode.MODE_ACTIVE_PASSIVE);
+    join("a");
+    join("b");
+    assertThat(cluster.baton("status").out())
+        .containsOnlyOnce("192.0.2.10/24")
+        .doesNotContain("different");
+
+    cluster.join("web", "c", agent -> agent.metadata(FloatingIpCheck.METADATA_KEY, "192.0.2.1/24"));
+
+    assertThat(cluster.baton("status").out())
+        .containsIgnoringWhitespaces("different floating IPs: a differs from c");
+  }
+
+  @Test
   void aGroupWithSeveralActiveMembersIsUnsafe() {
     cluster.createGroup("web", Mode.MODE_ALL_ACTIVE);
 

@@ -89,7 +89,7 @@ public record ServerConfig(
               + bind
               + " is not a loopback address and TLS is not required, so anyone who can reach the"
               + " port controls the cluster; require TLS, or set 'insecure: true' to accept the"
-              + " risk",
+              + " risk (as a flag, --insecure=true)",
           CoordinatorListReader.originKey(localEntry.id(), port));
     }
   }

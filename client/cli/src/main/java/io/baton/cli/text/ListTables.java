@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.agent.internal.runtime.FloatingIpCheck;
 import io.baton.health.GroupHealth;
 import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.TimeFormats;
@@ -83,6 +84,11 @@ public final class ListTables {
         .omitIfEmpty()
         .number("LAG", m -> m.hasReplica() ? ReplicationText.lag(m.getReplica()) : "")
         .omitIfEmpty()
+        .text(
+            "FLOATING IP",
+            m -> m.getEpoch() == 0 ? "" : m.getMetadataOrDefault(FloatingIpCheck.METADATA_KEY, ""))
+        .omitIfEmpty()
+        .optional()
         .text("ZONE", m -> m.getSite().getZone())
         .omitIfEmpty()
         .optional()

@@ -10,6 +10,7 @@ import io.grpc.netty.shaded.io.netty.channel.group.ChannelGroup;
 import io.grpc.netty.shaded.io.netty.channel.group.DefaultChannelGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.grpc.netty.shaded.io.netty.util.NetUtil;
 import io.grpc.netty.shaded.io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -59,7 +60,12 @@ final class ProxyListener implements AutoCloseable {
             .bind(bind)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
-      throw new IOException("cannot listen on " + bind, bound.cause());
+      throw new IOException(
+          "cannot listen on "
+              + NetUtil.toSocketAddressString(bind)
+              + ": "
+              + bound.cause().getMessage(),
+          bound.cause());
     }
     listener = bound.channel();
     // Accept connections only now, because the resolver needs the bound address.

@@ -100,7 +100,7 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
     readiness = next;
     reason = why;
     if (withheld) {
-      agent().setReadiness(group, Readiness.SYNCING, "");
+      agent().setReadiness(group, Readiness.SYNCING, "checking that the group suits --ip");
     } else if (startProblem.isEmpty()) {
       agent().setReadiness(group, next, why);
     } else {

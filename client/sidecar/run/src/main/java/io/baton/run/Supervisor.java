@@ -186,7 +186,7 @@ public final class Supervisor implements AutoCloseable {
           .listener(new AddressRoleListener(addresses.get(), command, status))
           .metadata(
               FloatingIpCheck.METADATA_KEY,
-              String.join(",", floating.stream().map(FloatingAddress::cidr).toList()));
+              String.join(",", floating.stream().map(FloatingAddress::cidr).sorted().toList()));
     } else {
       agentBuilder.listener(command.orElseThrow());
     }

@@ -6,6 +6,7 @@ import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.policy.FloatingIpRules;
 import io.baton.coordinator.state.spec.CrossZoneFailover;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -60,6 +61,7 @@ final class MemberWarnings {
             check.preferences(),
             check.priorities(),
             check.peers(),
+            check.floatingIps(),
             check.releases())
         .flatMap(Optional::stream)
         .toList();
@@ -152,6 +154,20 @@ final class MemberWarnings {
     return warn(
         members().allMatch(member -> spec.preference().priority(member) < 0),
         () -> "no present member can become active: each has a priority below 0");
+  }
+
+  private Optional<String> floatingIps() {
+    Member first = members().findFirst().orElseThrow();
+    List<String> others =
+        ids(member -> !FloatingIpRules.addresses(member).equals(FloatingIpRules.addresses(first)));
+    return warn(
+        !others.isEmpty(),
+        () ->
+            "the members have different floating IPs: "
+                + first.id()
+                + " differs from "
+                + names(others)
+                + "; give each member the same --ip");
   }
 
   private Optional<String> peers() {

@@ -23,6 +23,11 @@ public final class FloatingIpRules {
     return member.metadata().containsKey(METADATA_KEY);
   }
 
+  /** Returns the member's floating IP addresses, sorted and separated by commas. */
+  public static String addresses(Member member) {
+    return member.metadata().getOrDefault(METADATA_KEY, "");
+  }
+
   /** Returns why the settings are unsafe, or an empty string if they are safe. */
   public static String obstacle(GroupSpec spec) {
     if (spec.mode() != GroupMode.ACTIVE_PASSIVE) {

@@ -81,7 +81,10 @@ final class ExpiringAddress implements AutoCloseable {
         KernelTimer.nowNanos()
             + AddressLifetime.MAX.plus(AddressLifetime.KERNEL_LATENESS).toNanos();
     if (isOnThisMachine()) {
-      log.accept(address.cidr() + " is already on this machine; waiting for it to expire");
+      log.accept(
+          address.cidr()
+              + " is already on this machine; waiting up to 12 s, in case a"
+              + " crashed supervisor has left it to expire");
     }
     while (isOnThisMachine()) {
       if (KernelTimer.nowNanos() > deadline) {
