@@ -2,6 +2,7 @@ package io.baton.coordinator.raft;
 
 import io.baton.coordinator.codec.LogCodec;
 import io.baton.coordinator.disk.FileErrors;
+import io.baton.coordinator.raft.segment.SegmentRecords;
 import io.baton.coordinator.state.command.Round;
 import io.baton.files.InputLimit;
 import java.io.ByteArrayInputStream;

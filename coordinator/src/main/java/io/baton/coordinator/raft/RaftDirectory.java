@@ -4,6 +4,7 @@ import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.disk.UnusableDirectoryException;
+import io.baton.coordinator.raft.segment.SegmentCheck;
 import io.baton.coordinator.service.SnapshotStore.Position;
 import java.io.IOException;
 import java.nio.file.Files;

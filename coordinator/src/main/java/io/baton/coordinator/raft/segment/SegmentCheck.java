@@ -1,4 +1,4 @@
-package io.baton.coordinator.raft;
+package io.baton.coordinator.raft.segment;
 
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A segment consists of a header, {@link SegmentRecords}, and zero padding.
  */
-final class SegmentCheck {
+public final class SegmentCheck {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentCheck.class);
   private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.UTF_8);
   private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
@@ -60,7 +60,7 @@ final class SegmentCheck {
    * @param snapshotIndex the last index of the newest snapshot, or -1 if there is none
    * @throws UnusableDirectoryException if a segment is corrupt; the message names the file
    */
-  static void run(Path current, long snapshotIndex) throws IOException {
+  public static void run(Path current, long snapshotIndex) throws IOException {
     List<Path> files = files(current);
     long next = nextAfterClosed(files).orElse(snapshotIndex + 1);
     for (Path file : files) {
@@ -87,7 +87,7 @@ final class SegmentCheck {
    * Returns the index of the first entry according to the segment file names, or empty if there are
    * no segments.
    */
-  static OptionalLong firstIndex(Path current) throws IOException {
+  public static OptionalLong firstIndex(Path current) throws IOException {
     return files(current).stream()
         .map(file -> String.valueOf(file.getFileName()))
         .flatMap(name -> Stream.of(CLOSED.matcher(name), OPEN.matcher(name)))

@@ -1,4 +1,4 @@
-package io.baton.coordinator.raft;
+package io.baton.coordinator.raft.segment;
 
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
@@ -7,8 +7,8 @@ import java.util.zip.CRC32C;
  * Parses the records of a Ratis log segment. Each record consists of a varint length, a log entry
  * of that length, and a CRC32C of both. Does no I/O.
  */
-final class SegmentRecords {
-  static final int CHECKSUM_BYTES = 4;
+public final class SegmentRecords {
+  public static final int CHECKSUM_BYTES = 4;
 
   /**
    * The first protobuf tag of a log entry. Fields 1 and 2 are the term and the index, both varints.
@@ -25,7 +25,7 @@ final class SegmentRecords {
    * Wraps the contents of a segment file. The array must not be modified while this object is in
    * use.
    */
-  SegmentRecords(byte[] bytes) {
+  public SegmentRecords(byte[] bytes) {
     this.bytes = bytes;
   }
 
@@ -33,7 +33,7 @@ final class SegmentRecords {
    * Returns the end offset of the record at {@code start} according to its length field, which may
    * point beyond the file. Returns {@link Long#MAX_VALUE} if the length is not a valid varint.
    */
-  long end(int start) {
+  public long end(int start) {
     int entry = skipVarint(start, MAX_LENGTH_BYTES);
     if (entry < 0) {
       return Long.MAX_VALUE;
@@ -46,13 +46,13 @@ final class SegmentRecords {
   }
 
   /** Returns whether the record at {@code start} fits in the file and has a valid checksum. */
-  boolean isValid(int start) {
+  public boolean isValid(int start) {
     long end = end(start);
     return end <= bytes.length && checksumMatches(start, (int) end);
   }
 
   /** Returns whether flipping one bit of its length field would make the record valid. */
-  boolean hasFlippedLengthBit(int start) {
+  public boolean hasFlippedLengthBit(int start) {
     byte[] copy = bytes.clone();
     SegmentRecords flipped = new SegmentRecords(copy);
     int last = Math.min(start + MAX_LENGTH_BYTES, copy.length);
@@ -69,12 +69,12 @@ final class SegmentRecords {
   }
 
   /** Returns whether a valid record with a log entry begins anywhere after {@code start}. */
-  boolean hasValidRecordAfter(int start) {
+  public boolean hasValidRecordAfter(int start) {
     return findNextValid(start) >= 0;
   }
 
   /** Returns the offset of the first valid record after {@code start}, or -1 if there is none. */
-  int findNextValid(int start) {
+  public int findNextValid(int start) {
     for (int i = start + 1; i < bytes.length; i++) {
       if (startsLikeEntry(i) && isValid(i)) {
         return i;
@@ -83,7 +83,7 @@ final class SegmentRecords {
     return -1;
   }
 
-  boolean isAllZeros(int from, int to) {
+  public boolean isAllZeros(int from, int to) {
     for (int i = from; i < to; i++) {
       if (bytes[i] != 0) {
         return false;
