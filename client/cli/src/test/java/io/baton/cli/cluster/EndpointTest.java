@@ -9,6 +9,7 @@ import io.baton.operator.internal.Endpoint;
 import io.baton.tls.Credentials;
 import io.baton.tls.HostPort;
 import io.grpc.ManagedChannel;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,7 +47,6 @@ class EndpointTest {
         "n1$:1",
         "a/b:1",
         "a b:1",
-        "a@b:1",
         "a?b",
         "a#b",
         "-n:1",
@@ -73,5 +73,13 @@ class EndpointTest {
     assertThatThrownBy(() -> Endpoint.parse(text))
         .isInstanceOf(CommandFailure.class)
         .hasMessageContaining("'" + text + "'");
+  }
+
+  @Test
+  void theErrorHidesAUserNameAndPassword() {
+    assertThatThrownBy(() -> Endpoint.parse("a:secret@b:1"))
+        .isInstanceOf(CommandFailure.class)
+        .hasMessageContaining("***@b:1")
+        .hasMessageNotContaining("secret");
   }
 }

@@ -42,9 +42,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ExamplesTest {
   private static final Path EXAMPLES = Path.of("../../../deploy/src/main/dist/examples");
 
-  /** Injected by the mock server extension. */
+  /** Injected by the mock server extension. One server is shared, because each start is slow. */
   @SuppressWarnings("NullAway.Init")
-  KubernetesClient client;
+  static KubernetesClient client;
 
   private List<HasMetadata> load(String file) throws IOException {
     try (InputStream text = Files.newInputStream(EXAMPLES.resolve(file))) {
@@ -66,7 +66,8 @@ final class ExamplesTest {
     assertThat(objects).isNotEmpty();
     for (HasMetadata object : objects) {
       assertNoUnknownFields(object, file + ": " + object.getKind());
-      assertThat(client.resource(object).inNamespace("prod").create()).isNotNull();
+      assertThat(client.resource(object).inNamespace(file.replace(".yaml", "")).create())
+          .isNotNull();
     }
   }
 
