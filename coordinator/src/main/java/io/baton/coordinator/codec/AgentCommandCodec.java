@@ -173,6 +173,11 @@ record AgentCommandCodec(LogRequest.Builder request)
             .setProposal(StoredReplicationCodec.encode(command.proposal())));
   }
 
+  @Override
+  public LogRequest.Builder reportCrash(AgentCommand.ReportCrash command) {
+    return request.setReportCrash(command.agent());
+  }
+
   /** Returns the request's agent command, or null if it has another kind of command. */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
@@ -180,6 +185,7 @@ record AgentCommandCodec(LogRequest.Builder request)
           new AgentCommand.OpenSession(
               request.getOpenSession().getAgent(), request.getOpenSession().getAccount());
       case CLOSE_SESSION -> new AgentCommand.CloseSession(request.getCloseSession().getSession());
+      case REPORT_CRASH -> new AgentCommand.ReportCrash(request.getReportCrash());
       case JOIN -> join(request.getJoin());
       case LEAVE -> {
         var c = request.getLeave();

@@ -7,6 +7,8 @@ import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.LeaderHint;
+import io.baton.proto.v1.ReportCrashRequest;
+import io.baton.proto.v1.ReportCrashResponse;
 import io.baton.proto.v1.SessionServiceGrpc;
 import io.baton.proto.v1.WatchLeaderRequest;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -21,11 +23,13 @@ final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
   private final CoreQueue core;
   private final AuthInterceptor auth;
   private final CoordinatorMessageCodec codec;
+  private final CrashReports crashReports;
 
   SessionEndpoint(CoordinatorApi api, CoreQueue core, AuthInterceptor auth, boolean devCluster) {
     this.auth = auth;
     this.api = api;
     this.core = core;
+    this.crashReports = new CrashReports(api, core);
     this.codec = new CoordinatorMessageCodec(api, devCluster);
   }
 
@@ -55,5 +59,10 @@ final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
     LeaderWatchCall call =
         new LeaderWatchCall((ServerCallStreamObserver<LeaderHint>) out, core, codec);
     call.start(api);
+  }
+
+  @Override
+  public void reportCrash(ReportCrashRequest request, StreamObserver<ReportCrashResponse> out) {
+    crashReports.report(request, out);
   }
 }

@@ -73,7 +73,10 @@ final class AgreementChanges {
    */
   void onLeaseEnded(Lease lease, ChangeCause cause) {
     PeerAgreement agreement = state.agreement(lease.group());
-    boolean knownToHaveStopped = cause == ChangeCause.STOPPED || cause == ChangeCause.PROVEN_DEAD;
+    boolean knownToHaveStopped =
+        cause == ChangeCause.STOPPED
+            || cause == ChangeCause.PROVEN_DEAD
+            || cause == ChangeCause.CRASHED;
     if (agreement != null
         && agreement.belongsTo(lease)
         && (knownToHaveStopped || !agreement.hasAcknowledgedPeers())) {

@@ -38,11 +38,13 @@ import io.baton.coordinator.state.model.ZoneDrain;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +64,8 @@ public final class ClusterState {
   private final TreeMap<String, CoordinatorInfo> coordinators = new TreeMap<>();
   private final TreeMap<String, Group> groups = new TreeMap<>();
   private final TreeMap<Long, Session> sessions = new TreeMap<>();
+  private final TreeSet<Session> sessionsByAgent =
+      new TreeSet<>(Comparator.comparing(Session::agent).thenComparingLong(Session::id));
   private final AccountUsage sessionUsage = new AccountUsage();
   private final ResponseCache responses = new ResponseCache();
   private final TreeMap<Entity.Key, PendingDelay> pendingDelays = new TreeMap<>();
@@ -280,6 +284,15 @@ public final class ClusterState {
     return Collections.unmodifiableCollection(sessions.values());
   }
 
+  /**
+   * Returns an agent's sessions, oldest first. It has several if it has abandoned one that has not
+   * expired yet.
+   */
+  public List<Session> sessionsOf(String agent) {
+    return List.copyOf(
+        sessionsByAgent.subSet(new Session(0, agent, ""), new Session(Long.MAX_VALUE, agent, "")));
+  }
+
   /** Returns the number of sessions by account. */
   public AccountUsage sessionUsage() {
     return sessionUsage;
@@ -453,12 +466,14 @@ public final class ClusterState {
 
   void put(Session session) {
     sessions.put(session.id(), session);
+    sessionsByAgent.add(session);
     sessionUsage.add(session.account(), 1);
   }
 
   void removeSession(long id) {
     Session removed = sessions.remove(id);
     if (removed != null) {
+      sessionsByAgent.remove(removed);
       sessionUsage.add(removed.account(), -1);
     }
   }

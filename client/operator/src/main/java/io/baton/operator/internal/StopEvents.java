@@ -70,7 +70,11 @@ public final class StopEvents {
     }
     return switch (ended.getCause()) {
       case CAUSE_FORCED -> Optional.of("it did not report its stop within the TTL");
-      case CAUSE_SESSION_EXPIRED, CAUSE_DISCONNECTED, CAUSE_SUPERSEDED, CAUSE_PROVEN_DEAD ->
+      case CAUSE_SESSION_EXPIRED,
+          CAUSE_DISCONNECTED,
+          CAUSE_SUPERSEDED,
+          CAUSE_PROVEN_DEAD,
+          CAUSE_CRASHED ->
           Optional.of(
               "its lease ended before it reported its stop: " + EnumNames.of(ended.getCause()));
       default -> isForced(ended) ? Optional.of("its work was interrupted") : Optional.empty();

@@ -43,7 +43,7 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
 
   /**
    * The limit on open calls for an unauthenticated client when authentication is required. Such a
-   * client can only be a health probe.
+   * client can only be a health probe or a crash witness.
    */
   private static final int MAX_PROBE_CALLS = 32;
 

@@ -79,10 +79,11 @@ public final class Permissions {
 
   /**
    * Returns whether the method needs no authentication. This applies to health checks, because
-   * probes have no credentials.
+   * probes have no credentials, and to crash reports, which carry their own secret.
    */
   static boolean isPublic(String method) {
-    return method.equals("grpc.health.v1.Health/Check");
+    return method.equals("grpc.health.v1.Health/Check")
+        || method.equals("baton.v1.SessionService/ReportCrash");
   }
 
   /**

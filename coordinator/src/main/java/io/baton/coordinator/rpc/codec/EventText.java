@@ -280,6 +280,7 @@ public final class EventText {
       case GROUP_DELETED -> " because the group is being deleted";
       case SUPERSEDED -> " because a new process joined with the same member id";
       case PROVEN_DEAD -> " because a restarted process proved that the old one is dead";
+      case CRASHED -> " because a crash witness reported that its process had exited";
       case STOPPED -> " because it stopped";
       case FORCED -> " because it did not confirm within the TTL that it had stopped";
       case FREE_SLOT -> " because the slot was free";

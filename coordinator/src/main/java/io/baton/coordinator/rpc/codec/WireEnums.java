@@ -51,6 +51,7 @@ final class WireEnums {
       case FLAPPING -> io.baton.proto.v1.Cause.CAUSE_FLAPPING;
       case DEADLINE_PASSED -> io.baton.proto.v1.Cause.CAUSE_DEADLINE_PASSED;
       case SERVICE_FAILED -> io.baton.proto.v1.Cause.CAUSE_SERVICE_FAILED;
+      case CRASHED -> io.baton.proto.v1.Cause.CAUSE_CRASHED;
       case HANDOVER_ABORTED -> io.baton.proto.v1.Cause.CAUSE_HANDOVER_ABORTED;
     };
   }

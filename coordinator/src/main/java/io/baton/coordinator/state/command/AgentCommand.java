@@ -320,6 +320,22 @@ public sealed interface AgentCommand extends Command {
     }
   }
 
+  /**
+   * Ends the sessions of an agent whose process has exited. The leader proposes it only for a crash
+   * witness that has presented the agent's secret.
+   */
+  record ReportCrash(String agent) implements AgentCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.THIRD;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.reportCrash(this);
+    }
+  }
+
   /** A visitor with one method per command, so that the compiler reports an unhandled command. */
   interface Handler<R> {
     R openSession(OpenSession command);
@@ -349,5 +365,7 @@ public sealed interface AgentCommand extends Command {
     R reportReplica(ReportReplica command);
 
     R proposeInSync(ProposeInSync command);
+
+    R reportCrash(ReportCrash command);
   }
 }

@@ -65,6 +65,29 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
         Outcome.Done.DONE, LeaseTerminations.endSession(state, session, ChangeCause.LEFT));
   }
 
+  /** Ends everything that a dead process held, including what is left of a superseded session. */
+  @Override
+  public Decision reportCrash(AgentCommand.ReportCrash command) {
+    if (state.cluster().featureLevel() < command.neededLevel()) {
+      return Decision.reject(
+          Code.PRECONDITION,
+          "",
+          "crash reports require feature level 3; run baton cluster raise-level");
+    }
+    List<Session> sessions = state.sessionsOf(command.agent());
+    if (sessions.isEmpty()) {
+      return Decision.obsolete("the agent has no session");
+    }
+    List<LockEvent> locks = new ArrayList<>();
+    List<Event> events = new ArrayList<>();
+    for (Session dead : sessions) {
+      dead.groups().forEach(name -> locks.addAll(LockDecisions.endAll(state, dead, name)));
+      events.addAll(agreements.crashed(dead));
+      events.addAll(LeaseTerminations.endSession(state, dead, ChangeCause.CRASHED));
+    }
+    return Decision.accept(Outcome.Done.DONE, locks, events);
+  }
+
   /**
    * Admits a member. A restarted member replaces its previous incarnation immediately only if it
    * proves that the previous incarnation is dead (protocol rule 18).

@@ -142,6 +142,24 @@ final class AgreementDecisions {
   }
 
   /**
+   * Returns the events that end the agreements under which a dead holder had outlived its lease.
+   */
+  List<Event> crashed(Session dead) {
+    List<Event> events = new ArrayList<>();
+    for (PeerAgreement agreement : state.agreements().values()) {
+      Group group = state.group(agreement.group());
+      if (agreement.session() == dead.id()
+          && group != null
+          && agreement.mayBeRunningWithoutLease(group)) {
+        events.add(
+            new AgreementEvent.AgreementEnded(
+                agreement.group(), agreement.holder().member(), ChangeCause.CRASHED));
+      }
+    }
+    return events;
+  }
+
+  /**
    * Returns the cause for which the join ends the agreement, or null if it does not. The holder
    * rejoins only after its work under the agreement's epoch has stopped. A delayed duplicate of an
    * earlier join carries an earlier epoch, and so does not end the agreement.

@@ -59,7 +59,9 @@ public enum ChangeCause {
   /** The holder reported that its service crashed or failed. Since feature level 3. */
   SERVICE_FAILED(true),
   /** A handover was aborted after the holder had begun to stop. Since feature level 3. */
-  HANDOVER_ABORTED;
+  HANDOVER_ABORTED,
+  /** A crash witness reported that the member's process has exited. Since feature level 3. */
+  CRASHED(true);
 
   private final boolean failure;
 
