@@ -10,6 +10,7 @@ import io.baton.agent.internal.runtime.AgentSettings;
 import io.baton.agent.internal.runtime.GroupSettings;
 import io.baton.agent.internal.runtime.ListenerAdapter;
 import io.baton.agent.internal.runtime.RunningAgent;
+import io.baton.agent.internal.witness.WitnessSettings;
 import io.baton.agent.replication.ReplicatedService;
 import io.baton.agent.runtime.AgentRuntime;
 import java.nio.file.Path;
@@ -52,6 +53,8 @@ public final class AgentBuilder {
   private boolean local;
   private @Nullable Path stateDirectory;
   private boolean detectDeadPredecessors = true;
+  private boolean crashWitness;
+  private @Nullable String crashWitnessMarker;
   private @Nullable String host;
   private String zone = "";
   private Duration margin = Duration.ZERO;
@@ -89,7 +92,8 @@ public final class AgentBuilder {
    * <p><b>Nothing is coordinated with any other agent or process:</b> each local agent is active,
    * and its locks exclude only the threads that use that agent. Epochs start at 1 with each agent,
    * so do not use them to fence a database that outlives it. {@link #endpoints(String...)}, {@link
-   * #stateDirectory(Path)}, {@link #peers} and {@link #margin(Duration)} are ignored.
+   * #stateDirectory(Path)}, {@link #crashWitness()}, {@link #peers} and {@link #margin(Duration)}
+   * are ignored.
    */
   public AgentBuilder local(boolean withoutCoordinators) {
     local = withoutCoordinators;
@@ -430,10 +434,43 @@ public final class AgentBuilder {
    * Sets whether this start may use the {@linkplain #stateDirectory(Path) state directory} to prove
    * that earlier processes are dead. On by default. Pass false if work of an earlier process may
    * have outlived it, such as a child process. The leases of earlier processes then last until
-   * their TTL expires, and later starts do not prove those processes dead either.
+   * their TTL expires, and later starts do not prove those processes dead either. {@code baton
+   * witness} does not report this process either, unless it has a {@link
+   * #crashWitnessMarker(String)}.
    */
   public AgentBuilder detectDeadPredecessors(boolean detect) {
     detectDeadPredecessors = detect;
+    return this;
+  }
+
+  /**
+   * Starts a crash witness with the agent: a small child process that tells the coordinators when
+   * this process has died. The member's leases, locks and job runs are then freed at once, instead
+   * of after the TTL. A process that is only frozen, slow or disconnected is never reported. The
+   * agent restarts the witness if it dies, and stops it on close.
+   *
+   * <p>The witness needs Linux and feature level 3; otherwise the agent logs a warning, and the TTL
+   * applies. It cannot outlive a container, so run {@code baton witness} on the {@linkplain
+   * #stateDirectory(Path) state directory} in a second container instead.
+   *
+   * <p>Do not use a witness if running machines or processes are cloned. If child processes work
+   * under a lease, also set a {@link #crashWitnessMarker(String)}.
+   */
+  public AgentBuilder crashWitness() {
+    crashWitness = true;
+    return this;
+  }
+
+  /**
+   * Makes crash witnesses wait for work that can outlive this process, such as child processes.
+   * They then report the death only once the given file is no longer empty. Whoever stops that work
+   * after a crash must append to the file.
+   *
+   * @param fileName the name of an existing, empty file in the {@linkplain #stateDirectory(Path)
+   *     state directory}. Use a new file for each start
+   */
+  public AgentBuilder crashWitnessMarker(String fileName) {
+    crashWitnessMarker = fileName;
     return this;
   }
 
@@ -545,6 +582,7 @@ public final class AgentBuilder {
             settings,
             local ? null : stateDirectory,
             detectDeadPredecessors,
+            witnessSettings(),
             local ? Duration.ZERO : margin,
             closeTimeout,
             expectRestart,
@@ -574,6 +612,14 @@ public final class AgentBuilder {
       }
     }
     return settings;
+  }
+
+  private WitnessSettings witnessSettings() {
+    if (local || crashWitnessMarker == null) {
+      return new WitnessSettings(crashWitness && !local, "");
+    }
+    SettingRules.crashWitnessMarker(stateDirectory, crashWitnessMarker);
+    return new WitnessSettings(crashWitness, crashWitnessMarker);
   }
 
   private @Nullable PeerSettings peerSettings() {

@@ -4,6 +4,8 @@ import io.baton.agent.internal.identity.MemberIds;
 import io.baton.agent.internal.protocol.CoreConfig;
 import io.baton.tls.CoordinatorAddresses;
 import io.baton.tls.HostPort;
+import java.io.File;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,22 @@ final class SettingRules {
       return CoordinatorAddresses.parse(endpoints);
     } catch (IllegalArgumentException e) {
       throw new InvalidSettingException("endpoints", String.valueOf(e.getMessage()));
+    }
+  }
+
+  static void crashWitnessMarker(@Nullable Path stateDirectory, String name) {
+    if (stateDirectory == null) {
+      throw new InvalidSettingException("crashWitnessMarker", "requires a state directory");
+    }
+    File file = new File(stateDirectory.toFile(), name);
+    if (name.contains("/") || name.contains("\n") || !file.isFile() || file.length() > 0) {
+      throw new InvalidSettingException(
+          "crashWitnessMarker",
+          "'"
+              + name
+              + "' is not the name of an empty file in "
+              + stateDirectory
+              + "; create a new one for each start");
     }
   }
 

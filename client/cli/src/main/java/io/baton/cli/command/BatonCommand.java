@@ -60,6 +60,7 @@ import io.baton.cli.command.sidecar.LockCommand;
 import io.baton.cli.command.sidecar.OnceCommand;
 import io.baton.cli.command.sidecar.ProxyCommand;
 import io.baton.cli.command.sidecar.RunCommand;
+import io.baton.cli.command.sidecar.WitnessCommand;
 import io.baton.cli.output.OutputFormat;
 import io.baton.cli.output.ProcessStreams;
 import io.baton.cli.text.TimeArgument;
@@ -130,6 +131,7 @@ public final class BatonCommand implements Runnable {
           "run",
           "once",
           "lock",
+          "witness",
           "proxy",
           "lb",
           "server",
@@ -250,6 +252,7 @@ public final class BatonCommand implements Runnable {
       case "run" -> new RunCommand(context);
       case "once" -> new OnceCommand(context);
       case "lock" -> new LockCommand(context);
+      case "witness" -> new WitnessCommand();
       case "proxy" -> new ProxyCommand(context);
       case "lb" -> balancer(context);
       case "server" -> new ServerCommand();

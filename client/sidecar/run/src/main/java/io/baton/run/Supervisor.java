@@ -77,8 +77,9 @@ public final class Supervisor implements AutoCloseable {
     // The supervisor notifies systemd itself, so the command must not do so.
     InheritedEnvironment inheritance =
         InheritedEnvironment.fromLauncher().without(List.of(SystemdNotifier.SOCKET_VARIABLE));
-    SupervisorMarker marker = stateDirectory == null ? null : new SupervisorMarker(stateDirectory);
-    guard = startGuard(settings.containment(), inheritance, floating.isEmpty() ? marker : null);
+    SupervisorMarker marker =
+        stateDirectory == null ? null : new SupervisorMarker(stateDirectory, !floating.isEmpty());
+    guard = startGuard(settings.containment(), inheritance, marker);
     RunSettings.Replicated replicated = settings.replicated();
     problems =
         replicated == null
@@ -97,9 +98,7 @@ public final class Supervisor implements AutoCloseable {
               ? Optional.empty()
               : Optional.of(new CommandRoleListener(settings, guard, status, metrics));
       if (marker != null) {
-        agentBuilder
-            .stateDirectory(marker.directory())
-            .detectDeadPredecessors(floating.isEmpty() && marker.haveEarlierCommandsExited());
+        marker.configure(agentBuilder);
       }
       agent = configure(agentBuilder, settings, floating).start();
       started = true;
@@ -159,7 +158,7 @@ public final class Supervisor implements AutoCloseable {
       throws IOException, InterruptedException {
     try {
       return new GuardClient(
-          inheritance, containment, marker == null ? "" : marker.file().toString(), log);
+          inheritance, containment, marker == null ? "" : marker.pathForGuard(), log);
     } catch (IOException e) {
       if (marker != null) {
         Files.deleteIfExists(marker.file());

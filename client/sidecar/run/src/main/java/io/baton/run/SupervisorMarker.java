@@ -1,5 +1,6 @@
 package io.baton.run;
 
+import io.baton.agent.AgentBuilder;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -13,7 +14,8 @@ import java.util.UUID;
  *
  * <p>The agent's lock in that directory only proves that the previous supervisor is dead, and its
  * command may have outlived it. The guard deletes this marker once all processes are gone. While an
- * earlier marker exists, the agent must not present a proof of death.
+ * earlier marker exists, the agent must not present a proof of death. A successor deletes markers
+ * too, so the guard first writes to the marker, which is what a crash witness waits for.
  *
  * <p>A floating address outlives all processes, so a supervisor with one leaves its marker behind.
  */
@@ -22,10 +24,12 @@ final class SupervisorMarker {
 
   private final Path directory;
   private final Path file;
+  private final boolean floatingAddress;
   private final List<Path> earlier = new ArrayList<>();
 
   /** Creates this supervisor's marker, and then looks for others. */
-  SupervisorMarker(Path stateDirectory) throws IOException {
+  SupervisorMarker(Path stateDirectory, boolean floatingAddress) throws IOException {
+    this.floatingAddress = floatingAddress;
     directory = stateDirectory.toAbsolutePath();
     file = directory.resolve(PREFIX + UUID.randomUUID());
     try {
@@ -40,8 +44,22 @@ final class SupervisorMarker {
     earlier.remove(file);
   }
 
-  Path directory() {
-    return directory;
+  /** Sets the agent's state directory, and allows only the proofs of death that are safe. */
+  void configure(AgentBuilder agent) {
+    agent
+        .stateDirectory(directory)
+        .detectDeadPredecessors(!floatingAddress && haveEarlierCommandsExited());
+    if (!floatingAddress) {
+      agent.crashWitnessMarker(file.getFileName().toString());
+    }
+  }
+
+  /**
+   * Returns the file that the guard clears once all processes are gone, or an empty string if that
+   * proves nothing.
+   */
+  String pathForGuard() {
+    return floatingAddress ? "" : file.toString();
   }
 
   Path file() {

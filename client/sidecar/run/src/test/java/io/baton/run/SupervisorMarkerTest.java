@@ -13,10 +13,10 @@ final class SupervisorMarkerTest {
 
   @Test
   void anEarlierCommandCountsAsGoneOnlyIfItsGuardDeletedTheMarker() throws IOException {
-    Files.delete(new SupervisorMarker(directory).file());
-    assertThat(new SupervisorMarker(directory).haveEarlierCommandsExited()).isTrue();
+    Files.delete(new SupervisorMarker(directory, false).file());
+    assertThat(new SupervisorMarker(directory, false).haveEarlierCommandsExited()).isTrue();
 
-    SupervisorMarker afterCrash = new SupervisorMarker(directory);
+    SupervisorMarker afterCrash = new SupervisorMarker(directory, false);
     assertThat(afterCrash.haveEarlierCommandsExited()).isFalse();
 
     afterCrash.deleteEarlier();

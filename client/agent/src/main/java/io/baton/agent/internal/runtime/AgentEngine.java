@@ -79,6 +79,7 @@ public final class AgentEngine {
   private final PortAccessWatch accessWatch;
   private final AgentMeters meters;
   private final MemberPorts ports;
+  private final WitnessLink witness;
   private final Consumer<KnownLeader> hintListener = this::onLeaderHint;
   private Set<String> coordinators = Set.of();
   private Runnable afterInput = () -> {};
@@ -125,10 +126,11 @@ public final class AgentEngine {
     }
     unjoined.addAll(groupRuntimes.names());
     this.effects = new EffectDispatcher(new EffectInputs(), groupRuntimes, runtime, settings);
+    this.witness = new WitnessLink(settings, runtime, directory);
     this.core =
         new AgentCore(
             new CoreConfig(
-                UUID.randomUUID().toString(),
+                witness.createAgentId(),
                 local ? List.of(LocalCoordinator.ADDRESS) : settings.endpoints(),
                 members,
                 settings.margin().toNanos(),
@@ -185,6 +187,7 @@ public final class AgentEngine {
   }
 
   void start() {
+    witness.start();
     drive(AgentCore::start);
     groupRuntimes
         .names()
@@ -238,6 +241,7 @@ public final class AgentEngine {
       alarm.setTo(sent && kept ? wake : Math.min(wake, retry));
     }
     listenToCoordinators();
+    witness.afterInput(core, coordinators);
     for (String group : groupRuntimes.names()) {
       effects
           .problems()
@@ -442,6 +446,7 @@ public final class AgentEngine {
       stopped = true;
     }
     housekeeping.execute(() -> runtime.leaderWatches().unsubscribe(hintListener));
+    witness.close();
     replicas.values().forEach(ReplicaDriver::close);
     effects.stop();
     ports.close();

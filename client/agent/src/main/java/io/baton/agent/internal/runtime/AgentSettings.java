@@ -7,6 +7,7 @@ import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.port.PeerSettings;
 import io.baton.agent.internal.protocol.CoreConfig;
 import io.baton.agent.internal.protocol.ReportedLocation;
+import io.baton.agent.internal.witness.WitnessSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +34,7 @@ public record AgentSettings(
     List<GroupSettings> groups,
     @Nullable Path stateDirectory,
     boolean detectDeadPredecessors,
+    WitnessSettings witness,
     Duration margin,
     @Nullable Duration closeTimeout,
     boolean expectsRestart,
@@ -94,6 +96,7 @@ public record AgentSettings(
         List.of(member),
         null,
         true,
+        WitnessSettings.DEFAULT,
         Duration.ZERO,
         closeTimeout,
         false,

@@ -14,6 +14,7 @@ import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.ReportedLocation;
 import io.baton.agent.internal.runtime.ManualThreads.Behavior;
+import io.baton.agent.internal.witness.WitnessSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +91,7 @@ class AgentEngineTest {
         List.of(group),
         null,
         true,
+        WitnessSettings.DEFAULT,
         Duration.ZERO,
         Duration.ofSeconds(5),
         false,

@@ -6,6 +6,7 @@ import io.baton.run.os.ThisProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
 /** The entry point of the guard process. Only {@link GuardLauncher} starts it. */
@@ -40,10 +41,23 @@ public final class GuardMain {
     // If the loop throws, this process exits, and the supervisor or the kernel kills the command.
     loop.run();
     if (!configuration.marker().isEmpty()) {
-      Files.deleteIfExists(Path.of(configuration.marker()));
+      clearMarker(Path.of(configuration.marker()));
     }
     starter.flushOutput(FLUSH_TIMEOUT);
     // A normal exit would wait 300 ms for threads that are in native code.
     Runtime.getRuntime().halt(0);
+  }
+
+  /**
+   * Tells a crash witness, which has the marker open, and the next supervisor that all processes
+   * are gone.
+   */
+  private static void clearMarker(Path marker) throws IOException {
+    try {
+      Files.write(marker, new byte[] {'\n'}, StandardOpenOption.APPEND);
+    } catch (IOException deletedOrDiskFull) {
+      // The witness does not report, and the TTL applies.
+    }
+    Files.deleteIfExists(marker);
   }
 }

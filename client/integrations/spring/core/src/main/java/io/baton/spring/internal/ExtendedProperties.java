@@ -21,6 +21,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     keeps its slots for it.
  * @param detectDeadPredecessors Whether the state directory may prove that the previous process is
  *     dead. Turn it off if child processes can outlive the application.
+ * @param crashWitness Whether to start a small process that reports a crash of this instance, so
+ *     that another one takes over without waiting for the TTL.
  * @param checksWhileActive Whether health checks count only while this instance is active.
  * @param allowSpecCommands Whether commands in the group's spec may run here as health checks.
  * @param progress Loops that call Agent.progress, each with the longest allowed pause between
@@ -39,6 +41,7 @@ public record ExtendedProperties(
     @Nullable Duration margin,
     boolean expectRestart,
     @DefaultValue("true") boolean detectDeadPredecessors,
+    boolean crashWitness,
     boolean checksWhileActive,
     boolean allowSpecCommands,
     @DefaultValue Map<String, Duration> progress,

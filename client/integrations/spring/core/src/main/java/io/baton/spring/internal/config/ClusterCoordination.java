@@ -68,6 +68,9 @@ public final class ClusterCoordination implements Coordination {
         .http(properties.http())
         .detectDeadPredecessors(extended.detectDeadPredecessors());
     Optional.ofNullable(properties.stateDirectory()).ifPresent(builder::stateDirectory);
+    if (extended.crashWitness()) {
+      builder.crashWitness();
+    }
     ExtendedProperties.Peers peers = extended.peers();
     if (peers.bind().isEmpty() && !peers.address().isEmpty()) {
       throw new ConfigurationException(

@@ -1,0 +1,106 @@
+package io.baton.agent.internal.runtime;
+
+import io.baton.agent.internal.identity.StateDirectory;
+import io.baton.agent.internal.protocol.AgentCore;
+import io.baton.agent.internal.protocol.InboundMessage;
+import io.baton.agent.internal.witness.CrashWitnesses;
+import io.baton.tls.CrashSecrets;
+import io.baton.tls.Tokens;
+import java.io.IOException;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects an {@link AgentEngine} to its {@link CrashWitnesses}. Does nothing for an agent that
+ * cannot have any.
+ */
+final class WitnessLink {
+  private final AgentSettings settings;
+  private final SharedRuntime runtime;
+  private final boolean listens;
+  private final @Nullable String secret;
+  private volatile @Nullable CrashWitnesses witnesses;
+  private volatile @Nullable LatestValueMailbox<Set<String>> updates;
+  private Set<String> published = Set.of();
+  private boolean levelChecked;
+
+  WitnessLink(AgentSettings settings, SharedRuntime runtime, @Nullable StateDirectory directory) {
+    this.settings = settings;
+    this.runtime = runtime;
+    // If work can outlive the process, only a marker can show that it has ended.
+    listens =
+        directory != null
+            && !directory.identity().isEmpty()
+            && (settings.detectDeadPredecessors() || !settings.witness().marker().isEmpty());
+    secret = listens || settings.witness().startsProcess() ? Tokens.create() : null;
+  }
+
+  /** Creates the agent's id, which commits to the secret if there is one. */
+  String createAgentId() {
+    return secret == null ? UUID.randomUUID().toString() : CrashSecrets.agentId(secret);
+  }
+
+  void start() {
+    if (secret == null) {
+      return;
+    }
+    GroupSettings first = settings.groups().get(0);
+    CrashWitnesses started =
+        CrashWitnesses.start(
+            settings.witness(),
+            secret,
+            "member " + first.member() + " of group " + first.group(),
+            settings.stateDirectory(),
+            listens,
+            runtime.log());
+    if (started != null) {
+      witnesses = started;
+      updates =
+          new LatestValueMailbox<>(
+              "the crash witness",
+              (group, addresses) -> started.setCoordinators(addresses),
+              runtime.observers(),
+              runtime.log());
+    }
+  }
+
+  /** Passes on changes of the coordinators. Called under the engine's lock. */
+  void afterInput(AgentCore core, Set<String> coordinators) {
+    LatestValueMailbox<Set<String>> mailbox = updates;
+    if (mailbox == null || !core.isConnected()) {
+      return;
+    }
+    String group = settings.groups().get(0).group();
+    if (!coordinators.equals(published)) {
+      published = coordinators;
+      mailbox.changed(group, coordinators);
+    }
+    if (!levelChecked && settings.witness().startsProcess()) {
+      core.assignment(group).ifPresent(this::checkLevel);
+    }
+  }
+
+  private void checkLevel(InboundMessage.Assignment assignment) {
+    levelChecked = true;
+    if (!assignment.acceptsReleasing()) {
+      runtime
+          .log()
+          .warn(
+              "the crash witness has no effect until the cluster is at feature level 3; run baton cluster raise-level");
+    }
+  }
+
+  void close() {
+    CrashWitnesses started = witnesses;
+    if (started != null) {
+      try {
+        started.close();
+      } catch (IOException e) {
+        runtime
+            .log()
+            .warn("cannot remove the witness socket from " + settings.stateDirectory() + ": " + e);
+      }
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package io.baton.agent.internal.witness;
+
+import java.io.IOException;
+import java.io.PrintStream;
+
+/**
+ * Sends each coordinator a report that belongs to no agent. This reveals a proxy or firewall that
+ * would drop the real report, and loads the code that the real report needs on both sides.
+ */
+final class RouteCheck implements Runnable {
+  /** Part of the log line if a coordinator was not reached. */
+  static final String PROBLEM = "; cannot report to ";
+
+  private final Registration member;
+  private final PrintStream log;
+
+  RouteCheck(Registration member, PrintStream log) {
+    this.member = member;
+    this.log = log;
+  }
+
+  @Override
+  public void run() {
+    int reached = 0;
+    String problem = "";
+    for (String address : member.coordinators()) {
+      try {
+        var unused = ReportCall.send(address, "route-check");
+        reached++;
+      } catch (IOException e) {
+        problem = PROBLEM + address + ": " + e;
+      }
+    }
+    log.println(
+        WitnessMain.WATCHING
+            + member
+            + ", reached "
+            + reached
+            + " of "
+            + member.coordinators().size()
+            + " coordinator addresses"
+            + problem);
+  }
+}

@@ -1,0 +1,133 @@
+package io.baton.agent.internal.witness;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.io.RandomAccessFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A witness's view of one incarnation of a member. One thread follows the member's connection until
+ * it ends. After that, {@link #run} waits for the rest of the proof, and reports the death.
+ */
+final class WatchedMember implements Runnable {
+  /**
+   * How long the rest of the proof may take. With the default maximum TTL, all leases have expired
+   * by then.
+   */
+  private static final long PROOF_TIMEOUT_MILLIS = 60_000;
+
+  private final PrintStream log;
+  private final boolean sameNamespace;
+
+  /**
+   * Held open, because the file is deleted both when the work has ended and when a successor cleans
+   * up.
+   */
+  private final @Nullable RandomAccessFile marker;
+
+  private Registration registration;
+
+  private WatchedMember(Registration first, String directory, PrintStream log) throws IOException {
+    WatchedProcess self = WatchedProcess.current();
+    if (!self.bootId().equals(first.process().bootId())) {
+      throw new IOException(first + " runs on another kernel, so its death cannot be proved");
+    }
+    this.log = log;
+    sameNamespace = self.namespace().equals(first.process().namespace());
+    marker =
+        first.marker().isEmpty()
+            ? null
+            : new RandomAccessFile(new File(directory, first.marker()), "r");
+    registration = first;
+  }
+
+  /**
+   * Reads a member's messages until its connection ends.
+   *
+   * @param first the first message, which the caller has read
+   * @return the member, which may have died, or null if it has closed its agent
+   */
+  static @Nullable WatchedMember follow(
+      String first, InputStream in, String directory, PrintStream log) throws IOException {
+    WatchedMember member = new WatchedMember(Registration.decode(first), directory, log);
+    String message = first;
+    try {
+      for (; message != null; message = Registration.readFrame(in)) {
+        if (message.equals(Registration.WITHDRAWN)) {
+          log.println(member.registration + " has closed its agent");
+          return null;
+        }
+        member.registration = Registration.decode(message);
+        if (!member.registration.coordinators().isEmpty()) {
+          WitnessMain.startThread(new RouteCheck(member.registration, log));
+        }
+      }
+      return member;
+    } finally {
+      if (message != null) {
+        member.discard();
+      }
+    }
+  }
+
+  @Override
+  public void run() {
+    try {
+      if (!awaitProof()) {
+        log.println(
+            "not reporting "
+                + registration
+                + ", because one of its processes may still run; the TTL applies");
+      } else if (ReportDelivery.deliver(registration.coordinators(), registration.secret())) {
+        log.println("reported the crash of " + registration);
+      } else {
+        log.println(
+            "no coordinator accepted the crash report of "
+                + registration
+                + ": its session has already ended, or the cluster is unavailable or below feature level 3");
+      }
+    } catch (IOException e) {
+      log.println(
+          "not reporting " + registration + ", because its marker file cannot be read: " + e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      discard();
+    }
+  }
+
+  private boolean awaitProof() throws IOException, InterruptedException {
+    long waitedMillis = 0;
+    while (!isProvenDead()) {
+      if (waitedMillis >= PROOF_TIMEOUT_MILLIS) {
+        return false;
+      }
+      long pauseMillis = 1 + waitedMillis / 20;
+      Thread.sleep(pauseMillis);
+      waitedMillis += pauseMillis;
+    }
+    return true;
+  }
+
+  /**
+   * Returns whether the rest of the proof is there. In another PID namespace, {@link
+   * DirectoryWitness} has proved the exit.
+   */
+  boolean isProvenDead() throws IOException {
+    return (!sameNamespace || registration.process().hasExited())
+        && (marker == null || marker.length() > 0);
+  }
+
+  /** Frees the member's resources without a report. */
+  void discard() {
+    if (marker != null) {
+      try {
+        marker.close();
+      } catch (IOException e) {
+        log.println("cannot close the marker file of " + registration + ": " + e);
+      }
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.baton.agent.internal.witness;
+
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Identifies a Linux process. The start time tells it from a later process with the same PID.
+ *
+ * @param namespace the PID namespace
+ * @param pid the name of the process's directory in its own {@code /proc}
+ */
+record WatchedProcess(String bootId, String namespace, String pid, String startTime) {
+  // Positions in /proc/PID/stat, counted from the field after the command's name.
+  private static final int STATE = 0;
+  private static final int PARENT = 1;
+  private static final int THREADS = 17;
+  private static final int START_TIME = 19;
+
+  private static final int MAX_FILE_BYTES = 2048;
+
+  /** Returns this process. Fails if there is no Linux {@code /proc}. */
+  static WatchedProcess current() throws IOException {
+    String stat = read("/proc/self/stat");
+    return new WatchedProcess(
+        read("/proc/sys/kernel/random/boot_id").trim(),
+        Files.readSymbolicLink(Path.of("/proc/self/ns/pid")).toString(),
+        stat.substring(0, stat.indexOf(' ')),
+        fields(stat)[START_TIME]);
+  }
+
+  /**
+   * Returns whether no thread of the process is left. The caller must be in the same PID namespace.
+   * The result is false if in doubt.
+   */
+  boolean hasExited() {
+    try {
+      // The mount option hidepid can hide a process, but not the fact that it is the caller's
+      // parent.
+      return !fields(read("/proc/self/stat"))[PARENT].equals(pid)
+          && (!new File("/proc/" + pid).exists() || showsExit(read("/proc/" + pid + "/stat")));
+    } catch (IOException unreadable) {
+      return false;
+    }
+  }
+
+  /**
+   * Interprets {@code /proc/PID/stat}. A process is shown as a zombie as soon as its first thread
+   * has exited, even if others still run.
+   */
+  boolean showsExit(String stat) throws IOException {
+    String[] fields = fields(stat);
+    return !fields[START_TIME].equals(startTime)
+        || (fields[STATE].equals("Z") && fields[THREADS].equals("1"));
+  }
+
+  private static String[] fields(String stat) throws IOException {
+    String[] fields = stat.substring(stat.lastIndexOf(')') + 1).trim().split(" ", -1);
+    if (fields.length <= START_TIME + 1) {
+      throw new IOException("the process status in /proc is incomplete");
+    }
+    return fields;
+  }
+
+  private static String read(String path) throws IOException {
+    try (InputStream in = new FileInputStream(path)) {
+      byte[] bytes = new byte[MAX_FILE_BYTES];
+      return new String(
+          bytes, 0, in.readNBytes(bytes, 0, bytes.length), StandardCharsets.ISO_8859_1);
+    }
+  }
+}

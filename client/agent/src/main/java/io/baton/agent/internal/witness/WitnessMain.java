@@ -1,0 +1,146 @@
+package io.baton.agent.internal.witness;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The entry point of a crash witness process.
+ *
+ * <p>The classes in {@link #classes} run on a bare JVM, without Baton's dependencies. They use only
+ * {@code java.base}, and no lambdas, streams or formatting, each of which adds to the resident
+ * memory.
+ */
+public final class WitnessMain {
+  /**
+   * Selects the mode in which the witness watches its parent, whose messages arrive on standard
+   * input.
+   */
+  static final String PARENT = "--parent";
+
+  /** Begins the log line that says that the witness is ready. */
+  static final String WATCHING = "watching ";
+
+  /**
+   * How long the witness outlives a SIGTERM. A service manager sends one to all of a unit's
+   * processes as soon as the member has died.
+   */
+  private static final long TERMINATION_DELAY_MILLIS = 1_000;
+
+  private static final int USAGE_ERROR = 2;
+
+  private WitnessMain() {}
+
+  /**
+   * Runs a witness. The arguments are state directories, or {@code --parent JAR STATE_DIRECTORY}.
+   */
+  public static void main(String[] args) throws IOException, InterruptedException {
+    Runtime.getRuntime().addShutdownHook(new Thread(new TerminationDelay()));
+    if (args[0].equals(PARENT)) {
+      boolean unused = new File(args[1]).delete(); // the JVM keeps it open
+      watchParent(args[2]);
+      Runtime.getRuntime().halt(0);
+    }
+    try {
+      watch(List.of(args), System.err);
+    } catch (IllegalArgumentException invalid) {
+      System.err.println("baton: " + invalid.getMessage());
+      Runtime.getRuntime().halt(USAGE_ERROR);
+    }
+  }
+
+  /** Returns the top-level classes that a witness process needs. */
+  static List<Class<?>> classes() {
+    return List.of(
+        WitnessMain.class,
+        DirectoryWitness.class,
+        Registration.class,
+        ReportCall.class,
+        ReportDelivery.class,
+        RouteCheck.class,
+        WatchedMember.class,
+        WatchedProcess.class);
+  }
+
+  private static void watchParent(String directory) throws IOException {
+    String first = Registration.readFrame(System.in);
+    WatchedMember member =
+        first == null ? null : WatchedMember.follow(first, System.in, directory, System.err);
+    if (member != null) {
+      member.run();
+    }
+  }
+
+  /**
+   * Watches the members in the given state directories, which need not exist yet, until the thread
+   * is interrupted.
+   *
+   * @throws IllegalArgumentException if no member can ever be watched at one of the paths
+   */
+  public static void watch(List<String> directories, PrintStream log) throws InterruptedException {
+    if (!new File("/proc/self/ns/pid").exists()) {
+      throw new IllegalArgumentException("a crash witness needs Linux, with /proc mounted");
+    }
+    for (String directory : directories) {
+      validate(directory);
+    }
+    List<Thread> threads = new ArrayList<>();
+    try {
+      for (String directory : directories) {
+        threads.add(startThread(new DirectoryWitness(directory, log)));
+      }
+      for (Thread thread : threads) {
+        thread.join();
+      }
+    } finally {
+      for (Thread thread : threads) {
+        thread.interrupt();
+      }
+    }
+  }
+
+  private static void validate(String directory) {
+    File file = new File(directory);
+    if (directory.isEmpty() || (file.exists() && !file.isDirectory())) {
+      throw new IllegalArgumentException(
+          "'" + directory + "' is not a directory; name a member's state directory");
+    }
+    if (file.getPath().getBytes(StandardCharsets.UTF_8).length
+        > WitnessSocket.MAX_DIRECTORY_BYTES) {
+      throw new IllegalArgumentException(
+          "'"
+              + directory
+              + "' is too long for a Unix socket; use a path or symbolic link of at most "
+              + WitnessSocket.MAX_DIRECTORY_BYTES
+              + " bytes");
+    }
+  }
+
+  static Thread startThread(Runnable task) {
+    Thread thread = new Thread(task, "baton-witness");
+    thread.setDaemon(true);
+    thread.start();
+    return thread;
+  }
+
+  /** Sleeps, and returns false if the thread was interrupted. */
+  static boolean pause(long millis) {
+    try {
+      Thread.sleep(millis);
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private static final class TerminationDelay implements Runnable {
+    @Override
+    public void run() {
+      boolean unused = pause(TERMINATION_DELAY_MILLIS);
+    }
+  }
+}
