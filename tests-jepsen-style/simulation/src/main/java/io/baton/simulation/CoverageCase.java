@@ -37,6 +37,7 @@ import io.baton.simulation.invariant.OneHolderPerSlot;
 import io.baton.simulation.invariant.OnePrimaryAcknowledges;
 import io.baton.simulation.invariant.OnlyLaterKeepalivesConfirm;
 import io.baton.simulation.invariant.OnlyOperatorsCrossZones;
+import io.baton.simulation.invariant.OnlyTheDeadAreReported;
 import io.baton.simulation.invariant.OnlyTheHolderLeads;
 import io.baton.simulation.invariant.PeersKeepPromises;
 import io.baton.simulation.invariant.PolicyIsRespected;
@@ -278,6 +279,10 @@ public enum CoverageCase {
   GRANT_CROSSED_WIPE(
       WipedDataIsNotPromoted.class, "chosen copy wiped before its agent got the grant"),
 
+  CRASH_REPORTED(OnlyTheDeadAreReported.class, "lease ended by a crash report"),
+  REPORTED_AFTER_RESTART(
+      OnlyTheDeadAreReported.class, "crash report accepted after the member's restart"),
+  REPORTED_BELOW_LEVEL(OldCoordinatorsStayCompatible.class, "crash report below feature level 3"),
   TAKEN_FROM_FEW(EnoughStayActive.class, "lease moved while the group was at or below min_active");
 
   private final Class<? extends Invariant> invariant;

@@ -15,6 +15,7 @@ public record ReplayCommand(Scenario scenario, long seed, FaultSchedule schedule
     String level = scenario.level() == FeatureLevel.LATEST ? "" : " --level " + scenario.level();
     return "scripts/simulate"
         + option
+        + (scenario.witnesses() ? " --witnesses" : "")
         + rounds
         + level
         + " --seed "

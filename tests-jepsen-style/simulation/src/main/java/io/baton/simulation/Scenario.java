@@ -19,6 +19,7 @@ import java.util.SplittableRandom;
  * @param shapes the modes and policies of the groups
  * @param rounds the maximum number of rounds in flight, or 0 to derive it from the seed
  * @param level the feature level of the newest release that takes part
+ * @param witnesses whether the members have crash witnesses
  */
 public record Scenario(
     String option,
@@ -32,7 +33,8 @@ public record Scenario(
     FaultMix mix,
     GroupShapes shapes,
     int rounds,
-    int level) {
+    int level,
+    boolean witnesses) {
   /**
    * The clock drift that Baton is guaranteed to tolerate, in permille: the rates of two clocks
    * differ by at most 1%.
@@ -53,7 +55,8 @@ public record Scenario(
           FaultMix.ALL,
           GroupShapes.PLAIN,
           0,
-          FeatureLevel.LATEST);
+          FeatureLevel.LATEST,
+          false);
 
   /** Five coordinators and twelve agents in two groups, with a fault every 2 s. */
   public static final Scenario STORMY =
@@ -69,7 +72,8 @@ public record Scenario(
           FaultMix.ALL,
           GroupShapes.PLAIN,
           0,
-          FeatureLevel.LATEST);
+          FeatureLevel.LATEST,
+          false);
 
   /**
    * Uses the safe TTL and injects faults only into coordinators, either one at a time or all at
@@ -89,7 +93,8 @@ public record Scenario(
           FaultMix.COORDINATORS,
           GroupShapes.PLAIN,
           0,
-          FeatureLevel.LATEST);
+          FeatureLevel.LATEST,
+          false);
 
   /**
    * Occasionally cuts the leader off from all twelve agents, while the other coordinators remain
@@ -109,7 +114,8 @@ public record Scenario(
           FaultMix.LEADERS_LINKS,
           GroupShapes.PLAIN,
           0,
-          FeatureLevel.LATEST);
+          FeatureLevel.LATEST,
+          false);
 
   /**
    * Lets clocks drift far beyond the supported bound. Several members may consider themselves
@@ -128,7 +134,8 @@ public record Scenario(
           FaultMix.ALL,
           GroupShapes.PLAIN,
           0,
-          FeatureLevel.LATEST);
+          FeatureLevel.LATEST,
+          false);
 
   /**
    * Seven agents in two groups with random modes and policies, and operators who issue commands.
@@ -146,7 +153,8 @@ public record Scenario(
           FaultMix.OPERATED,
           GroupShapes.ANY,
           0,
-          FeatureLevel.LATEST);
+          FeatureLevel.LATEST,
+          false);
 
   /** Like {@link #EVERY_MODE}, but every member also acquires and releases a few named locks. */
   public static final Scenario LOCKS =
@@ -162,7 +170,8 @@ public record Scenario(
           FaultMix.OPERATED,
           GroupShapes.ANY,
           0,
-          FeatureLevel.LATEST);
+          FeatureLevel.LATEST,
+          false);
 
   /** Like {@link #EVERY_MODE}, with many planned handovers that operators force or abort. */
   public static final Scenario HANDOVERS =
@@ -178,7 +187,8 @@ public record Scenario(
           FaultMix.HANDOVERS,
           GroupShapes.ANY,
           0,
-          FeatureLevel.LATEST);
+          FeatureLevel.LATEST,
+          false);
 
   /**
    * Like {@link #LOCKS}, with four agents in one group, scheduled jobs, skewed wall clocks and
@@ -197,7 +207,8 @@ public record Scenario(
           FaultMix.OPERATED,
           GroupShapes.ANY,
           0,
-          FeatureLevel.LATEST);
+          FeatureLevel.LATEST,
+          false);
 
   /** A group of three and a group of two members, each with a replicated model database. */
   public static final Scenario REPLICATION =
@@ -213,7 +224,8 @@ public record Scenario(
           FaultMix.REPLICATION,
           GroupShapes.REPLICATED,
           0,
-          FeatureLevel.LATEST);
+          FeatureLevel.LATEST,
+          false);
 
   /** Like {@link #EVERY_MODE}, with zone drains, and mostly with manual cross-zone failover. */
   public static final Scenario ZONES = EVERY_MODE.withZones("--zones");
@@ -235,7 +247,8 @@ public record Scenario(
           FaultMix.DISK_LOSS,
           GroupShapes.PLAIN,
           0,
-          FeatureLevel.LATEST);
+          FeatureLevel.LATEST,
+          false);
 
   /** Returns the scenario that a command-line option selects. */
   static Scenario of(String option) {
@@ -265,7 +278,7 @@ public record Scenario(
    * seed.
    */
   Scenario withRounds(int maxRounds) {
-    return with(maxRounds, level);
+    return with(maxRounds, level, witnesses);
   }
 
   /** Returns a copy that excludes releases newer than the given feature level. */
@@ -279,7 +292,15 @@ public record Scenario(
           "this scenario needs a level from %d to %d, not %d"
               .formatted(minLevel, FeatureLevel.LATEST, maxLevel));
     }
-    return with(rounds, maxLevel);
+    return with(rounds, maxLevel, witnesses);
+  }
+
+  /** Returns a copy in which the members have crash witnesses. */
+  Scenario withWitnesses() {
+    if (level < FeatureLevel.THIRD) {
+      throw new IllegalArgumentException("--witnesses has no effect below level 3");
+    }
+    return with(rounds, level, true);
   }
 
   private Scenario withZones(String newOption) {
@@ -295,10 +316,11 @@ public record Scenario(
         mix.withZoneDrains(),
         shapes,
         rounds,
-        level);
+        level,
+        witnesses);
   }
 
-  private Scenario with(int maxRounds, int maxLevel) {
+  private Scenario with(int maxRounds, int maxLevel, boolean withWitnesses) {
     return new Scenario(
         option,
         coordinators,
@@ -311,7 +333,8 @@ public record Scenario(
         mix,
         shapes,
         maxRounds,
-        maxLevel);
+        maxLevel,
+        withWitnesses);
   }
 
   /**

@@ -31,6 +31,7 @@ import io.baton.simulation.node.SimOperator;
 import io.baton.simulation.node.SimPositions;
 import io.baton.simulation.node.SimRaft;
 import io.baton.simulation.node.SimSlot;
+import io.baton.simulation.node.SimWitnesses;
 import io.baton.simulation.platform.DriftingClock;
 import io.baton.simulation.platform.SimLinks;
 import io.baton.simulation.platform.SimNetwork;
@@ -88,6 +89,7 @@ public final class SimulatedCluster {
   private final RollingUpgrades upgrades;
   private final WallClocks wallClocks;
   private final JobWorkload jobs;
+  private final SimWitnesses witnesses;
   private final ReplicationWorkload replication;
   private long historySeen;
   private boolean settling;
@@ -103,6 +105,7 @@ public final class SimulatedCluster {
     this.wallClocks = new WallClocks(scheduler, nodes);
     this.jobs = new JobWorkload(this, scenario.usesJobs());
     this.replication = new ReplicationWorkload(this, scenario.usesReplication());
+    this.witnesses = new SimWitnesses(this, scenario.witnesses());
     this.network = new SimNetwork(this);
     this.raft = new SimRaft(this);
     this.diskLosses = new DiskLosses(this);
@@ -117,6 +120,7 @@ public final class SimulatedCluster {
       groups.add("group-" + g);
     }
     createAgents();
+    invariants.add(witnesses.invariant());
     invariants.addAll(raft.invariants());
     invariants.addAll(observer.invariants());
     invariants.addAll(observer.releases().invariants());
@@ -234,6 +238,10 @@ public final class SimulatedCluster {
 
   public WallClocks wallClocks() {
     return wallClocks;
+  }
+
+  public SimWitnesses witnesses() {
+    return witnesses;
   }
 
   public JobWorkload jobs() {
@@ -432,6 +440,7 @@ public final class SimulatedCluster {
     while (historySeen < history.newest()) {
       HistoryEvent event = history.event(++historySeen);
       observer.onEvent(Objects.requireNonNull(event), coordinator);
+      witnesses.onEvent(event);
       jobs.tracker().onEvent(event);
       replication.tracker().onEvent(event, coordinator.state());
     }

@@ -112,6 +112,9 @@ record SimulationOptions(
     @Option(names = "--trace")
     boolean trace;
 
+    @Option(names = "--witnesses")
+    boolean witnesses;
+
     /** All other arguments. Each must be the option of a {@link Scenario}. */
     @Unmatched List<String> others = new ArrayList<>();
 
@@ -142,7 +145,8 @@ record SimulationOptions(
       Scenario chosen = named.isEmpty() ? Scenario.STANDARD : named.get(0);
       Scenario limited =
           Objects.requireNonNullElse(convert("--level", level, chosen::withLevel), chosen);
-      return rounds == null ? limited : limited.withRounds(rounds);
+      Scenario witnessed = witnesses ? limited.withWitnesses() : limited;
+      return rounds == null ? witnessed : witnessed.withRounds(rounds);
     }
 
     @Nullable Long nanos() {

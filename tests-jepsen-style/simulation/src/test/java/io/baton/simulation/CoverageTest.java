@@ -41,6 +41,11 @@ final class CoverageTest {
     for (long seed = 1; seed <= 20; seed++) {
       coverage.add(Simulation.run(Scenario.HANDOVERS, seed, SimulationTrace.OFF).coverage());
     }
+    for (long seed = 1; seed <= 8; seed++) {
+      coverage.add(
+          Simulation.run(Scenario.EVERY_MODE.withWitnesses(), seed, SimulationTrace.OFF)
+              .coverage());
+    }
     coverage.add(EVERY_MODE.get());
     coverage.add(REPLICATION.get());
     coverage.add(ZONES.get());

@@ -27,6 +27,7 @@ final class FailoverBudgetModel {
           "SERVICE_FAILED",
           "SUPERSEDED",
           "PROVEN_DEAD",
+          "CRASHED",
           "DISCONNECTED",
           "UNHEALTHY");
 

@@ -11,17 +11,21 @@ import java.util.regex.Pattern;
  * @param trials the number of trials per variant
  * @param ttl the TTL to use instead of the experiment's default
  * @param busyLoops the number of busy loops per core that run beside the experiment
+ * @param seed the seed of the experiment "witness"
  */
-public record TrialOptions(int trials, Optional<Duration> ttl, int busyLoops) {
+public record TrialOptions(int trials, Optional<Duration> ttl, int busyLoops, long seed) {
   private static final Pattern DURATION = Pattern.compile("([0-9]{1,6})(ms|s)");
 
   /**
-   * Parses {@code [-n N] [--ttl DURATION] [--busy-loops N]}, starting at the second argument.
+   * Parses {@code [-n N] [--ttl DURATION] [--busy-loops N] [--seed N]}, starting at the second
+   * argument.
    *
    * @throws IllegalArgumentException if an argument is invalid
    */
   static TrialOptions parse(String[] args) {
-    int trials = 20;
+    boolean witness = args[0].equals("witness");
+    int trials = witness ? 200 : 20;
+    long seed = System.currentTimeMillis();
     int busyLoops = 0;
     Optional<Duration> ttl = Optional.empty();
     for (int i = 1; i < args.length; i += 2) {
@@ -32,10 +36,22 @@ public record TrialOptions(int trials, Optional<Duration> ttl, int busyLoops) {
         case "-n" -> trials = count(args[i + 1]);
         case "--ttl" -> ttl = Optional.of(duration(args[i + 1]));
         case "--busy-loops" -> busyLoops = busyLoops(args[i + 1]);
+        case "--seed" -> seed = seed(witness, args[i + 1]);
         default -> throw new IllegalArgumentException("unknown option " + args[i]);
       }
     }
-    return new TrialOptions(trials, ttl, busyLoops);
+    return new TrialOptions(trials, ttl, busyLoops, seed);
+  }
+
+  private static long seed(boolean supported, String text) {
+    if (!supported) {
+      throw new IllegalArgumentException("--seed applies only to the experiment witness");
+    }
+    if (!text.matches("[0-9]{1,18}")) {
+      throw new IllegalArgumentException(
+          "--seed: '" + text + "' is not a number of up to 18 digits");
+    }
+    return Long.parseLong(text);
   }
 
   private static int busyLoops(String text) {

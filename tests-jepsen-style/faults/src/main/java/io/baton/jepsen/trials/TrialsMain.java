@@ -36,6 +36,7 @@ import io.baton.jepsen.trials.member.SwitchoverTrial;
 import io.baton.jepsen.trials.member.UnhealthyTrial;
 import io.baton.jepsen.trials.sites.DrillTrial;
 import io.baton.jepsen.trials.sites.DrillTrial.Layout;
+import io.baton.jepsen.trials.witness.WitnessTrial;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -50,6 +51,7 @@ public final class TrialsMain {
       new TreeMap<>(
           Map.ofEntries(
               entry("crash", CrashTrial::experiment),
+              entry("witness", WitnessTrial::new),
               entry("switchover", SwitchoverTrial::experiment),
               entry("leader", LeaderLossTrial::experiment),
               entry("both", DoubleFailureTrial::experiment),

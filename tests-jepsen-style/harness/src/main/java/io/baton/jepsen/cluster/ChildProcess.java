@@ -136,7 +136,7 @@ public final class ChildProcess {
   }
 
   /** Lets the process run only a tenth of the time until the returned suspension is released. */
-  synchronized ProcessSuspension starve() {
+  public synchronized ProcessSuspension starve() {
     ProcessThrottle throttle = ProcessThrottle.start(process.pid());
     if (!freezes.isEmpty()) {
       throttle.pause();

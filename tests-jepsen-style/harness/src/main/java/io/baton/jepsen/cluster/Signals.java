@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /** Sends signals to child processes. */
-final class Signals {
+public final class Signals {
   private Signals() {}
 
   /** Sends a signal, which takes a few milliseconds, and returns whether the process existed. */
-  static boolean send(String signal, long pid) {
+  public static boolean send(String signal, long pid) {
     try {
       return new ProcessBuilder("kill", "-" + signal, Long.toString(pid))
               .redirectErrorStream(true)

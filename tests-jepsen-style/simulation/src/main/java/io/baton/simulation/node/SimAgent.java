@@ -213,6 +213,7 @@ public final class SimAgent implements SimMachine {
   }
 
   public void start() {
+    cluster.witnesses().onStarted(this, incarnation);
     if (cluster.replication().isEnabled()) {
       replica = new SimReplicaDriver(cluster, this, clock);
       callbacks.surroundWith(replica.callbackSteps());
@@ -582,6 +583,7 @@ public final class SimAgent implements SimMachine {
       service.clear();
       cluster.network().agentDied(this);
       deadIncarnations.add(incarnation);
+      cluster.witnesses().onCrashed(this, incarnation);
       closeReplica();
     }
   }

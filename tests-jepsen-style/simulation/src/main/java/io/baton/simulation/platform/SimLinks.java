@@ -70,7 +70,7 @@ public final class SimLinks {
   }
 
   /** Returns the arrival time of a message that is sent now, or {@link #LOST}. */
-  long arrival(int from, int to) {
+  public long arrival(int from, int to) {
     if (!isCut(from, to)) {
       return scheduler.now() + delay();
     }
