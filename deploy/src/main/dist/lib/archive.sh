@@ -1,6 +1,23 @@
 # shellcheck shell=sh disable=SC2034,SC2154
 # Finds and builds the AppCDS archive for the current JVM and jars. bin/baton sources this file after setting $home and
-# $java. RocksDB's native library is unpacked next to the archive. Together they cut the startup time by more than half.
+# $java. The archive cuts the startup time by more than half. It is a directory with RocksDB's unpacked native library,
+# and one file for each kind of process, because nearly all of a mapped file becomes resident: server.jsa, cli.jsa,
+# supervisor.jsa and guard.jsa.
+
+# Sets $client_jars to the class path of the CLI, and $metrics_jars to what sidecars append to it. Every service lookup
+# opens all jars, and their directories then stay in the heap, so the server's jars and unused ones are left out.
+find_client_jars() {
+  client_jars=
+  metrics_jars=
+  for jar in "$home"/lib/*.jar; do
+    case ${jar##*/} in
+      baton-coordinator-* | ratis-* | rocksdbjni-* | logback-* | proto-google-common-protos-*) ;;
+      *annotations-* | jspecify-* | jsr305-* | listenablefuture-* | grpc-context-*) ;;
+      micrometer-* | prometheus-* | HdrHistogram-*) metrics_jars=$metrics_jars:$jar ;;
+      *) client_jars=${client_jars:+$client_jars:}$jar ;;
+    esac
+  done
+}
 
 # The archive is stored in the installation directory, or in the user's cache if the installation is read-only. It
 # contains executable code, so it must never be stored in a directory that other users can write to.
@@ -16,9 +33,9 @@ find_archive() {
     cksum "$home"/lib/baton-*.jar
   } 2>/dev/null | cksum)
   key=${key%% *}
-  archive=$home/archive/$key.jsa
+  archive=$home/archive/$key.cds
   if [ -r "$archive" ]; then return; fi
-  archive=$cache/$key.jsa
+  archive=$cache/$key.cds
   # -O is not POSIX, but all common shells support it.
   # shellcheck disable=SC3067
   if [ -r "$archive" ] && [ -O "$archive" ]; then return; fi
@@ -50,8 +67,8 @@ build_archive() {
   trap 'rm -rf "$work"' EXIT
   trap 'exit 1' HUP INT TERM
 
-  mkdir "$work/lib"
-  if ! "$java" -cp "$home/lib/*" io.baton.coordinator.storage.RocksLibrary "$work/lib" >"$work/log" 2>&1; then
+  mkdir -p "$work/new/lib"
+  if ! "$java" -cp "$home/lib/*" io.baton.coordinator.storage.RocksLibrary "$work/new/lib" >"$work/log" 2>&1; then
     archive_error="cannot unpack the RocksDB native library: $(head -n 1 "$work/log")"
     return 1
   fi
@@ -59,34 +76,48 @@ build_archive() {
     archive_error="the training run failed: $(tail -n 1 "$work/log")"
     return 1
   fi
-  # Java 17 archives heap objects only with G1, but the resulting archive works with any collector.
-  if ! "$java" -Xshare:dump -XX:SharedClassListFile="$work/classes" -XX:SharedArchiveFile="$work/new.jsa" \
-    -XX:+UseG1GC -Xmx256m -cp "$home/lib/*" >"$work/log" 2>&1; then
-    archive_error="java -Xshare:dump failed: $(tail -n 1 "$work/log")"
-    return 1
+  find_client_jars
+  dump server "$home/lib/*" && dump cli "$client_jars" || return 1
+  # The training run has a supervisor only on Linux. Its file omits TLS, which would take 8 MB even if it is not used.
+  if [ -e "$work/training/guard.classes" ]; then
+    set -- "$home"/lib/baton-run-*.jar "$home"/lib/jna-*.jar
+    dump guard "$1:$2" && dump supervisor "$client_jars" '/ssl/|/tcnative/|crypto/|sun/security/|/security/(cert|spec)/' || return 1
   fi
-  rm -rf "$directory/$key.lib"
-  mv "$work/lib" "$directory/$key.lib"
-  mv "$work/new.jsa" "$directory/$key.jsa"
-  # Keep the previous archive too, for users who switch between two JVMs, and delete the older ones.
+  rm -rf "$directory/$key.cds"
+  mv "$work/new" "$directory/$key.cds"
+  # Keep the previous archive too, for users who switch between two JVMs, and delete the older ones. Up to release
+  # 0.2.0, an archive was KEY.jsa and KEY.lib.
   # shellcheck disable=SC2012
-  ls -t "$directory"/*.jsa | tail -n +3 | while IFS= read -r old; do rm -rf "$old" "${old%.jsa}.lib"; done
+  ls -dt "$directory"/*.cds "$directory"/*.jsa 2>/dev/null | tail -n +3 |
+    while IFS= read -r old; do rm -rf "$old" "${old%.*}.lib"; done
 }
 
-# Writes the names of the classes to archive to $work/classes. They are the classes that a short training run loads. The
-# run has a private directory and an empty environment, so that it cannot reach the user's cluster, data or systemd.
+# Writes the classes that each process of a short training run loads to $work/training/NAME.classes. The run has a
+# private directory and an empty environment, so that it cannot reach the user's cluster, data or systemd.
 # It skips bytecode verification to save time. The classes are verified when they are archived.
 list_classes() (
   mkdir -m 700 "$work/training" && cd "$work/training" &&
     env -i ${LANG:+"LANG=$LANG"} ${LC_ALL:+"LC_ALL=$LC_ALL"} BATON_CREDENTIALS=admin \
-      "$java" -XX:DumpLoadedClassList=loaded -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m \
+      "$java" -XX:DumpLoadedClassList=cli.classes -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m \
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote \
-      -Duser.home="$PWD" -Djava.io.tmpdir="$PWD" -Djava.library.path="$PWD/../lib" \
-      -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false -Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider \
-      -cp "$home/lib/*:$home/lib/certs/*" io.baton.cli.training.TrainingRun io.baton.coordinator.Main >../log 2>&1 &&
-    # Omit generated classes and those in lib/certs, which are not on the archive's class path.
-    grep -Ev '^#| source:|[$]Proxy[0-9]|LambdaForm|0x|org/bouncycastle' loaded | sed 's/ id:.*//' >../classes
+      -XX:CompileThresholdScaling=10 -Duser.home="$PWD" -Djava.io.tmpdir="$PWD" -Djava.library.path="$PWD/../new/lib" \
+      -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false -Dio.grpc.netty.shaded.io.netty.transport.noNative=true \
+      -Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider -Dorg.slf4j.simpleLogger.defaultLogLevel=off \
+      -cp "$home/lib/*:$home/lib/certs/*" io.baton.cli.training.TrainingRun io.baton.coordinator.Main >../log 2>&1
 )
+
+# dump NAME CLASS_PATH [PATTERN]: archives the classes of a process, except for those that match the pattern.
+dump() {
+  # Omit generated classes and those in lib/certs, which are not on the class path. Also omit the lambdas that mention
+  # picocli: archiving one links picocli's classes, which are then excluded because of their old class file version.
+  grep -Ev "^#| source:|[$]Proxy[0-9]|0x|org/bouncycastle|^@lambda-proxy.*picocli${3:+|$3}" "$work/training/$1.classes" |
+    sed 's/ id:.*//' >"$work/classes"
+  # Java 17 archives heap objects only with G1, but the resulting archive works with any collector.
+  "$java" -Xshare:dump -XX:SharedClassListFile="$work/classes" -XX:SharedArchiveFile="$work/new/$1.jsa" \
+    -XX:+UseG1GC -Xmx256m -cp "$2" >"$work/log" 2>&1 && return
+  archive_error="java -Xshare:dump failed: $(tail -n 1 "$work/log")"
+  return 1
+}
 
 # Builds the archive in a detached process at the lowest priority. Does nothing in a container or under a cgroup CPU or
 # memory limit, because the build would use up resources that the coordinator needs.

@@ -32,7 +32,9 @@ save_inheritance() {
 # exec_supervisor JAVA CLASS_PATH JAVA_ARGUMENT...
 # The supervisor reads signals from a signalfd, so they must be blocked before the JVM starts its threads.
 exec_supervisor() {
-  java=$1 class_path=$2
+  java=$1
+  # The list of jars would make the output of ps unreadable. The command inherits neither of these variables.
+  export CLASSPATH="$2" MALLOC_ARENA_MAX=1
   shift 2
   signals=HUP,INT,QUIT,TERM,USR1,USR2,WINCH
   # The JVM would use SIGUSR2 internally.
@@ -43,5 +45,5 @@ exec_supervisor() {
   set -- "$java" $options "$@"
   if env --block-signal=$signals env >/dev/null 2>&1; then exec env --block-signal=$signals "$@"; fi
   # shellcheck disable=SC2086
-  exec "$java" $options -XX:+DisableAttachMechanism -cp "$class_path" io.baton.run.os.BlockSignalsMain $signals "$@"
+  exec "$java" $options -XX:+DisableAttachMechanism io.baton.run.os.BlockSignalsMain $signals "$@"
 }

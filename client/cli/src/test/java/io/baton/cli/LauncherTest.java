@@ -40,7 +40,7 @@ final class LauncherTest {
       #!/bin/sh
       printf '%s\n' "$@"
       case "$*" in
-        *TrainingRun*) env >"${0%/*}/training-environment"; exec test ! -e "${0%/*}/fail" ;;
+        *TrainingRun*) : >guard.classes; env >"${0%/*}/training-environment"; exec test ! -e "${0%/*}/fail" ;;
         *-Xshare:dump*) ;;
         *) exit 0 ;;
       esac
@@ -83,9 +83,7 @@ final class LauncherTest {
       Files.writeString(
           home.resolve(script), text.replace("/proc/", "/no-proc/").replace("/sys/", "/no-sys/"));
     }
-    for (Path archive : archives()) {
-      Files.delete(archive);
-    }
+    removeArchive();
 
     assertThat(start(Map.of(), "server", "--dev")).endsWith("io.baton.coordinator.Main", "--dev");
 
@@ -94,31 +92,56 @@ final class LauncherTest {
 
   private boolean hasOnlyAFinishedArchive() throws IOException {
     List<Path> archives = archives();
-    return archives.size() == 1 && archives.get(0).toString().endsWith(".jsa");
+    return archives.size() == 1 && archives.get(0).toString().endsWith(".cds");
   }
 
-  /**
-   * Lists the archives, including unfinished ones, but not the unpacked native libraries next to
-   * them.
-   */
+  /** Lists the archives, including unfinished ones. */
   private List<Path> archives() throws IOException {
     try (Stream<Path> files = Files.list(home.resolve("archive"))) {
-      return files.filter(file -> !file.toString().endsWith(".lib")).toList();
+      return files.toList();
     }
   }
 
-  @Test
-  void theServerAndTheCliUseTheArchive() throws Exception {
-    String option = "-XX:SharedArchiveFile=" + archives().get(0).toRealPath();
-
-    assertThat(start(Map.of(), "server")).contains("-Xshare:auto", option);
-    assertThat(start(Map.of(), "status")).contains("-Xshare:auto", option);
+  private void removeArchive() throws IOException {
+    Files.move(archives().get(0), directory.resolve("removed"));
   }
 
   @Test
-  void theServerLoadsTheNativeLibraryUnpackedNextToTheArchive() throws Exception {
-    String archive = archives().get(0).toRealPath().toString();
-    Path libraries = Path.of(archive.replace(".jsa", ".lib"));
+  void eachKindOfProcessMapsItsOwnArchiveWithoutRelocation() throws Exception {
+    String option = "-XX:SharedArchiveFile=" + archives().get(0).toRealPath();
+    String shared = "-XX:ArchiveRelocationMode=0";
+
+    assertThat(start(Map.of(), "server")).contains("-Xshare:auto", shared, option + "/server.jsa");
+    assertThat(start(Map.of(), "status")).contains("-Xshare:auto", shared, option + "/cli.jsa");
+    assertThat(start(Map.of(), "run", "jobs", "true"))
+        .contains(
+            shared, option + "/supervisor.jsa", "-Dbaton.guard.option=" + option + "/guard.jsa");
+  }
+
+  @Test
+  void aSubcommandGetsOnlyTheJarsThatItCanUse() throws Exception {
+    for (String jar : List.of("baton-cli", "ratis-server", "micrometer-core")) {
+      Files.createFile(home.resolve("lib/" + jar + "-1.jar"));
+    }
+    String lib = home.toRealPath() + "/lib/";
+
+    assertThat(start(Map.of(), "status")).contains(lib + "baton-cli-1.jar");
+    assertThat(start(Map.of(), "proxy"))
+        .contains(lib + "baton-cli-1.jar:" + lib + "micrometer-core-1.jar");
+  }
+
+  @Test
+  void aSupervisorsHeapStartsSmallUnlessTheUserSizesIt() throws Exception {
+    assertThat(start(Map.of(), "run", "jobs", "true"))
+        .anyMatch(option -> option.startsWith("-Xms"))
+        .noneMatch(option -> option.startsWith("-Xmx"));
+    assertThat(start(Map.of("BATON_JAVA_OPTS", "-Xmx10m"), "run", "jobs", "true"))
+        .noneMatch(option -> option.startsWith("-Xms"));
+  }
+
+  @Test
+  void theServerLoadsTheNativeLibraryUnpackedInTheArchive() throws Exception {
+    Path libraries = archives().get(0).toRealPath().resolve("lib");
 
     assertThat(libraries).isDirectory();
     assertThat(start(Map.of(), "server")).contains("-Djava.library.path=" + libraries);
@@ -149,14 +172,14 @@ final class LauncherTest {
 
   @Test
   void theServerCreatesAMissingArchiveInTheBackground() throws Exception {
-    Files.delete(archives().get(0));
+    removeArchive();
     Path wait = Files.createFile(directory.resolve("jdk/bin/wait"));
 
     assertThat(start(Map.of(), "server")).noneMatch(option -> option.contains("SharedArchive"));
     Files.delete(wait);
 
     long end = System.nanoTime() + TIMEOUT.toNanos();
-    while (archives().stream().noneMatch(file -> file.toString().endsWith(".jsa"))
+    while (archives().stream().noneMatch(file -> file.toString().endsWith(".cds"))
         || archives().size() > 1) {
       assertThat(System.nanoTime()).as("time to create an archive").isLessThan(end);
       Thread.onSpinWait();
@@ -173,7 +196,7 @@ final class LauncherTest {
 
   @Test
   void prepareCreatesAnArchiveRegardlessOfTheUsersJvmOptions() throws Exception {
-    Files.delete(archives().get(0));
+    removeArchive();
 
     start(Map.of("BATON_JAVA_OPTS", "-Xshare:off"), "server", "--prepare");
 
@@ -182,7 +205,7 @@ final class LauncherTest {
 
   @Test
   void theTrainingRunDoesNotSeeTheUsersSettings() throws Exception {
-    Files.delete(archives().get(0));
+    removeArchive();
 
     start(Map.of("BATON_BACKUP_DIR", "backups", "NOTIFY_SOCKET", "notify"), "server", "--prepare");
 
@@ -193,7 +216,7 @@ final class LauncherTest {
 
   @Test
   void aFailedTrainingRunLeavesNoArchiveAndDoesNotPreventAStart() throws Exception {
-    Files.delete(archives().get(0));
+    removeArchive();
     Files.createFile(directory.resolve("jdk/bin/fail"));
     Path environment = directory.resolve("jdk/bin/training-environment");
     Files.delete(environment);
@@ -205,7 +228,7 @@ final class LauncherTest {
 
   @Test
   void helpDoesNotCreateAnArchive() throws Exception {
-    Files.delete(archives().get(0));
+    removeArchive();
 
     start(Map.of(), "server", "--help");
 

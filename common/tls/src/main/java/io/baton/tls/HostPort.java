@@ -2,7 +2,9 @@ package io.baton.tls;
 
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A host and a port.
@@ -62,6 +64,17 @@ public record HostPort(String host, int port) {
       throw new UnknownHostException("cannot resolve host " + host);
     }
     return address;
+  }
+
+  // Linking the generated equals and hashCode would take 4% of a CLI command's CPU time.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof HostPort that && port == that.port && Objects.equals(host, that.host);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * Objects.hashCode(host) + port;
   }
 
   /** Returns {@code host:port} in the form that clients accept. */

@@ -3,9 +3,7 @@ package io.baton.cli.training;
 import io.baton.agent.Agent;
 import io.baton.cli.Main;
 import io.baton.cli.output.ProcessStreams;
-import java.io.File;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -13,17 +11,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 
 /**
- * Loads the classes that belong in the AppCDS archive, by running two coordinators, two members and
- * the CLI in one JVM. The coordinators listen on free loopback ports, and accept only certificates
- * from a CA that is created for this run.
+ * Loads the classes that belong in the AppCDS archive. It runs the CLI and a member in this JVM,
+ * and two coordinators and a supervisor in {@linkplain TrainingProcess child processes}. The
+ * coordinators listen on free loopback ports, and accept only certificates from a CA that is
+ * created for this run.
  *
  * <p>The launcher's {@code lib/archive.sh} starts this program in an empty working directory, with
  * {@code BATON_CREDENTIALS=admin} as its only setting, and has the JVM record the loaded classes.
@@ -41,6 +39,11 @@ public final class TrainingRun {
         - {id: n2, api: "%s", http: "%s", raft: "%s"}
       """;
 
+  private static final List<String> SERVER_OPTIONS =
+      List.of(
+          "-Dio.grpc.netty.shaded.io.netty.transport.noNative=false",
+          "-Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider");
+
   private TrainingRun() {}
 
   /**
@@ -49,8 +52,6 @@ public final class TrainingRun {
    */
   public static void main(String[] arguments) {
     FutureTask<Object> training = inBackground(() -> train(arguments[0]));
-    // Halt instead of exiting, because the coordinators' shutdown hooks would replace the exit
-    // code.
     try {
       training.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       Runtime.getRuntime().halt(0);
@@ -66,13 +67,18 @@ public final class TrainingRun {
     cli("certs issue admin");
     List<String> addresses = freeAddresses();
     Files.writeString(Path.of("baton.yaml"), CONFIGURATION.formatted(addresses.toArray()));
-    Method server = Class.forName(serverClass).getMethod("main", String[].class);
-    // A coordinator's start blocks until its peer responds.
-    FutureTask<Object> peer = inBackground(() -> server.invoke(null, flags("n2")));
-    server.invoke(null, flags("n1"));
-    peer.get();
+    TrainingProcess servers =
+        TrainingProcess.start("server", SERVER_OPTIONS, serverClass, flags("n1"), flags("n2"));
+    try {
+      servers.awaitMainMethods();
+      runClients(addresses.get(0) + "," + addresses.get(3));
+    } finally {
+      servers.stop();
+    }
+    return true;
+  }
 
-    String endpoints = addresses.get(0) + "," + addresses.get(3);
+  private static void runClients(String endpoints) throws IOException, InterruptedException {
     String options = " --timeout 1m --endpoints " + endpoints;
     cli("group create jobs" + options);
     Agent first = join(endpoints, "a");
@@ -83,19 +89,33 @@ public final class TrainingRun {
     }
     first.close();
     awaitActive(second);
-    loadSupervisorClasses();
-    return true;
+    second.close();
+    // The coordinators reject this request, but it loads the classes for plaintext on both sides.
+    var withoutCredentials = new ProcessStreams(System.out, System.err, System.in, false, Map.of());
+    int unused = new Main(withoutCredentials).run("status", "--endpoints", endpoints);
+    if (System.getProperty("os.name").equals("Linux")) {
+      runSupervisor(options);
+    }
   }
 
-  private static FutureTask<Object> inBackground(Callable<Object> work) {
+  /** A failure is ignored, because the other archives are useful where no supervisor can run. */
+  private static void runSupervisor(String options) throws IOException, InterruptedException {
+    TrainingProcess.start(
+            "supervisor",
+            List.of("-Dbaton.guard.option=-XX:DumpLoadedClassList=guard.classes"),
+            Main.class.getName(),
+            "run jobs --member c" + options + " -- /bin/sh -c echo")
+        .awaitExit();
+  }
+
+  static FutureTask<Object> inBackground(Callable<Object> work) {
     FutureTask<Object> task = new FutureTask<>(work);
     new Thread(task, "baton-training").start();
     return task;
   }
 
-  /** Returns an {@code Object}, so that reflection passes the array as one argument. */
-  private static Object flags(String id) {
-    return new String[] {"--config=baton.yaml", "--node.id=" + id, "--node.data-dir=" + id};
+  private static String flags(String id) {
+    return "--config=baton.yaml --node.id=" + id + " --node.data-dir=" + id;
   }
 
   private static Agent join(String endpoints, String member) {
@@ -127,24 +147,5 @@ public final class TrainingRun {
       socket.close();
     }
     return sockets.stream().map(socket -> LOOPBACK + ":" + socket.getLocalPort()).toList();
-  }
-
-  /**
-   * Loads the classes of {@code baton run} without running it, because a supervisor takes over the
-   * signals of its JVM and starts other processes.
-   */
-  private static void loadSupervisorClasses() throws IOException, ClassNotFoundException {
-    for (String jar : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-      if (new File(jar).getName().matches("(baton-run|jna)-.*")) {
-        try (ZipFile zip = new ZipFile(jar)) {
-          for (String name : zip.stream().map(ZipEntry::getName).toList()) {
-            if (name.matches("[^-]*\\.class")) {
-              String className = name.replace(".class", "").replace('/', '.');
-              Class.forName(className, false, TrainingRun.class.getClassLoader());
-            }
-          }
-        }
-      }
-    }
   }
 }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Builds the guard's command line and environment, and starts it as a child of the supervisor. */
 final class GuardLauncher {
@@ -41,15 +42,24 @@ final class GuardLauncher {
           "-Xrs",
           "-Xms4m",
           "-Xmx32m",
-          "-Xmn2m",
+          "-Xmn1m",
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
+          "-XX:CompileThresholdScaling=10",
+          // Relocating the class data archive would make a private copy of it.
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:ArchiveRelocationMode=0",
+          // After an upgrade the archive may be stale, and the JVM then starts without it.
+          "-Xlog:cds*=off",
           "-XX:+ExitOnOutOfMemoryError",
           "-XX:-UsePerfData",
           "-XX:+DisableAttachMechanism",
           // The JVM would raise the limit on open files, and the command would inherit that.
           "-XX:-MaxFDLimit",
           "--enable-native-access=ALL-UNNAMED");
+
+  /** The system property with a JVM option that selects or records the guard's AppCDS archive. */
+  private static final String ARCHIVE_OPTION = "baton.guard.option";
 
   private GuardLauncher() {}
 
@@ -73,6 +83,7 @@ final class GuardLauncher {
     }
     arguments.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     arguments.addAll(JVM_OPTIONS);
+    Optional.ofNullable(System.getProperty(ARCHIVE_OPTION)).ifPresent(arguments::add);
     arguments.add("-cp");
     arguments.add(ClassLocation.of(GuardMain.class) + ":" + ClassLocation.of(Native.class));
     arguments.add(GuardMain.class.getName());
