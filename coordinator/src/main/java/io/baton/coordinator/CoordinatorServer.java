@@ -228,7 +228,7 @@ final class CoordinatorServer {
     inDirectory(
         data,
         () -> log.start(metrics.listener(node), queries::entities, core::completedClientTasks));
-    core.scheduleTicks(node::tick, node::nextTickNanos);
+    core.scheduleTicks(node::tick, node::nextDeadlineNanos);
     peerService.setRegistry(queries::registryEntry);
     peerService.setPeerDownCheck(log::checkPeerDown);
     beforeClose =

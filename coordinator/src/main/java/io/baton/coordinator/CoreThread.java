@@ -20,6 +20,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class CoreThread implements CoreQueue {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  /**
+   * The longest sleep. The watchdog's ping usually ends it earlier, so that one wake-up serves
+   * both.
+   */
+  private static final long MAX_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(120);
+
   private static final long MIN_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private static final int TASKS_PER_CLOCK_CHECK = 16;
@@ -50,7 +57,7 @@ final class CoreThread implements CoreQueue {
     thread.start();
   }
 
-  /** Schedules {@code tick} to run whenever it is due, and at least every 50 ms. */
+  /** Schedules {@code tick} to run whenever it is due, and otherwise every 50 to 120 ms. */
   void scheduleTicks(Runnable tick, LongSupplier nextTickNanos) {
     execute(() -> tickSchedule = new TickSchedule(tick, nextTickNanos));
   }
@@ -87,14 +94,18 @@ final class CoreThread implements CoreQueue {
       while (!stopped) {
         Runnable work = queue.poll();
         if (work == null) {
-          work = queue.poll(nextDueNanos(lastTickNanos) - ticker.nanos(), TimeUnit.NANOSECONDS);
+          work =
+              queue.poll(
+                  nextDueNanos(lastTickNanos, MAX_SLEEP_NANOS) - ticker.nanos(),
+                  TimeUnit.NANOSECONDS);
           runs = 0;
         }
         if (work != null) {
           work.run();
         }
         // Reading the clock costs as much as some tasks, so do not read it after every task.
-        if (runs++ % TASKS_PER_CLOCK_CHECK == 0 && isPast(nextDueNanos(lastTickNanos))) {
+        if (runs++ % TASKS_PER_CLOCK_CHECK == 0
+            && isPast(nextDueNanos(lastTickNanos, TICK_NANOS))) {
           lastTickNanos = ticker.nanos();
           tick();
         }
@@ -122,8 +133,8 @@ final class CoreThread implements CoreQueue {
    * Returns when the next tick is due. Ticks are at least 1 ms apart, so that a tick that cannot
    * make progress yet does not spin.
    */
-  private long nextDueNanos(long lastTickNanos) {
-    long latest = lastTickNanos + TICK_NANOS;
+  private long nextDueNanos(long lastTickNanos, long intervalNanos) {
+    long latest = lastTickNanos + intervalNanos;
     if (tickSchedule == null) {
       return latest;
     }

@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
  */
 final class RaftWiring {
   /**
-   * Limits the log that a restart replays after the snapshot. Replaying this many bytes takes one
-   * or two seconds.
+   * Limits the log that a restart replays after the snapshot. Replaying this many bytes takes a JVM
+   * that has just started about half a second.
    */
-  private static final long MAX_REPLAY_BYTES = 4 << 20;
+  private static final long MAX_REPLAY_BYTES = 1 << 20;
 
   private RaftWiring() {}
 

@@ -76,7 +76,13 @@ public final class DiskSpaceGuard implements AutoCloseable {
 
   /** Creates a guard for the file system that contains the directory. */
   public static DiskSpaceGuard of(Path directory, Bounds bounds) {
-    return new DiskSpaceGuard(() -> Files.getFileStore(directory).getUsableSpace(), bounds);
+    return new DiskSpaceGuard(() -> usableBytes(directory), bounds);
+  }
+
+  /** A file store reports errors instead of 0, but looking it up parses the whole mount table. */
+  private static long usableBytes(Path directory) throws IOException {
+    long bytes = directory.toFile().getUsableSpace();
+    return bytes > 0 ? bytes : Files.getFileStore(directory).getUsableSpace();
   }
 
   /**

@@ -12,12 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Caches whether this coordinator is ready to serve requests. Readiness is checked several times
- * per second in the background, so callers never wait, however often they poll. Thread-safe.
+ * Caches whether this coordinator is ready to serve requests. Readiness is checked twice per second
+ * in the background, so callers never wait, however often they poll. Thread-safe.
  */
 public final class ReadinessMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReadinessMonitor.class);
-  private static final long CHECK_INTERVAL_MILLIS = 200;
+  private static final long CHECK_INTERVAL_MILLIS = 500;
   private static final Optional<String> NOT_SERVING =
       Optional.of("the coordinator is starting or stopping");
 

@@ -1,6 +1,7 @@
 package io.baton.coordinator.raft;
 
 import io.baton.coordinator.raft.RaftConfig.Elections;
+import io.baton.coordinator.raft.tuning.RatisFields;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.server.DivisionInfo;

@@ -16,6 +16,7 @@ import org.apache.ratis.protocol.RaftPeer;
 public final class PeerPoller implements AutoCloseable {
   private static final long POLL_INTERVAL_SECONDS = 2;
 
+  private final PeerPollPolicy policy = new PeerPollPolicy();
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-revisions"));
 
@@ -36,9 +37,9 @@ public final class PeerPoller implements AutoCloseable {
             TimeUnit.SECONDS);
   }
 
-  private static void poll(
-      RatisLog log, PeerClients peers, AutomaticRejoin rejoin, Listener listener) {
-    if (!log.division().getInfo().isLeader()) {
+  private void poll(RatisLog log, PeerClients peers, AutomaticRejoin rejoin, Listener listener) {
+    if (!log.division().getInfo().isLeader()
+        || !policy.shouldPoll(log.status(), log.division().getRaftConf().getLogEntryIndex())) {
       return;
     }
     Map<VoterId, Description> responses = new HashMap<>();
@@ -54,6 +55,7 @@ public final class PeerPoller implements AutoCloseable {
       listener.onPeerRevision(
           response.getCoordinator(), response.getClusterId(), response.getRevision());
     }
+    policy.onPolled(responses.size() == log.voters().size() - 1);
     rejoin.onPoll(responses);
   }
 

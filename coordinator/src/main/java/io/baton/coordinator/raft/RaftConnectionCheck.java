@@ -1,5 +1,6 @@
 package io.baton.coordinator.raft;
 
+import io.baton.coordinator.raft.tuning.RatisFields;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

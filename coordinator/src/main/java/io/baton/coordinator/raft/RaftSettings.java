@@ -76,6 +76,8 @@ final class RaftSettings {
     Log.setSegmentCacheNumMax(p, 2);
     Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf(2L * segment));
     Log.setPreallocatedSize(p, SizeInBytes.valueOf(Math.min(segment / 2, 4 << 20)));
+    // The buffer is always resident, and only has to hold the largest entry with its framing.
+    Log.setWriteBufferSize(p, SizeInBytes.valueOf(Log.Appender.bufferByteLimit(p).getSize() + 8));
     // Baton already batches commands into rounds, so waiting for more entries only adds latency.
     Log.Appender.setWaitTimeMin(p, millis(0));
     // Ratis pitfall 19: retry an unreachable follower every 250 ms instead of every 5 s.
@@ -84,7 +86,7 @@ final class RaftSettings {
     // it returns.
     Log.setPurgeUptoSnapshotIndex(p, true);
     Log.setPurgePreservationLogNum(p, config.retention().keptEntries());
-    Log.setPurgeGap(p, (int) Math.min(1_024, config.retention().snapshotEntries()));
+    Log.setPurgeGap(p, (int) Math.min(128, config.retention().snapshotEntries()));
   }
 
   private static void configureSnapshots(RaftProperties p) {

@@ -1,6 +1,7 @@
 package io.baton.coordinator.raft;
 
 import io.baton.coordinator.disk.DataDirectory;
+import io.baton.coordinator.raft.tuning.StickySignal;
 import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.service.LogListener;
 import io.baton.coordinator.service.LogStatus;
@@ -213,6 +214,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
       throw toBindException(e);
     }
     commitIndexFile.restore(division);
+    StickySignal.installInUpdater(division);
     proposer.start();
     monitor.start();
     removalDetector.start();

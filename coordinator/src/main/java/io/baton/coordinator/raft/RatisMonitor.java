@@ -5,6 +5,7 @@ import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.service.LogListener;
 import java.io.IOException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -39,17 +40,18 @@ final class RatisMonitor implements AutoCloseable {
   private final Executor core;
   private final FaultHandler faults;
   private final CoreThreadWatchdog coreWatchdog;
-  private final VoteFile voteFile;
   private final CommitIndexFile commitIndexFile;
-  private final SnapshotScheduler snapshotScheduler;
+  private final ChangeDrivenTask voteCopy;
+  private final ChangeDrivenTask commitIndexWrite;
+  private final ChangeDrivenTask snapshotCheck;
   private final PeerReconnector reconnector;
   private final AdaptiveTimeouts timeouts;
   private final ScheduledExecutorService monitorExecutor =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-watch"));
-  private final ScheduledExecutorService fileExecutor =
-      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-files"));
-  private final ScheduledExecutorService snapshotExecutor =
-      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-snapshots"));
+  private final ExecutorService fileExecutor =
+      Executors.newSingleThreadExecutor(DaemonThreads.named("raft-files"));
+  private final ExecutorService snapshotExecutor =
+      Executors.newSingleThreadExecutor(DaemonThreads.named("raft-snapshots"));
   private boolean leaderKnown;
   private long lastCheckNanos;
   private long checkedConfiguration = Long.MIN_VALUE;
@@ -81,42 +83,38 @@ final class RatisMonitor implements AutoCloseable {
             work,
             () -> timeouts.current().maxMillis() / TICK_MILLIS,
             () -> onCoreThreadStuck(log));
-    this.voteFile = new VoteFile(config, marker);
     this.commitIndexFile = commitIndexFile;
-    this.snapshotScheduler = snapshotScheduler;
+    this.voteCopy =
+        new ChangeDrivenTask(fileExecutor, haltOnFailure(new VoteFile(config, marker)::copy));
+    this.commitIndexWrite =
+        new ChangeDrivenTask(fileExecutor, haltOnFailure(() -> commitIndexFile.write(division)));
+    this.snapshotCheck =
+        new ChangeDrivenTask(snapshotExecutor, haltOnFailure(snapshotScheduler::tick));
   }
 
   void start() {
     lastTickNanos = System.nanoTime();
-    runPeriodically(monitorExecutor, this::checkRatis);
-    runPeriodically(fileExecutor, this::updateFiles);
-    runPeriodically(snapshotExecutor, snapshotScheduler::tick);
+    var unused =
+        monitorExecutor.scheduleWithFixedDelay(
+            haltOnFailure(this::checkRatis), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private interface PeriodicTask {
+  private interface MonitoringTask {
     void run() throws IOException;
   }
 
-  private void runPeriodically(ScheduledExecutorService thread, PeriodicTask task) {
-    var unused =
-        thread.scheduleWithFixedDelay(
-            () -> {
-              try {
-                task.run();
-              } catch (Throwable e) {
-                if (!thread.isShutdown()) {
-                  throw faults.fatal("raft: a monitoring task failed", e);
-                }
-              }
-            },
-            TICK_MILLIS,
-            TICK_MILLIS,
-            TimeUnit.MILLISECONDS);
-  }
-
-  private void updateFiles() throws IOException {
-    voteFile.copy();
-    commitIndexFile.write(division);
+  private Runnable haltOnFailure(MonitoringTask task) {
+    return () -> {
+      try {
+        if (!monitorExecutor.isShutdown()) {
+          task.run();
+        }
+      } catch (Throwable e) {
+        if (!monitorExecutor.isShutdown()) {
+          throw faults.fatal("raft: a monitoring task failed", e);
+        }
+      }
+    };
   }
 
   private void checkRatis() {
@@ -128,6 +126,9 @@ final class RatisMonitor implements AutoCloseable {
     checkLeader();
     checkConnections(now);
     coreWatchdog.tick();
+    voteCopy.tick(division.getInfo().getCurrentTerm());
+    commitIndexWrite.tick(division.getRaftLog().getLastCommittedIndex());
+    snapshotCheck.tick(division.getInfo().getLastAppliedIndex());
   }
 
   private void onCoreThreadStuck(RatisLog log) {

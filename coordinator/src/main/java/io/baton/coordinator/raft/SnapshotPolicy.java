@@ -13,6 +13,9 @@ import java.util.concurrent.TimeUnit;
 final class SnapshotPolicy {
   private static final long RETRY_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  /** Ratis reads the whole log at startup, including the part that a snapshot covers. */
+  static final long MAX_KEPT_BYTES = 16 << 20;
+
   private final RaftConfig.Retention retention;
   private final int rank;
   private final int coordinators;
@@ -58,6 +61,20 @@ final class SnapshotPolicy {
    */
   void recordFailure(long nowNanos) {
     notBeforeNanos = nowNanos + RETRY_DELAY_NANOS;
+  }
+
+  /**
+   * Returns how many entries to keep before a snapshot. The default is lowered if the recent
+   * entries are large. Any other configured number is used as it is.
+   *
+   * @param recentEntries the number of entries since the previous snapshot
+   */
+  long keptEntries(long recentEntries, long appliedBytes) {
+    long recentBytes = appliedBytes - Math.max(0, bytesAtLastSnapshot);
+    long configured = retention.keptEntries();
+    return configured != RaftConfig.Retention.DEFAULT.keptEntries() || recentBytes == 0
+        ? configured
+        : Math.min(configured, recentEntries * MAX_KEPT_BYTES / recentBytes);
   }
 
   void recordSnapshot(long appliedBytes, long nowNanos) {

@@ -1,5 +1,6 @@
 package io.baton.coordinator.raft;
 
+import io.baton.coordinator.raft.tuning.RatisFields;
 import io.baton.coordinator.service.SnapshotStore;
 import io.baton.coordinator.service.SnapshotStore.Position;
 import java.util.function.LongSupplier;
@@ -49,6 +50,10 @@ final class SnapshotScheduler {
       return;
     }
     if (taker.take().isPresent()) {
+      RatisFields.set(
+          log.division().getRaftLog(),
+          "purgePreservation",
+          policy.keptEntries(applied - newest, bytes));
       policy.recordSnapshot(bytes, System.nanoTime());
     } else {
       policy.recordFailure(System.nanoTime());

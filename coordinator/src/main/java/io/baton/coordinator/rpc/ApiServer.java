@@ -97,6 +97,8 @@ public final class ApiServer implements AutoCloseable {
             .directExecutor()
             .intercept(new StatusTruncator())
             .callExecutor(new ExecutorSelector(threads))
+            // A fixed window turns off bandwidth estimation, which sends a ping for most requests.
+            .flowControlWindow(NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
             .maxInboundMessageSize(MAX_MESSAGE_BYTES)
             .handshakeTimeout(5, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true)

@@ -37,6 +37,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   private final LockHoldTimes lockHoldTimes;
   private final RoundBatcher rounds;
   private final PendingTakeovers takeovers = new PendingTakeovers(renewalTimes);
+  private final ExpiryScanner expiryScanner;
   private final LeaderTasks leaderTasks;
   private final GroupViewPublisher views = new GroupViewPublisher();
   private final AgentStreamRegistry streams;
@@ -90,10 +91,11 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             settings.rounds(),
             () -> state.cluster().featureLevel());
     this.journalPublisher = new JournalPublisher(ports.log(), ports.journal());
+    this.expiryScanner = new ExpiryScanner(timing, renewalTimes, () -> shortestTtl.millis());
     this.leaderTasks =
         new LeaderTasks(
             settings,
-            new ExpiryScanner(timing, renewalTimes, () -> shortestTtl.millis()),
+            expiryScanner,
             new HistoryRetentionScanner(ports.wallMillis()),
             lockHoldTimes,
             (command, reply) -> rounds.submit(CommandRequest.of(command), reply),
@@ -112,8 +114,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   // ------------------------------------------------------------------ time
 
   /**
-   * Runs all time-driven work. Must be called every few milliseconds, and no later than {@link
-   * #nextTickNanos}.
+   * Runs all time-driven work. Must be called about ten times per second, and at {@link
+   * #nextDeadlineNanos}.
    */
   public void tick() {
     long now = ports.ticker().nanos();
@@ -124,7 +126,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       streams.sendViews(now);
       runLeaderStep(now);
       if (!state.sessions().isEmpty() || renewalTimes.hasPendingTtlReduction()) {
-        rounds.proposeIfIdle(now, LeaseClock.TICK_NANOS);
+        rounds.proposeIfIdle(now, LeaseTiming.idleRoundNanos(shortestTtl.millis()));
       }
     }
     watches.pump(state, now);
@@ -132,17 +134,24 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
 
   /** Returns the ticker time by which {@link #tick} must next be called. */
   public long nextTickNanos() {
-    long now = ports.ticker().nanos();
-    long idle = now + LeaseClock.TICK_NANOS;
-    return isLeader() ? Math.min(idle, rounds.nextProposeNanos(now, batchDelayNanos())) : idle;
+    return Math.min(ports.ticker().nanos() + LeaseClock.TICK_NANOS, nextDeadlineNanos());
+  }
+
+  /**
+   * Returns the ticker time at which a round is due or a session may expire, or {@code
+   * Long.MAX_VALUE} if nothing needs a tick between the regular ones.
+   */
+  public long nextDeadlineNanos() {
+    if (!isLeader()) {
+      return Long.MAX_VALUE;
+    }
+    return Math.min(
+        rounds.nextProposeNanos(ports.ticker().nanos()),
+        clock.tickerTimeAfter(expiryScanner.earliestExpiryNanos()));
   }
 
   private long advanceLeaseClock(long now) {
     return clock.advance(now, rounds.oldestUnappliedNanos(now) > LeaseClock.STALL_NANOS);
-  }
-
-  private long batchDelayNanos() {
-    return LeaseTiming.batchDelayNanos(shortestTtl.millis());
   }
 
   /**
@@ -157,7 +166,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       leaderTasks.run(state, now, clock.nanos(), readyLeaseNanos, ports.wallMillis().getAsLong());
     }
     takeovers.tick(state, clock.nanos(), readyLeaseNanos);
-    rounds.propose(now, batchDelayNanos());
+    rounds.propose(now);
   }
 
   /**
@@ -257,12 +266,12 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             state.cluster().compactedRevision());
     renewalTimes.observe(result, state, lease);
     lockHoldTimes.observe(result.touched(), lease);
-    journalPublisher.applied(term, index, result.events());
     if (!result.events().isEmpty()) {
       shortestTtl.changed(state, result.touched());
       watches.add(result.events());
     }
     sendResults(result, now);
+    journalPublisher.applied(term, index, result.events());
     if (isLeader()) {
       leaderTasks.observe(result);
       runLeaderStep(now);
@@ -449,7 +458,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   }
 
   private void proposeNow() {
-    rounds.propose(ports.ticker().nanos(), batchDelayNanos());
+    rounds.propose(ports.ticker().nanos());
   }
 
   @Override
@@ -525,7 +534,11 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
 
     @Override
     public void renew(Renewal renewal) {
-      rounds.renew(renewal, ports.ticker().nanos());
+      long delay =
+          Math.max(
+              LeaseTiming.batchDelayNanos(shortestTtl.millis()),
+              LeaseTiming.standbyBatchDelayNanos(state, renewal.session()));
+      rounds.renew(renewal, ports.ticker().nanos() + delay);
     }
 
     @Override

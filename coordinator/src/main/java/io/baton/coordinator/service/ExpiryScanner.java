@@ -55,6 +55,14 @@ final class ExpiryScanner {
     return due;
   }
 
+  /** Returns a lease time before which no session expires, or 0 if there is no session. */
+  long earliestExpiryNanos() {
+    Iterator<RenewalTimes.LastRenewal> oldest = renewalTimes.oldestRenewalsFirst();
+    return oldest.hasNext()
+        ? oldest.next().atNanos + timing.expiryNanos(shortestTtlMillis.getAsLong())
+        : 0;
+  }
+
   private void addElapsedDelays(ClusterState state, long leaseNanos, List<Command> due) {
     for (PendingDelay wait : state.pendingDelays()) {
       if (leaseNanos - renewalTimes.delayStartNanos(wait, leaseNanos) > wait.millis() * 1_000_000) {

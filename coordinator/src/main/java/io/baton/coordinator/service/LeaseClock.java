@@ -19,6 +19,7 @@ final class LeaseClock {
 
   private long leaseNanos;
   private long lastNanos;
+  private boolean paused;
 
   LeaseClock(long nowNanos) {
     lastNanos = nowNanos;
@@ -33,6 +34,7 @@ final class LeaseClock {
   long advance(long nowNanos, boolean stalled) {
     long elapsed = Math.max(0, nowNanos - lastNanos);
     lastNanos += elapsed;
+    paused = stalled;
     if (!stalled) {
       leaseNanos += Math.min(elapsed, 2 * TICK_NANOS);
     }
@@ -42,5 +44,15 @@ final class LeaseClock {
   /** Returns the lease time as of the last call to {@link #advance}. */
   long nanos() {
     return leaseNanos;
+  }
+
+  /**
+   * Returns a ticker time just after the clock will have passed the given lease time, or {@code
+   * Long.MAX_VALUE} if it has passed it already or is paused.
+   */
+  long tickerTimeAfter(long deadlineNanos) {
+    return paused || deadlineNanos <= leaseNanos
+        ? Long.MAX_VALUE
+        : lastNanos + (deadlineNanos - leaseNanos) + TimeUnit.MILLISECONDS.toNanos(1);
   }
 }

@@ -1,6 +1,7 @@
 package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.concurrent.TimeUnit;
@@ -9,6 +10,8 @@ import java.util.concurrent.TimeUnit;
 final class LeaseTiming {
   private static final long MAX_KEEPALIVE_MILLIS = 2_000;
   private static final long GRACE_SLACK_MILLIS = 500;
+  private static final long MAX_STANDBY_DELAY_MILLIS = 400;
+  private static final long MAX_IDLE_ROUND_MILLIS = 1_250;
   private static final int SESSIONS_WITHOUT_WINDOW = 100;
   private static final long WINDOW_MILLIS_PER_SESSION = 8;
   private static final long MAX_WINDOW_MILLIS = 8_000;
@@ -60,10 +63,34 @@ final class LeaseTiming {
 
   /**
    * Returns how long renewals may wait to be batched if nothing else is queued (protocol rule 1).
-   * The delay is at most one tick, after which a round is proposed anyway (protocol rule 3).
    */
   static long batchDelayNanos(long ttlMillis) {
     return Math.min(TimeUnit.MILLISECONDS.toNanos(ttlMillis / 25), LeaseClock.TICK_NANOS);
+  }
+
+  /**
+   * Returns how long the renewal of a standby may wait to be batched, or 0 for any other session. A
+   * standby has no deadline to meet, and the round that grants it a lease carries the waiting
+   * renewals too. A third of a keepalive interval is too short to make either side suspect a fault.
+   */
+  static long standbyBatchDelayNanos(ClusterState state, long sessionId) {
+    Session session = state.session(sessionId);
+    if (session == null || !session.holdsNothing() || session.memberships().isEmpty()) {
+      return 0;
+    }
+    long delay = TimeUnit.MILLISECONDS.toNanos(MAX_STANDBY_DELAY_MILLIS);
+    for (String group : session.memberships().keySet()) {
+      delay = Math.min(delay, keepaliveNanos(state.requireGroup(group).info().spec()) / 3);
+    }
+    return delay;
+  }
+
+  /**
+   * Returns the time without a round after which the leader proposes an empty one (protocol rule
+   * 3). The renewals of a holder test the log just as well, and by default come more often.
+   */
+  static long idleRoundNanos(long ttlMillis) {
+    return TimeUnit.MILLISECONDS.toNanos(Math.min(ttlMillis / 4, MAX_IDLE_ROUND_MILLIS));
   }
 
   /**

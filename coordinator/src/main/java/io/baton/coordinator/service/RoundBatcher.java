@@ -40,7 +40,7 @@ final class RoundBatcher {
   private final List<Waiting> requests = new ArrayList<>();
   private final List<WaitingRead> reads = new ArrayList<>();
   private final PendingProgress progress = new PendingProgress();
-  private long renewalsSinceNanos;
+  private long renewalsDueNanos;
   private long lastProposedNanos;
   private long sequence;
   private long failingSinceNanos = NEVER;
@@ -94,24 +94,20 @@ final class RoundBatcher {
   /**
    * Adds a renewal to the next round. It replaces a queued renewal of the same session, but keeps
    * any progress that only the earlier renewal reported.
+   *
+   * @param dueNanos the time until which the renewal may wait if nothing else is queued
    */
-  void renew(Renewal renewal, long nowNanos) {
-    if (renewals.isEmpty()) {
-      renewalsSinceNanos = nowNanos;
-    }
+  void renew(Renewal renewal, long dueNanos) {
+    renewalsDueNanos = renewals.isEmpty() ? dueNanos : Math.min(renewalsDueNanos, dueNanos);
     renewals.merge(
         renewal.session(),
         renewal,
         (before, after) -> PendingProgress.merge(before.progress(), after));
   }
 
-  /**
-   * Proposes the queued work, as far as the in-flight limit allows.
-   *
-   * @param batchDelayNanos how long renewals may wait if nothing else is queued
-   */
-  void propose(long nowNanos, long batchDelayNanos) {
-    while (earliestNanos(nowNanos) <= nowNanos && hasWorkDue(nowNanos, batchDelayNanos)) {
+  /** Proposes the queued work, as far as the in-flight limit allows. */
+  void propose(long nowNanos) {
+    while (earliestNanos(nowNanos) <= nowNanos && hasWorkDue(nowNanos)) {
       proposeOne(nowNanos);
     }
   }
@@ -140,10 +136,15 @@ final class RoundBatcher {
     }
   }
 
-  private boolean hasWorkDue(long nowNanos, long batchDelayNanos) {
-    return !requests.isEmpty()
-        || !reads.isEmpty()
-        || (!renewals.isEmpty() && nowNanos - renewalsSinceNanos >= batchDelayNanos);
+  private boolean hasWorkDue(long nowNanos) {
+    return isUrgent() || (!renewals.isEmpty() && nowNanos - renewalsDueNanos >= 0);
+  }
+
+  /**
+   * Returns whether a request is waiting, or as many renewals as are certain to fit into one round.
+   */
+  private boolean isUrgent() {
+    return !requests.isEmpty() || !reads.isEmpty() || renewals.size() >= MAX_OPERATIONS / 2;
   }
 
   private void proposeOne(long nowNanos) {
@@ -310,12 +311,12 @@ final class RoundBatcher {
    * Returns when {@link #propose} should next be called. Returns {@code NEVER} if nothing is
    * queued, or if a round in flight must be applied first.
    */
-  long nextProposeNanos(long nowNanos, long batchDelayNanos) {
+  long nextProposeNanos(long nowNanos) {
     long earliest = earliestNanos(nowNanos);
-    boolean urgent = !requests.isEmpty() || !reads.isEmpty();
+    boolean urgent = isUrgent();
     if (earliest == NEVER || (renewals.isEmpty() && !urgent)) {
       return NEVER;
     }
-    return urgent ? earliest : Math.max(earliest, renewalsSinceNanos + batchDelayNanos);
+    return urgent ? earliest : Math.max(earliest, renewalsDueNanos);
   }
 }

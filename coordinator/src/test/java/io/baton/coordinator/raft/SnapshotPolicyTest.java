@@ -42,6 +42,19 @@ class SnapshotPolicyTest {
   }
 
   @Test
+  void keepsFewerEntriesIfTheyAreLargeUnlessTheNumberIsConfigured() {
+    SnapshotPolicy byDefault = new SnapshotPolicy(config("n2", RaftConfig.Retention.DEFAULT), 0);
+    SnapshotPolicy configured =
+        new SnapshotPolicy(
+            config("n2", new RaftConfig.Retention(NEVER, Duration.ofNanos(NEVER), 300, 5_000, 1)),
+            0);
+
+    assertThat(byDefault.keptEntries(10_000, 1 << 20)).isEqualTo(20_000);
+    assertThat(byDefault.keptEntries(50, 1 << 20)).isEqualTo(800);
+    assertThat(configured.keptEntries(50, 1 << 20)).isEqualTo(5_000);
+  }
+
+  @Test
   void waitsUntilTheLogIsAsLargeAsTheState() {
     SnapshotPolicy policy =
         new SnapshotPolicy(

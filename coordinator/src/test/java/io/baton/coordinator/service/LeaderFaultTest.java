@@ -33,11 +33,12 @@ final class LeaderFaultTest {
 
   @Test
   void rule10_aLeaderThatCannotCommitOrReachAMajorityStepsDown() {
-    cluster.agent("x");
+    Agent holder = cluster.member("x");
     first.log.setLeaderStatus(9, peer("b", 9, 5_000), peer("c", 9, 5_000));
     cluster.run(1_000);
     assertThat(first.log.stepDowns).as("step-downs while rounds still commit").isEmpty();
     cluster.quorum = false;
+    holder.keepAlive();
     cluster.run(600);
     assertThat(first.log.stepDowns).isEmpty();
     cluster.run(120);
@@ -46,7 +47,7 @@ final class LeaderFaultTest {
 
   @Test
   void rule10_aLeaderStepsDownIfOnlyItsOwnDiskStalls() {
-    cluster.agent("x");
+    cluster.member("x").keepAlive();
     first.log.setLeaderStatus(9, peer("b", 12, 0), peer("c", 12, 0));
     cluster.quorum = false;
     cluster.run(720);
@@ -54,6 +55,15 @@ final class LeaderFaultTest {
     assertThat(first.lines)
         .as("the Raft log reports the reason, so the core does not repeat it")
         .noneMatch(line -> line.contains(first.log.stepDowns.get(0)));
+  }
+
+  @Test
+  void rule10_aLeaderThatReceivesNoRenewalsDetectsAStallByAnEmptyRound() {
+    cluster.member("x");
+    first.log.setLeaderStatus(9, peer("b", 12, 0), peer("c", 12, 0));
+    cluster.quorum = false;
+    cluster.run(1_250 + 620);
+    assertThat(first.log.stepDowns).hasSize(1);
   }
 
   @Test

@@ -33,15 +33,15 @@ final class LeaderTasksTest {
   // ------------------------------------------------------------------ idle rounds (rule 3)
 
   @Test
-  void rule3_whileASessionExistsEveryTickHasARound() {
+  void rule3_whileASessionExistsEveryQuarterOfTheTtlHasARound() {
     Agent agent = cluster.agent("x");
     int before = first.log.proposed.size();
-    cluster.run(1_000);
-    assertThat(first.log.proposed.size() - before).isBetween(9, 11);
+    cluster.run(4_000);
+    assertThat(first.log.proposed.size() - before).isEqualTo(3);
     agent.connection.received(new FromAgent.Close());
     cluster.commit();
     before = first.log.proposed.size();
-    cluster.run(1_000);
+    cluster.run(4_000);
     assertThat(first.log.proposed).as("no rounds without a session").hasSize(before);
   }
 
@@ -50,13 +50,13 @@ final class LeaderTasksTest {
     cluster.setTtl(2_000);
     int before = first.log.proposed.size();
     cluster.run(1_000);
-    assertThat(first.log.proposed.size() - before).isBetween(9, 11);
+    assertThat(first.log.proposed.size() - before).isEqualTo(2);
   }
 
   @Test
   void rule3_aFollowerProposesNothing() {
     cluster.agent("x");
-    cluster.run(1_000);
+    cluster.run(4_000);
     assertThat(second.log.proposed).isEmpty();
   }
 

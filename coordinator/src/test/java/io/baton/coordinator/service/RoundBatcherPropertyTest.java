@@ -77,8 +77,8 @@ final class RoundBatcherPropertyTest {
       switch (step) {
         case COMMAND -> command();
         case READ -> read();
-        case RENEWAL -> rounds.renew(new Renewal(now % 3, now), now);
-        case PROPOSE -> rounds.propose(now, BATCH_DELAY_NANOS);
+        case RENEWAL -> rounds.renew(new Renewal(now % 3, now), now + BATCH_DELAY_NANOS);
+        case PROPOSE -> rounds.propose(now);
         case IDLE -> rounds.proposeIfIdle(now, 3);
         case COMMIT -> commit();
         case FAIL -> fail();

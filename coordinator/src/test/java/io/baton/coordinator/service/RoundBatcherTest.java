@@ -53,8 +53,12 @@ final class RoundBatcherTest {
     return reply;
   }
 
+  private void renew(Renewal renewal, long nowNanos) {
+    rounds.renew(renewal, nowNanos + BATCH_DELAY);
+  }
+
   private void propose(long nowNanos) {
-    rounds.propose(nowNanos, BATCH_DELAY);
+    rounds.propose(nowNanos);
   }
 
   /** Commits and applies the oldest uncommitted round, and completes its requests. */
@@ -86,18 +90,18 @@ final class RoundBatcherTest {
 
   @Test
   void rule1_renewalsAloneWaitForExactlyTheBatchDelay() {
-    rounds.renew(new Renewal(1, 1), 0);
-    rounds.renew(new Renewal(2, 1), BATCH_DELAY / 2);
+    renew(new Renewal(1, 1), 0);
+    renew(new Renewal(2, 1), BATCH_DELAY / 2);
     propose(BATCH_DELAY - 1);
     assertThat(log.proposed).isEmpty();
-    assertThat(rounds.nextProposeNanos(0, BATCH_DELAY)).isEqualTo(BATCH_DELAY);
+    assertThat(rounds.nextProposeNanos(0)).isEqualTo(BATCH_DELAY);
     propose(BATCH_DELAY);
     assertThat(log.lastProposed().renewals()).containsExactly(new Renewal(1, 1), new Renewal(2, 1));
   }
 
   @Test
   void rule1_pendingRenewalsAreProposedWithTheNextCommand() {
-    rounds.renew(new Renewal(1, 9), 0);
+    renew(new Renewal(1, 9), 0);
     submit();
     propose(1);
     assertThat(log.lastProposed().renewals()).containsExactly(new Renewal(1, 9));
@@ -106,8 +110,8 @@ final class RoundBatcherTest {
 
   @Test
   void rule1_aSessionsNewerKeepaliveReplacesItsPendingOne() {
-    rounds.renew(new Renewal(1, 1), 0);
-    rounds.renew(new Renewal(1, 2), 1);
+    renew(new Renewal(1, 1), 0);
+    renew(new Renewal(1, 2), 1);
     propose(BATCH_DELAY);
     assertThat(log.lastProposed().renewals()).containsExactly(new Renewal(1, 2));
   }
@@ -133,14 +137,14 @@ final class RoundBatcherTest {
     submit();
     propose(124);
     assertThat(log.proposed).as("the last round was proposed too recently").hasSize(1);
-    assertThat(rounds.nextProposeNanos(124, BATCH_DELAY)).isEqualTo(125);
+    assertThat(rounds.nextProposeNanos(124)).isEqualTo(125);
 
     propose(125);
     submit();
     propose(1_000);
 
     assertThat(log.proposed).as("at most two rounds are in flight").hasSize(2);
-    assertThat(rounds.nextProposeNanos(1_000, BATCH_DELAY)).isEqualTo(NEVER);
+    assertThat(rounds.nextProposeNanos(1_000)).isEqualTo(NEVER);
     applyOne();
     propose(1_001);
     assertThat(log.proposed).hasSize(3);
@@ -184,7 +188,7 @@ final class RoundBatcherTest {
   @Test
   void rule1_reportedProgressCountsTowardsThe256Kilobytes() {
     for (int session = 0; session < 100; session++) {
-      rounds.renew(new Renewal(session, 1, progressOf(200)), 0);
+      renew(new Renewal(session, 1, progressOf(200)), 0);
     }
     submit();
     propose(BATCH_DELAY);
@@ -208,35 +212,35 @@ final class RoundBatcherTest {
 
   @Test
   void progressFromAFailedRoundIsProposedWithTheNextRenewal() {
-    rounds.renew(new Renewal(1, 1, Map.of("g", at(100), "h", at(7))), 0);
+    renew(new Renewal(1, 1, Map.of("g", at(100), "h", at(7))), 0);
     propose(BATCH_DELAY);
     rounds.failed(log.waiting.remove().id(), HINT);
-    assertThat(rounds.nextProposeNanos(0, BATCH_DELAY))
+    assertThat(rounds.nextProposeNanos(0))
         .as("a failed renewal is not proposed again")
         .isEqualTo(NEVER);
 
-    rounds.renew(new Renewal(1, 2, Map.of("g", at(200))), BATCH_DELAY);
+    renew(new Renewal(1, 2, Map.of("g", at(200))), BATCH_DELAY);
     propose(2 * BATCH_DELAY);
 
     assertThat(log.lastProposed().renewals())
         .containsExactly(new Renewal(1, 2, Map.of("g", at(200), "h", at(7))));
     applyOne();
-    rounds.renew(new Renewal(1, 3), 2 * BATCH_DELAY);
+    renew(new Renewal(1, 3), 2 * BATCH_DELAY);
     propose(3 * BATCH_DELAY);
     assertThat(log.lastProposed().renewals()).containsExactly(new Renewal(1, 3));
   }
 
   @Test
   void progressFromAFailedRoundIsDroppedIfNewerProgressWasApplied() {
-    rounds.renew(new Renewal(1, 1, Map.of("g", at(100))), 0);
+    renew(new Renewal(1, 1, Map.of("g", at(100))), 0);
     propose(BATCH_DELAY);
-    rounds.renew(new Renewal(1, 2, Map.of("g", at(200))), BATCH_DELAY);
+    renew(new Renewal(1, 2, Map.of("g", at(200))), BATCH_DELAY);
     propose(2 * BATCH_DELAY);
     Round older = log.waiting.remove();
     applyOne();
     rounds.failed(older.id(), HINT);
 
-    rounds.renew(new Renewal(1, 3), 2 * BATCH_DELAY);
+    renew(new Renewal(1, 3), 2 * BATCH_DELAY);
     propose(3 * BATCH_DELAY);
 
     assertThat(log.lastProposed().renewals()).containsExactly(new Renewal(1, 3));
@@ -259,7 +263,7 @@ final class RoundBatcherTest {
 
   @Test
   void rule1_renewalsAreNotStarvedByCommands() {
-    rounds.renew(new Renewal(1, 1), 0);
+    renew(new Renewal(1, 1), 0);
     for (int i = 0; i < 2 * MAX_IN_FLIGHT * RoundBatcher.MAX_OPERATIONS; i++) {
       submit();
     }
@@ -271,7 +275,7 @@ final class RoundBatcherTest {
   @Test
   void rule1_commandsAreNotStarvedByRenewals() {
     for (int i = 0; i < 5_000; i++) {
-      rounds.renew(new Renewal(i, 1), 0);
+      renew(new Renewal(i, 1), 0);
     }
     submit();
     propose(0);
@@ -286,7 +290,7 @@ final class RoundBatcherTest {
   @Test
   void rule1_renewalsThatDidNotFitSkipTheBatchDelay() {
     for (int i = 0; i < RoundBatcher.MAX_OPERATIONS + 1; i++) {
-      rounds.renew(new Renewal(i, 1), 0);
+      renew(new Renewal(i, 1), 0);
     }
     propose(BATCH_DELAY);
     assertThat(log.proposed).extracting(r -> r.renewals().size()).containsExactly(500, 1);
@@ -298,8 +302,8 @@ final class RoundBatcherTest {
       submit();
       propose(0);
     }
-    rounds.renew(new Renewal(1, 1), 0);
-    assertThat(rounds.nextProposeNanos(0, BATCH_DELAY)).isEqualTo(Long.MAX_VALUE);
+    renew(new Renewal(1, 1), 0);
+    assertThat(rounds.nextProposeNanos(0)).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
@@ -429,5 +433,29 @@ final class RoundBatcherTest {
     propose(500);
     applyOne();
     assertThat(rounds.oldestUnappliedNanos(900)).isZero();
+  }
+
+  @Test
+  void theEarliestDueRenewalTakesTheOthersAlong() {
+    rounds.renew(new Renewal(1, 1), 300);
+    rounds.renew(new Renewal(2, 1), 100);
+    rounds.renew(new Renewal(3, 1), 400);
+    assertThat(rounds.nextProposeNanos(0)).isEqualTo(100);
+
+    propose(100);
+
+    assertThat(rounds.nextProposeNanos(100)).isEqualTo(NEVER);
+  }
+
+  @Test
+  void renewalsThatFillHalfARoundDoNotWait() {
+    for (int session = 1; session < RoundBatcher.MAX_OPERATIONS / 2; session++) {
+      renew(new Renewal(session, 1), 0);
+    }
+    assertThat(rounds.nextProposeNanos(0)).isEqualTo(BATCH_DELAY);
+
+    renew(new Renewal(1_000, 1), 0);
+
+    assertThat(rounds.nextProposeNanos(0)).isZero();
   }
 }

@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc.codec;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
@@ -17,6 +18,12 @@ import java.util.List;
  * form, with one char per byte.
  */
 public final class SpecCodec {
+  /** The fields that can contain unknown fields. Reading all fields by reflection is slow. */
+  private static final List<FieldDescriptor> MESSAGE_FIELDS =
+      io.baton.proto.v1.GroupSpec.getDescriptor().getFields().stream()
+          .filter(field -> field.getJavaType() == FieldDescriptor.JavaType.MESSAGE)
+          .toList();
+
   private SpecCodec() {}
 
   public static io.baton.proto.v1.GroupSpec encode(GroupSpec spec) {
@@ -108,7 +115,11 @@ public final class SpecCodec {
                 throw unsupported("field number " + number);
               }
             });
-    spec.getAllFields().values().forEach(SpecCodec::rejectNestedUnknownFields);
+    for (FieldDescriptor field : MESSAGE_FIELDS) {
+      if (field.isRepeated() || spec.hasField(field)) {
+        rejectNestedUnknownFields(spec.getField(field));
+      }
+    }
   }
 
   private static void rejectNestedUnknownFields(Object value) {

@@ -1,7 +1,5 @@
-package io.baton.coordinator.raft;
+package io.baton.coordinator.raft.tuning;
 
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
@@ -17,22 +15,28 @@ import org.jspecify.annotations.Nullable;
  * heartbeat. This appender sends the commit index with the next entries if they follow immediately,
  * and otherwise sends an early heartbeat.
  */
-final class EagerCommitAppender extends GrpcLogAppender {
+public final class EagerCommitAppender extends GrpcLogAppender {
   /**
    * The time after the last message for which the appender waits for new entries to carry the
-   * commit index.
+   * commit index. An earlier heartbeat would compete with the response to the client.
    */
-  private static final long PIGGYBACK_MILLIS = 2;
+  private static final long PIGGYBACK_MILLIS = 8;
 
   private static final long SILENT_LEARNER_MILLIS = 1_000;
 
-  private final Wakeup wakeup = new Wakeup();
+  private final StickySignal wakeup = new StickySignal(0);
+  private final PolledTimeouts timeouts = new PolledTimeouts(System::nanoTime);
+
+  /** Whether the appender will check for a new commit by itself, and so needs no signal for it. */
+  private volatile boolean checksCommitSoon;
 
   /** The highest commit index that has been sent to the follower. */
   private volatile long sentCommitIndex;
 
-  EagerCommitAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+  public EagerCommitAppender(
+      RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
     super(server, leader, follower);
+    RatisFields.set(this, "scheduler", timeouts);
   }
 
   @Override
@@ -63,8 +67,22 @@ final class EagerCommitAppender extends GrpcLogAppender {
     if (!needsCommitHeartbeat()) {
       return regular;
     }
-    long idleMillis = getFollower().getLastRpcSendTime().elapsedTimeMs();
-    return Math.min(regular, Math.max(0, PIGGYBACK_MILLIS - idleMillis));
+    return Math.min(regular, Math.max(0, remainingPiggybackMillis()));
+  }
+
+  private long remainingPiggybackMillis() {
+    return PIGGYBACK_MILLIS - getFollower().getLastRpcSendTime().elapsedTimeMs();
+  }
+
+  /** Called by the appender's thread before each wait, so at least once per heartbeat. */
+  @Override
+  public long getWaitTimeMs() {
+    timeouts.runDue();
+    long piggybackMillis = remainingPiggybackMillis();
+    // The flag is written before the commit index is read, so that no commit goes unnoticed.
+    checksCommitSoon = piggybackMillis > 0 && sentCommitIndex < getFollower().getNextIndex() - 1;
+    long regular = super.getWaitTimeMs();
+    return checksCommitSoon ? Math.min(regular, piggybackMillis) : regular;
   }
 
   /**
@@ -74,7 +92,7 @@ final class EagerCommitAppender extends GrpcLogAppender {
   @Override
   public void notifyLogAppender() {
     checkSilentLearner();
-    if (shouldSendAppendEntries() || needsCommitHeartbeat()) {
+    if (shouldSendAppendEntries() || (!checksCommitSoon && needsCommitHeartbeat())) {
       wakeup.signal();
     }
   }
@@ -94,37 +112,5 @@ final class EagerCommitAppender extends GrpcLogAppender {
   @Override
   public AwaitForSignal getEventAwaitForSignal() {
     return wakeup;
-  }
-
-  /**
-   * A signal that is remembered if it arrives just before the wait. Ratis's own implementation
-   * loses it (Ratis pitfall 31).
-   */
-  private static final class Wakeup extends AwaitForSignal {
-    private final Semaphore signals = new Semaphore(0);
-
-    Wakeup() {
-      super("appender");
-    }
-
-    @Override
-    public void signal() {
-      if (signals.availablePermits() == 0) {
-        signals.release();
-      }
-    }
-
-    @Override
-    public void await() throws InterruptedException {
-      signals.acquire();
-      int unused = signals.drainPermits();
-    }
-
-    @Override
-    public boolean await(long time, TimeUnit unit) throws InterruptedException {
-      boolean signalled = time > 0 && signals.tryAcquire(time, unit);
-      int unused = signals.drainPermits();
-      return signalled;
-    }
   }
 }

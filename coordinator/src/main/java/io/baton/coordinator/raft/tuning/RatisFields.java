@@ -1,12 +1,13 @@
-package io.baton.coordinator.raft;
+package io.baton.coordinator.raft.tuning;
 
 import java.lang.reflect.Field;
 
 /** Accesses private fields of Ratis for which it has no API. */
-final class RatisFields {
+public final class RatisFields {
   private RatisFields() {}
 
-  static <T> T get(Object owner, String name, Class<T> type) {
+  /** Reads a field that the owner declares or inherits. */
+  public static <T> T get(Object owner, String name, Class<T> type) {
     try {
       return type.cast(field(owner, name).get(owner));
     } catch (ReflectiveOperationException e) {
@@ -14,7 +15,8 @@ final class RatisFields {
     }
   }
 
-  static void set(Object owner, String name, Object value) {
+  /** Replaces the value of a field, even of a final one. */
+  public static void set(Object owner, String name, Object value) {
     try {
       field(owner, name).set(owner, value);
     } catch (ReflectiveOperationException e) {
@@ -23,9 +25,15 @@ final class RatisFields {
   }
 
   private static Field field(Object owner, String name) throws NoSuchFieldException {
-    Field field = owner.getClass().getDeclaredField(name);
-    field.setAccessible(true);
-    return field;
+    for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
+      for (Field field : type.getDeclaredFields()) {
+        if (field.getName().equals(name)) {
+          field.setAccessible(true);
+          return field;
+        }
+      }
+    }
+    throw new NoSuchFieldException(name);
   }
 
   private static IllegalStateException inaccessible(Object owner, String name, Exception cause) {
