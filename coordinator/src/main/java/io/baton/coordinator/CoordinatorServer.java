@@ -195,6 +195,8 @@ final class CoordinatorServer {
             core,
             new LocalDiagnostics(config, trust, new PeerPortProbe(raft, peers)));
     OnlineBackupSource backups = new OnlineBackupSource(config.cluster(), node, core);
+    ElectionGate requests = new ElectionGate(core, ticker);
+    log.onLeaderDown(term -> requests.holdUntil(() -> node.hasLeaderAfter(term)));
     ApiServer api =
         resources.add(
             openPort(
@@ -206,7 +208,7 @@ final class CoordinatorServer {
                         identity,
                         auth,
                         node,
-                        core,
+                        requests,
                         voterChanges,
                         backups,
                         System::currentTimeMillis,

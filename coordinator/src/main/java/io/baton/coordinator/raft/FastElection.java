@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeer;
@@ -54,6 +55,7 @@ final class FastElection implements AutoCloseable {
   private final RaftServer server;
   private final RaftServer.Division division;
   private final PeerClients peers;
+  private final LongConsumer onLeaderDown;
   private final ExecutorService peerExecutor =
       Executors.newCachedThreadPool(DaemonThreads.named("raft-witness"));
 
@@ -68,10 +70,16 @@ final class FastElection implements AutoCloseable {
           DaemonThreads.named("raft-succession"),
           new ThreadPoolExecutor.DiscardPolicy());
 
+  private long reportedTerm;
   private long lastElectionNanos = System.nanoTime() - COOL_DOWN_NANOS;
 
   FastElection(
-      RaftConfig config, RaftServer server, RaftServer.Division division, PeerClients peers) {
+      RaftConfig config,
+      RaftServer server,
+      RaftServer.Division division,
+      PeerClients peers,
+      LongConsumer onLeaderDown) {
+    this.onLeaderDown = onLeaderDown;
     this.config = config;
     this.server = server;
     this.division = division;
@@ -104,6 +112,10 @@ final class FastElection implements AutoCloseable {
     }
     if (!isDown(leader, scale(PROBE_DURATION_MILLIS))) {
       return;
+    }
+    if (term > reportedTerm) {
+      reportedTerm = term;
+      onLeaderDown.accept(term);
     }
     List<RaftPeer> voters = List.copyOf(division.getRaftConf().getCurrentPeers());
     List<LogEnd> confirmations = confirmations(leader, voters);

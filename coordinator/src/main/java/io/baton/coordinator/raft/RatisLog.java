@@ -78,6 +78,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
 
   private volatile @Nullable Running running;
   private volatile LongConsumer syncListener = nanos -> {};
+  private volatile LongConsumer leaderDownListener = term -> {};
 
   /** The components that exist between start and close. */
   private record Running(
@@ -121,6 +122,14 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
    */
   public void onSync(LongConsumer listener) {
     syncListener = listener;
+  }
+
+  /**
+   * Sets a listener for the term of a leader whose process has died. The listener must not block.
+   * Must be called before {@link #start}.
+   */
+  public void onLeaderDown(LongConsumer listener) {
+    leaderDownListener = listener;
   }
 
   /**
@@ -195,7 +204,8 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             faults);
     RemovalDetector removalDetector =
         new RemovalDetector(config, directory.marker(), peers, this::status, faults);
-    FastElection fastElection = new FastElection(config, server, division, peers);
+    FastElection fastElection =
+        new FastElection(config, server, division, peers, leaderDownListener);
     running =
         new Running(
             group,

@@ -242,6 +242,14 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     return isLeader() && !draining && !state.cluster().id().isEmpty();
   }
 
+  /** Returns whether a later term has a leader: another coordinator, or this one if it is ready. */
+  public boolean hasLeaderAfter(long term) {
+    LeaderHint hint = leadership.hint();
+    return hint.term() > term
+        && !hint.leaderId().isEmpty()
+        && (isLeader() || !hint.leaderId().equals(settings.coordinatorId()));
+  }
+
   private boolean isLeader() {
     return readyTerm != 0;
   }

@@ -75,6 +75,19 @@ final class LeaderFaultTest {
     assertThat(first.log.stepDowns).isEmpty();
   }
 
+  @Test
+  void theWinnerOfAnElectionCountsItselfAsTheLeaderOnlyWhenItIsReady() {
+    long lostTerm = cluster.term();
+    assertThat(second.node.hasLeaderAfter(lostTerm)).isFalse();
+
+    cluster.depose(second);
+    assertThat(first.node.hasLeaderAfter(lostTerm)).isTrue();
+    assertThat(second.node.hasLeaderAfter(lostTerm)).isFalse();
+
+    second.node.ready(cluster.term());
+    assertThat(second.node.hasLeaderAfter(lostTerm)).isTrue();
+  }
+
   private List<Agent> agents(int count) {
     List<Agent> agents = new ArrayList<>();
     for (int i = 0; i < count; i++) {
