@@ -29,6 +29,9 @@ public final class SessionStream {
     void closedWith(Status status);
   }
 
+  /** Messages are requested in batches, because each request wakes a network thread. */
+  private static final int REQUEST_BATCH = 8;
+
   private final long number;
   private final ClientCall<AgentMessage, CoordinatorMessage> call;
   private boolean closed;
@@ -43,7 +46,7 @@ public final class SessionStream {
         new SessionStream(
             number, channel.newCall(SessionServiceGrpc.getSessionMethod(), CallOptions.DEFAULT));
     stream.call.start(stream.new Listener(receiver), new Metadata());
-    stream.call.request(1);
+    stream.call.request(2 * REQUEST_BATCH);
     return stream;
   }
 
@@ -67,6 +70,7 @@ public final class SessionStream {
 
   private final class Listener extends ClientCall.Listener<CoordinatorMessage> {
     private final Receiver receiver;
+    private long received;
 
     Listener(Receiver receiver) {
       this.receiver = receiver;
@@ -78,7 +82,9 @@ public final class SessionStream {
       if (inbound != null) {
         receiver.received(number, inbound);
       }
-      call.request(1);
+      if (++received % REQUEST_BATCH == 0) {
+        call.request(REQUEST_BATCH);
+      }
     }
 
     @Override
