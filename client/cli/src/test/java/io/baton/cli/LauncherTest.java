@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class LauncherTest {
   private static final String SERIAL = "-XX:+UseSerialGC";
-  private static final String SMALL_YOUNG_GENERATION = "-Xmn32m";
+  private static final String SMALL_YOUNG_GENERATION = "-XX:MaxNewSize=32m";
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String JAVA =
       """
