@@ -4,6 +4,8 @@ package io.baton.jepsen.bench;
 public enum BenchmarkMetric {
   START("time to first write, empty cluster", "s", PreferredDirection.LESS),
   FAILOVER("failover after kill -9, minimum TTL", "s", PreferredDirection.LESS),
+  FAILOVER_WITNESS(
+      "failover after kill -9, with a crash witness, TTL 5 s", "s", PreferredDirection.LESS),
   PAUSE_KILLED("longest write pause, leader killed", "s", PreferredDirection.LESS),
   PAUSE_FROZEN("longest write pause, leader frozen", "s", PreferredDirection.LESS),
   LOST("sessions lost in the two leader tests, of 200", "", PreferredDirection.LESS),
@@ -24,11 +26,13 @@ public enum BenchmarkMetric {
   COMMANDS_256("durable writes, 256 in flight, warm", "/s", PreferredDirection.MORE),
   READS_COLD("linearizable reads, 256 in flight, cold", "/s", PreferredDirection.MORE),
   READS("linearizable reads, 256 in flight, warm", "/s", PreferredDirection.MORE),
-  JOINS("joins, 200 members", "/s", PreferredDirection.MORE),
+  JOINS_COLD("joins, 200 members, cold", "/s", PreferredDirection.MORE),
+  JOINS("joins, 200 members, warm", "/s", PreferredDirection.MORE),
   KEEPALIVES("keepalives, 5,000 sessions with one in flight each", "/s", PreferredDirection.MORE),
   IDLE_CPU("idle CPU time per 10 s, no clients", "s", PreferredDirection.LESS),
   IDLE_CPU_200("idle CPU time per 10 s, 200 members", "s", PreferredDirection.LESS),
   IDLE_CPU_5000("idle CPU time per 10 s, 5,000 sessions", "s", PreferredDirection.LESS),
+  FRESH_MEMORY_200("memory of a fresh cluster, 200 members", "MB", PreferredDirection.LESS),
   IDLE_MEMORY("idle memory, no clients", "MB", PreferredDirection.LESS),
   IDLE_MEMORY_200("idle memory, 200 members", "MB", PreferredDirection.LESS),
   IDLE_MEMORY_5000("idle memory, 5,000 sessions", "MB", PreferredDirection.LESS),

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Runs all benchmarks against one system: the start of an empty cluster, client workloads within
@@ -25,6 +26,7 @@ public final class BenchmarkSequence {
   private static final int REPETITIONS = 10;
   private static final long PAUSE_MILLIS = 100;
   private static final int LONG_HISTORY = 1_000_000;
+  private static final int LONG_RESTARTS = 3;
 
   private final BenchmarkResults results;
   private final PeersOptions options;
@@ -69,6 +71,23 @@ public final class BenchmarkSequence {
       series.add(name, write(clients, MEDIUM_CONCURRENCY, options.warmUp()));
     }
     runWorkloads(system, false, WATCHERS);
+  }
+
+  /** Measures joins and memory on a cluster that serves nothing else. */
+  void runFresh(SystemUnderTest system) throws InterruptedException {
+    double unused = startSeconds(system);
+    long startNanos = System.nanoTime();
+    try (IdleMembers members = system.join(MEMBERS)) {
+      recordResult(BenchmarkMetric.JOINS_COLD, system.name(), joinsPerSecond(members, startNanos));
+      recordResult(
+          BenchmarkMetric.FRESH_MEMORY_200,
+          system.name(),
+          IdleBenchmark.measure(system, options.idleTime()).megabytes());
+    }
+  }
+
+  private static double joinsPerSecond(IdleMembers members, long startNanos) {
+    return MEMBERS * 1e9 / (System.nanoTime() - startNanos - members.setupNanos());
   }
 
   void run(SystemUnderTest system) throws InterruptedException {
@@ -169,7 +188,7 @@ public final class BenchmarkSequence {
     recordResult(BenchmarkMetric.IDLE_MEMORY, name, withoutClients.megabytes());
     long startNanos = System.nanoTime();
     try (IdleMembers members = system.join(MEMBERS)) {
-      recordResult(BenchmarkMetric.JOINS, name, MEMBERS / ((System.nanoTime() - startNanos) / 1e9));
+      recordResult(BenchmarkMetric.JOINS, name, joinsPerSecond(members, startNanos));
       IdleBenchmark.Usage used = IdleBenchmark.measure(system, options.idleTime());
       recordResult(BenchmarkMetric.IDLE_CPU_200, name, used.cpuSeconds());
       recordResult(BenchmarkMetric.IDLE_MEMORY_200, name, used.megabytes());
@@ -185,13 +204,24 @@ public final class BenchmarkSequence {
     recordResult(BenchmarkMetric.RESTART, name, startSeconds(system));
     // Ratis alone writes one log entry per command, so a million commands would take ten minutes.
     if (options.large() && system.hasFailover()) {
-      try (LoadClients clients = system.connect(HIGH_CONCURRENCY, TIMEOUT)) {
-        while (written < LONG_HISTORY) {
-          Latencies unused = write(clients, HIGH_CONCURRENCY, options.time());
-        }
+      for (int i = 0; i < LONG_RESTARTS; i++) {
+        restartAfterLongHistory(system);
       }
-      system.kill();
-      recordResult(BenchmarkMetric.RESTART_LONG, name, startSeconds(system));
     }
+  }
+
+  /** Always writes first, so that each restart finds another amount of log after the snapshot. */
+  private void restartAfterLongHistory(SystemUnderTest system) throws InterruptedException {
+    Await.until(
+        "all nodes to serve",
+        START_TIMEOUT,
+        () -> IntStream.range(0, ServerProcesses.COUNT).allMatch(system::isServing));
+    try (LoadClients clients = system.connect(HIGH_CONCURRENCY, TIMEOUT)) {
+      do {
+        Latencies unused = write(clients, HIGH_CONCURRENCY, options.time());
+      } while (written < LONG_HISTORY);
+    }
+    system.kill();
+    recordResult(BenchmarkMetric.RESTART_LONG, system.name(), startSeconds(system));
   }
 }

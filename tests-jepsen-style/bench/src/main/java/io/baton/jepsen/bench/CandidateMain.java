@@ -1,6 +1,7 @@
 package io.baton.jepsen.bench;
 
 import io.baton.agent.Agent;
+import io.baton.agent.AgentBuilder;
 import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.Readiness;
@@ -25,6 +26,9 @@ import org.apache.curator.retry.RetryForever;
  * fast failover would.
  */
 public final class CandidateMain {
+  /** The system name that selects a Baton agent with a crash witness. */
+  public static final String WITH_WITNESS = "Baton with a witness";
+
   /**
    * The minimum session timeout of ZooKeeper with its default tick. {@link #ETCD_TTL_SECONDS} is
    * the minimum for etcd with its defaults.
@@ -45,7 +49,9 @@ public final class CandidateMain {
     switch (arguments[0]) {
       case "etcd" -> runEtcd(addresses, election);
       case "ZooKeeper" -> runZooKeeper(arguments[1], election);
-      default -> runBaton(addresses, election, arguments[3]);
+      case WITH_WITNESS ->
+          runBaton(Agent.builder().crashWitness(), addresses, election, arguments[3]);
+      default -> runBaton(Agent.builder(), addresses, election, arguments[3]);
     }
     Thread.currentThread().join();
   }
@@ -54,9 +60,10 @@ public final class CandidateMain {
     System.out.println(System.nanoTime());
   }
 
-  private static void runBaton(List<String> addresses, String group, String member) {
+  private static void runBaton(
+      AgentBuilder builder, List<String> addresses, String group, String member) {
     Agent unused =
-        Agent.builder()
+        builder
             .endpoints(addresses.toArray(new String[0]))
             .group(group)
             .member(member)

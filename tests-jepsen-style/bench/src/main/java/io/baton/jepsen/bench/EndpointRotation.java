@@ -3,18 +3,22 @@ package io.baton.jepsen.bench;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 
 /**
  * Tracks the node to which each client sends its requests. A client moves to the next node after a
- * failure or a timeout.
+ * failure or a timeout. For a while, it skips the node that timed out last, because returning to a
+ * frozen node would cost another timeout, whereas the others fail fast until they have a leader.
  */
 public final class EndpointRotation {
   private final int nodes;
   private final Duration attemptTimeout;
   private final AtomicIntegerArray positions;
+  private final AtomicIntegerArray timedOutNodes;
+  private volatile long skipUntilNanos;
 
   /**
    * Creates a rotation.
@@ -26,8 +30,10 @@ public final class EndpointRotation {
     this.nodes = nodes;
     this.attemptTimeout = attemptTimeout;
     this.positions = new AtomicIntegerArray(clients);
+    this.timedOutNodes = new AtomicIntegerArray(clients);
     for (int i = 0; i < clients; i++) {
       positions.set(i, initialNode.applyAsInt(i));
+      timedOutNodes.set(i, -1);
     }
   }
 
@@ -39,8 +45,15 @@ public final class EndpointRotation {
         .orTimeout(attemptTimeout.toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete(
             (response, failure) -> {
+              if (failure instanceof TimeoutException) {
+                timedOutNodes.set(client, position % nodes);
+                skipUntilNanos = System.nanoTime() + attemptTimeout.multipliedBy(2).toNanos();
+              }
               if (failure != null) {
-                positions.compareAndSet(client, position, position + 1);
+                boolean skip =
+                    (position + 1) % nodes == timedOutNodes.get(client)
+                        && System.nanoTime() - skipUntilNanos < 0;
+                positions.compareAndSet(client, position, position + (skip ? 2 : 1));
               }
             });
   }

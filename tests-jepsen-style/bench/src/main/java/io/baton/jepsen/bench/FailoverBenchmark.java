@@ -4,6 +4,7 @@ import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ProcessSuspension;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -39,7 +40,11 @@ final class FailoverBenchmark {
 
   void run() throws InterruptedException {
     if (system.hasFailover()) {
-      failOver();
+      failOver(BenchmarkMetric.FAILOVER, system.createElection());
+    }
+    Optional<List<String>> witnessed = system.createWitnessedElection();
+    if (witnessed.isPresent()) {
+      failOver(BenchmarkMetric.FAILOVER_WITNESS, witnessed.get());
     }
     try (IdleMembers members = system.join(MEMBERS)) {
       int killed = system.leader();
@@ -62,8 +67,8 @@ final class FailoverBenchmark {
     }
   }
 
-  private void failOver() throws InterruptedException {
-    List<String> electionArguments = system.createElection();
+  private void failOver(BenchmarkMetric metric, List<String> electionArguments)
+      throws InterruptedException {
     CandidateProcess active = new CandidateProcess(electionArguments, "c0");
     long unused = active.awaitElected();
     for (int i = 1; i <= options.failovers(); i++) {
@@ -72,7 +77,11 @@ final class FailoverBenchmark {
       long startNanos = System.nanoTime();
       active.kill();
       active = next;
-      results.accept(BenchmarkMetric.FAILOVER, (active.awaitElected() - startNanos) / 1e9);
+      long nanos = active.awaitElected() - startNanos;
+      // On an overloaded machine, a session with the shortest timeout may expire before the kill.
+      if (nanos > 0) {
+        results.accept(metric, nanos / 1e9);
+      }
     }
     active.kill();
   }

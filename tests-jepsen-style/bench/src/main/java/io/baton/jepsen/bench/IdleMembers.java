@@ -7,6 +7,11 @@ public interface IdleMembers extends AutoCloseable {
    */
   int lostSessions() throws InterruptedException;
 
+  /** Returns the time that was spent before and after the joins, such as on creating a group. */
+  default long setupNanos() {
+    return 0;
+  }
+
   @Override
   void close();
 }

@@ -55,6 +55,9 @@ public final class PeersMain {
                 System.out::println);
         for (String name : names) {
           try (SystemUnderTest system = system(name, options)) {
+            sequence.runFresh(system);
+          }
+          try (SystemUnderTest system = system(name, options)) {
             sequence.run(system);
           }
         }

@@ -45,7 +45,7 @@ record PeersOptions(
   private static final int SECONDS = 5;
   private static final int WARM_UP_SECONDS = 30;
   private static final int IDLE_SECONDS = 10;
-  private static final int FAILOVERS = 2;
+  private static final int FAILOVERS = 3;
 
   PeersOptions {
     only = Set.copyOf(only);

@@ -41,6 +41,7 @@ record ResultsPage(
     pre { overflow-x: auto }
     </style></head><body>
     <h1>Baton compared with etcd and ZooKeeper</h1>
+    %s
     <p>%s</p>
     %s
     <figure><figcaption>Durable writes per second during the warm-up, 64 in
@@ -50,7 +51,7 @@ record ResultsPage(
     <h2>Results table</h2><pre>%s</pre>
     </body></html>
     """
-        .formatted(legend(), rows, throughput(), latencies(), table);
+        .formatted(new FailoverPlot(results), legend(), rows, throughput(), latencies(), table);
   }
 
   private String legend() {

@@ -3,6 +3,7 @@ package io.baton.jepsen.bench;
 import io.baton.jepsen.cluster.ProcessSuspension;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
@@ -53,6 +54,13 @@ public interface SystemUnderTest extends AutoCloseable {
    * @return the leading arguments for {@link CandidateMain}
    */
   List<String> createElection() throws InterruptedException;
+
+  /**
+   * Creates an election whose candidates have a crash witness, if the system has such a feature.
+   */
+  default Optional<List<String>> createWitnessedElection() throws InterruptedException {
+    return Optional.empty();
+  }
 
   /** Starts two candidates in one election, and blocks until one of them is elected. */
   ElectionPair startElectionPair() throws InterruptedException;

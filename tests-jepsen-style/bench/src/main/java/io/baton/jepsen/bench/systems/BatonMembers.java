@@ -4,6 +4,7 @@ import io.baton.agent.Agent;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.jepsen.bench.IdleMembers;
 import io.baton.jepsen.cluster.Await;
+import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
 import java.util.ArrayList;
@@ -18,19 +19,33 @@ final class BatonMembers implements IdleMembers {
   private final List<Agent> agents = new ArrayList<>();
   private final String group;
   private final long joinedRevision;
+  private final long setupNanos;
 
   /** Starts the agents, and blocks until all have joined. */
   BatonMembers(BatonNodes nodes, int members) throws InterruptedException {
     this.nodes = nodes;
+    long startNanos = System.nanoTime();
     this.group = nodes.group();
+    var leader = nodes.cluster().admin(nodes.leader(), BatonNodes.TIMEOUT);
+    GetGroupRequest request = GetGroupRequest.newBuilder().setName(group).build();
+    long firstJoinNanos = System.nanoTime();
     for (int i = 0; i < members; i++) {
       agents.add(nodes.agent(group, "m" + i, runtime, lease -> {}));
     }
     Await.until(
         members + " members",
         BatonNodes.TIMEOUT,
-        () -> agents.stream().allMatch(Agent::isConnected));
+        () ->
+            agents.stream().allMatch(Agent::isConnected)
+                && leader.getGroup(request).getGroup().getMembersPresent() == members);
+    long joiningNanos = System.nanoTime() - firstJoinNanos;
     joinedRevision = nodes.revision();
+    setupNanos = System.nanoTime() - startNanos - joiningNanos;
+  }
+
+  @Override
+  public long setupNanos() {
+    return setupNanos;
   }
 
   @Override

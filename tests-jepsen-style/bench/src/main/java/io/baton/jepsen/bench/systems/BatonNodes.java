@@ -8,6 +8,7 @@ import io.baton.agent.RoleListener;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.jepsen.bench.BatonCliBenchmark;
 import io.baton.jepsen.bench.BenchmarkMetric;
+import io.baton.jepsen.bench.CandidateMain;
 import io.baton.jepsen.bench.ElectionPair;
 import io.baton.jepsen.bench.IdleMembers;
 import io.baton.jepsen.bench.LoadClients;
@@ -30,6 +31,7 @@ import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -126,6 +128,12 @@ public final class BatonNodes implements SystemUnderTest {
   public List<String> createElection() throws InterruptedException {
     String group = group(SHORTEST_TTL_MILLIS);
     return List.of(name, String.join(",", cluster.harnessEndpoints()), group);
+  }
+
+  @Override
+  public Optional<List<String>> createWitnessedElection() throws InterruptedException {
+    return Optional.of(
+        List.of(CandidateMain.WITH_WITNESS, String.join(",", cluster.harnessEndpoints()), group()));
   }
 
   /** Creates a group with the default spec, and returns its name. */
