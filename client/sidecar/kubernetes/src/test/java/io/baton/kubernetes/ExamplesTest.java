@@ -58,6 +58,7 @@ final class ExamplesTest {
         "kubernetes-cold.yaml",
         "kubernetes-embedded.yaml",
         "kubernetes-warm.yaml",
+        "kubernetes-witness.yaml",
         "kubernetes-address.yaml",
         "kubernetes-coordinators.yaml"
       })
