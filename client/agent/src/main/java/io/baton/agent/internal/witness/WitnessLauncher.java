@@ -32,6 +32,10 @@ final class WitnessLauncher {
           "-Xms2m",
           "-Xmn512k",
           "-Xmx32m",
+          "-XX:-TieredCompilation",
+          "-XX:StringTableSize=1024",
+          "-XX:+UnlockExperimentalVMOptions",
+          "-XX:SymbolTableSize=4096",
           "-XX:-UsePerfData",
           "-XX:+DisableAttachMechanism",
           "-XX:+ExitOnOutOfMemoryError");
