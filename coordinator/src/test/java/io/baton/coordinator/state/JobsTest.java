@@ -2,6 +2,7 @@ package io.baton.coordinator.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.GroupCommand;
@@ -92,6 +93,13 @@ final class JobsTest {
     finish(b, Status.SUCCEEDED, false);
     assertThat(job().last().status()).isEqualTo(Status.INTERRUPTED);
     cluster.assertRejected(Code.CONFLICT, "name", claim(cluster.member("c"), DUE, 9));
+  }
+
+  @Test
+  void aCrashReportInterruptsTheRunSoThatItCanBeRetried() {
+    cluster.accept(claim(a, DUE, 2));
+    assertInterrupts(new AgentCommand.ReportCrash(cluster.session(a).agent()));
+    cluster.accept(claim(b, DUE, 2));
   }
 
   @Test

@@ -160,6 +160,21 @@ final class LocksTest {
   }
 
   @Test
+  void aCrashReportReleasesALockButKeepsItsMinimumHoldTime() {
+    cluster.accept(new ClusterCommand.RaiseLevel(3, "0.3.0"));
+    cluster.accept(tryAcquire(a, 1));
+    cluster.accept(acquire(a, 2, NAME, 1, 0, true));
+    cluster.accept(acquireOrWait(b, 1, 5_000));
+    cluster.accept(acquireOrWait(c, 1, 0));
+
+    cluster.accept(new AgentCommand.ReportCrash(cluster.session(a).agent()));
+    assertThat(queue()).containsExactly("b HELD", "c WAITING");
+
+    cluster.accept(new AgentCommand.ReportCrash(cluster.session(b).agent()));
+    assertThat(queue()).containsExactly("RESTING 5000", "c WAITING");
+  }
+
+  @Test
   void aLockHolderCanNeitherLeaveNorCloseItsSession() {
     cluster.accept(tryAcquire(b, 1));
     long joined = cluster.membership(b, GROUP).joinRevision();

@@ -50,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * > open A                     opens a session for agent A
+ * > crash A                    a witness reports that agent A's process has exited
  * > renew A                    sends one keepalive
  * > create G ttl=5000          > update G ttl=2000 if=2       > delete G      > settle G revision=9
  * > join A G M READY incarnation=i-2 directory=d dead=i-1
@@ -240,6 +241,7 @@ final class Scenario {
       case "force" -> force(words);
       case "expire-session" ->
           new LeaderCommand.ExpireSession(session(words), words.option("renewal", renewal(words)));
+      case "crash" -> new AgentCommand.ReportCrash(words.word(1));
       case "takeover" ->
           new LeaderCommand.Takeover(session(words), words.option("renewal", renewal(words)));
       default -> memberCommand(words, session(words), words.word(2));

@@ -47,6 +47,7 @@ final class RequestedGroupsTest {
       Set.of(
           "Hello",
           "WatchLeader",
+          "ReportCrash",
           "ListCoordinators",
           "GetLogLevels",
           "ReadClocks",

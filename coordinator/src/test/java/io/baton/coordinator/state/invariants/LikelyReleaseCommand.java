@@ -34,6 +34,9 @@ final class LikelyReleaseCommand {
     if (!lease.started() && !lease.isLeaving()) {
       return new AgentCommand.Started(session, name, slot, epoch);
     }
+    if (dice.oneIn(25)) {
+      return new AgentCommand.ReportCrash(state.requireSession(lease.session()).agent());
+    }
     PendingDelay deadline =
         state.pendingDelay(PendingDelay.keyOf(name, PendingDelay.Kind.RELEASE, slot));
     HandoverSelector selector =

@@ -48,7 +48,9 @@ final class OnlyPeersAreGranted implements Invariant {
       case LEASE_ENDED -> {
         if (lists.epoch == event.epoch()) {
           lists.holderMayBeRunning =
-              event.cause() != ChangeCause.STOPPED && event.cause() != ChangeCause.PROVEN_DEAD;
+              event.cause() != ChangeCause.STOPPED
+                  && event.cause() != ChangeCause.PROVEN_DEAD
+                  && event.cause() != ChangeCause.CRASHED;
         }
       }
       case LEASE_STARTED, AGREEMENT_ENDED -> {

@@ -21,10 +21,14 @@ import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
  * all.
  */
 final class PropertyCoverageTest {
-  /** The builder methods that take code, or that the starter manages itself. */
+  /**
+   * The builder methods that take code or a new value for each start, or that the starter manages
+   * itself.
+   */
   private static final Set<String> WITHOUT_PROPERTY =
       Set.of(
           "check",
+          "crashWitnessMarker",
           "emergencyHook",
           "listener",
           "onResync",

@@ -10,10 +10,7 @@ import java.util.Random;
 enum WitnessFault {
   KILL(7),
   SEGFAULT(2),
-  /**
-   * Kills a member that also holds a lock and runs a job. The time is that of the last of the three
-   * takeovers.
-   */
+  /** Kills a member that also holds a lock and runs a job. The time includes the lock. */
   KILL_WITH_LOCK_AND_JOB(3),
   /** Kills the witness, waits for its restart, and then kills the member. */
   KILL_AFTER_WITNESS_RESTART(1),

@@ -174,7 +174,20 @@ final class WitnessedPair {
     active.await("running " + name, start);
     standby.send(command);
     TimeUnit.MILLISECONDS.sleep(ttlMillis / 5); // the standby must get neither in this time
-    return kill(start, "active", "locked " + name, "running " + name);
+    long killed = System.nanoTime();
+    long nanos = kill(start, "active", "locked " + name);
+    if (admin.events(checkedRevision + 1).stream()
+        .noneMatch(
+            event ->
+                event.getType().equals("JOB_INTERRUPTED")
+                    && event.getDetailsMap().containsValue("job-" + name))) {
+      throw new IllegalStateException("the job's run did not end with the lease");
+    }
+    // The retry is not timed, because the standby polls the run record.
+    if (standby.await("running " + name, start) < killed) {
+      throw new IllegalStateException("both members ran the job");
+    }
+    return nanos;
   }
 
   private long freeze(long start) throws InterruptedException {
