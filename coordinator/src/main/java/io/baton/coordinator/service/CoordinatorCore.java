@@ -126,7 +126,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       streams.sendViews(now);
       runLeaderStep(now);
       if (!state.sessions().isEmpty() || renewalTimes.hasPendingTtlReduction()) {
-        rounds.proposeIfIdle(now, LeaseTiming.idleRoundNanos(shortestTtl.millis()));
+        proposeIfIdle(now);
       }
     }
     watches.pump(state, now);
@@ -216,17 +216,28 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
         .forEach(command -> rounds.submit(CommandRequest.of(command), onCompletion));
   }
 
+  /** Tests the log with an empty round if renewals or heartbeats are missing (protocol rule 3). */
+  private void proposeIfIdle(long now) {
+    StepDownPolicy policy = stepDownPolicy();
+    boolean probe =
+        rounds.isIdle(now, policy.probeNanos()) && policy.needsProbe(ports.log().status());
+    rounds.proposeIfIdle(now, probe ? 0 : LeaseTiming.idleRoundNanos(shortestTtl.millis()));
+  }
+
+  private StepDownPolicy stepDownPolicy() {
+    return new StepDownPolicy(
+        settings.electionMillisMax() + ports.log().electionTimeoutExtensionMillis());
+  }
+
   private void checkStepDown(long now) {
-    StepDownPolicy stepDown =
-        new StepDownPolicy(
-            settings.electionMillisMax() + ports.log().electionTimeoutExtensionMillis());
+    StepDownPolicy stepDown = stepDownPolicy();
     boolean recently =
         now - steppedDownNanos < TimeUnit.SECONDS.toNanos(1) && steppedDownNanos != 0;
     if (recently || !stepDown.isStalled(rounds.oldestUnappliedNanos(now))) {
       return;
     }
     stepDown
-        .reason(ports.log().status())
+        .reason(ports.log().status(), rounds.oldestUnappliedNanos(now))
         .ifPresent(
             why -> {
               steppedDownNanos = now;

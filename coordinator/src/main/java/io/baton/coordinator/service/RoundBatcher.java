@@ -131,9 +131,13 @@ final class RoundBatcher {
    * 3).
    */
   void proposeIfIdle(long nowNanos, long idleNanos) {
-    if (inFlight.isEmpty() && nowNanos - lastProposedNanos >= idleNanos) {
+    if (isIdle(nowNanos, idleNanos)) {
       proposeOne(nowNanos);
     }
+  }
+
+  boolean isIdle(long nowNanos, long idleNanos) {
+    return inFlight.isEmpty() && nowNanos - lastProposedNanos >= idleNanos;
   }
 
   private boolean hasWorkDue(long nowNanos) {

@@ -3,6 +3,7 @@ package io.baton.coordinator.service;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Decides whether a leader that cannot commit should step down (protocol rule 10). It should if it
@@ -17,39 +18,59 @@ final class StepDownPolicy {
     this.electionMillisMax = electionMillisMax;
   }
 
+  /**
+   * Returns the time without contact after which an idle leader tests the log with a round. That
+   * round has the other half of the election timeout to commit.
+   */
+  long probeNanos() {
+    return TimeUnit.MILLISECONDS.toNanos(electionMillisMax / 2);
+  }
+
+  /** Returns whether a majority has missed heartbeats, so that an idle leader needs a round. */
+  boolean needsProbe(LogStatus log) {
+    return lostContact(log, electionMillisMax / 2).isPresent();
+  }
+
   /** Returns whether the oldest unapplied round is old enough to consider stepping down. */
   boolean isStalled(long oldestUnappliedNanos) {
-    return oldestUnappliedNanos > TimeUnit.MILLISECONDS.toNanos(electionMillisMax);
+    return oldestUnappliedNanos > probeNanos();
   }
 
   /**
    * Returns the reason to step down, if there is one. Call this only if {@link #isStalled} returned
    * true.
    */
-  Optional<String> reason(LogStatus log) {
+  Optional<String> reason(LogStatus log, long oldestUnappliedNanos) {
     if (log.role() != LogStatus.RaftRole.LEADER) {
       return Optional.empty();
     }
-    long voters = 1 + log.peers().stream().filter(LogStatus.PeerStatus::voter).count();
-    long majority = voters / 2 + 1;
+    boolean overdue = oldestUnappliedNanos > TimeUnit.MILLISECONDS.toNanos(electionMillisMax);
+    return lostContact(log, electionMillisMax)
+        .or(() -> overdue ? stalledDisk(log) : Optional.empty());
+  }
+
+  private static Optional<String> lostContact(LogStatus log, long timeoutMillis) {
+    Predicate<Long> recent = silentMillis -> silentMillis >= 0 && silentMillis <= timeoutMillis;
     long reachable =
-        1 + log.peers().stream().filter(p -> p.voter() && isRecent(p.silentMillis())).count();
-    if (reachable < majority) {
+        1 + log.peers().stream().filter(p -> p.voter() && recent.test(p.silentMillis())).count();
+    if (2 * reachable <= voters(log)) {
       return Optional.of(
           "no contact with a majority: only "
               + reachable
               + " of "
-              + voters
+              + voters(log)
               + " voters are reachable, including this one");
     }
     List<Long> outgoing = log.outgoingSilentMillis();
-    if (!outgoing.isEmpty()
-        && 2 * outgoing.stream().filter(this::isRecent).count() <= outgoing.size()) {
-      return Optional.of("no contact with a majority of the outgoing voters");
-    }
+    return !outgoing.isEmpty() && 2 * outgoing.stream().filter(recent).count() <= outgoing.size()
+        ? Optional.of("no contact with a majority of the outgoing voters")
+        : Optional.empty();
+  }
+
+  private static Optional<String> stalledDisk(LogStatus log) {
     long ahead =
         log.peers().stream().filter(p -> p.voter() && p.matchIndex() > log.flushedIndex()).count();
-    return ahead >= majority
+    return 2 * ahead > voters(log)
         ? Optional.of(
             "the local disk has stalled at log index "
                 + log.flushedIndex()
@@ -57,7 +78,7 @@ final class StepDownPolicy {
         : Optional.empty();
   }
 
-  private boolean isRecent(long silentMillis) {
-    return silentMillis >= 0 && silentMillis <= electionMillisMax;
+  private static long voters(LogStatus log) {
+    return 1 + log.peers().stream().filter(LogStatus.PeerStatus::voter).count();
   }
 }

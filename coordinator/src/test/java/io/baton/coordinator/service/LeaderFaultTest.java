@@ -33,15 +33,14 @@ final class LeaderFaultTest {
 
   @Test
   void rule10_aLeaderThatCannotCommitOrReachAMajorityStepsDown() {
-    Agent holder = cluster.member("x");
+    cluster.agent("x");
     first.log.setLeaderStatus(9, peer("b", 9, 5_000), peer("c", 9, 5_000));
     cluster.run(1_000);
     assertThat(first.log.stepDowns).as("step-downs while rounds still commit").isEmpty();
     cluster.quorum = false;
-    holder.keepAlive();
-    cluster.run(600);
-    assertThat(first.log.stepDowns).isEmpty();
-    cluster.run(120);
+    cluster.run(300);
+    assertThat(first.log.stepDowns).as("step-downs before a round has stalled").isEmpty();
+    cluster.run(320);
     assertThat(first.log.stepDowns).hasSize(1);
   }
 
@@ -50,7 +49,9 @@ final class LeaderFaultTest {
     cluster.member("x").keepAlive();
     first.log.setLeaderStatus(9, peer("b", 12, 0), peer("c", 12, 0));
     cluster.quorum = false;
-    cluster.run(720);
+    cluster.run(690);
+    assertThat(first.log.stepDowns).isEmpty();
+    cluster.run(30);
     assertThat(first.log.stepDowns).hasSize(1);
     assertThat(first.lines)
         .as("the Raft log reports the reason, so the core does not repeat it")

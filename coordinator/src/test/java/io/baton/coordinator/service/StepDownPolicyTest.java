@@ -30,65 +30,74 @@ final class StepDownPolicyTest {
         outgoing ->
             new StepDownPolicy(600)
                 .reason(
-                    new LogStatus(LogStatus.RaftRole.LEADER, 1, "n1", 5, 5, 5, incoming, outgoing));
+                    new LogStatus(LogStatus.RaftRole.LEADER, 1, "n1", 5, 5, 5, incoming, outgoing),
+                    Long.MAX_VALUE);
 
     assertThat(reason.apply(List.of(0L, 900L, 5_000L))).isPresent();
     assertThat(reason.apply(List.of(0L, 900L, 10L))).isEmpty();
   }
 
   @Test
-  void rule10_detectsAStallAfterTheMaximumElectionTimeoutWithoutACommit() {
-    assertThat(stepDown.isStalled(TimeUnit.MILLISECONDS.toNanos(600))).isFalse();
-    assertThat(stepDown.isStalled(TimeUnit.MILLISECONDS.toNanos(600) + 1)).isTrue();
+  void rule10_detectsAStallAfterHalfTheMaximumElectionTimeoutWithoutACommit() {
+    assertThat(stepDown.isStalled(TimeUnit.MILLISECONDS.toNanos(300))).isFalse();
+    assertThat(stepDown.isStalled(TimeUnit.MILLISECONDS.toNanos(300) + 1)).isTrue();
   }
 
   @Test
   void rule10_stepsDownIfNoMajorityIsReachable() {
-    assertThat(stepDown.reason(leader(9, peer("b", 9, 601), peer("c", 9, 2_000))))
+    assertThat(reason(leader(9, peer("b", 9, 601), peer("c", 9, 2_000))))
         .hasValueSatisfying(
             why -> assertThat(why).contains("no contact with a majority: only 1 of 3"));
-    assertThat(stepDown.reason(leader(9, peer("b", 9, -1), peer("c", 9, -1)))).isPresent();
+    assertThat(reason(leader(9, peer("b", 9, -1), peer("c", 9, -1)))).isPresent();
   }
 
   @Test
   void rule10_oneOfTwoPeersIsEnough() {
-    assertThat(stepDown.reason(leader(9, peer("b", 9, 600), peer("c", 9, 2_000)))).isEmpty();
+    assertThat(reason(leader(9, peer("b", 9, 600), peer("c", 9, 2_000)))).isEmpty();
   }
 
   @Test
   void rule10_stepsDownIfAMajorityIsAheadOfItsOwnDisk() {
-    assertThat(stepDown.reason(leader(9, peer("b", 10, 0), peer("c", 10, 0))))
+    assertThat(reason(leader(9, peer("b", 10, 0), peer("c", 10, 0))))
         .hasValueSatisfying(why -> assertThat(why).contains("disk has stalled at log index 9"));
   }
 
   @Test
   void rule10_staysIfOnlyOnePeerIsAhead() {
-    assertThat(stepDown.reason(leader(9, peer("b", 10, 0), peer("c", 9, 0)))).isEmpty();
+    assertThat(reason(leader(9, peer("b", 10, 0), peer("c", 9, 0)))).isEmpty();
   }
 
   @Test
   void rule10_staysIfAllDisksStall() {
-    assertThat(stepDown.reason(leader(9, peer("b", 9, 0), peer("c", 9, 0)))).isEmpty();
+    assertThat(reason(leader(9, peer("b", 9, 0), peer("c", 9, 0)))).isEmpty();
   }
 
   @Test
   void rule10_ignoresNonVoters() {
     LogStatus.PeerStatus listener = new LogStatus.PeerStatus("d", "d:1", false, 10, 0);
-    assertThat(stepDown.reason(leader(9, peer("b", 10, 0), peer("c", 9, 0), listener))).isEmpty();
-    assertThat(stepDown.reason(leader(9, peer("b", 10, 0), peer("c", 10, 0), listener)))
-        .isPresent();
-    assertThat(stepDown.reason(leader(9, peer("b", 9, 999), peer("c", 9, 999), listener)))
-        .isPresent();
+    assertThat(reason(leader(9, peer("b", 10, 0), peer("c", 9, 0), listener))).isEmpty();
+    assertThat(reason(leader(9, peer("b", 10, 0), peer("c", 10, 0), listener))).isPresent();
+    assertThat(reason(leader(9, peer("b", 9, 999), peer("c", 9, 999), listener))).isPresent();
   }
 
   @Test
   void aSingleCoordinatorIsItsOwnMajority() {
-    assertThat(stepDown.reason(leader(9))).isEmpty();
+    assertThat(reason(leader(9))).isEmpty();
   }
 
   @Test
   void aFollowerNeverStepsDown() {
     LogStatus follower = new LogStatus(LogStatus.RaftRole.FOLLOWER, 3, "b", 0, 0, 9, List.of());
-    assertThat(stepDown.reason(follower)).isEmpty();
+    assertThat(reason(follower)).isEmpty();
+  }
+
+  @Test
+  void rule3_probesOnceAMajorityHasBeenSilentForHalfTheTimeout() {
+    assertThat(stepDown.needsProbe(leader(9, peer("b", 9, 300), peer("c", 9, 2_000)))).isFalse();
+    assertThat(stepDown.needsProbe(leader(9, peer("b", 9, 301), peer("c", 9, 2_000)))).isTrue();
+  }
+
+  private Optional<String> reason(LogStatus log) {
+    return stepDown.reason(log, TimeUnit.MILLISECONDS.toNanos(601));
   }
 }

@@ -14,10 +14,9 @@ import java.util.Map;
 public final class IsolatedLeaderStepsDown extends Invariant {
   /**
    * The time allowed for the step-down. It is measured from the last response of a majority, or
-   * from the last commit if the leader's own disk was slower than the responses. It consists of two
-   * ticks until a round is in flight (a tick that already had a round does not add one), the
-   * election timeout that the round must exceed, one tick to detect that, and a margin for a slow
-   * clock.
+   * from the last commit if the leader's own disk was slower than the responses. It consists of the
+   * election timeout, two ticks until an idle leader has a round in flight, one tick to detect the
+   * stall, and a margin for a slow clock.
    */
   private static final long BOUND_NANOS = (2 * 100 + 600 + 100 + 20) * SimScheduler.MILLI;
 
