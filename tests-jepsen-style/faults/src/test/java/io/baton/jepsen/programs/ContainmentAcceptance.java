@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.jepsen.supervised.ContainmentOption;
 import io.baton.jepsen.supervised.SupervisorProcess;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -32,6 +33,15 @@ final class ContainmentAcceptance {
     assertThat(first.responds()).as("the first nginx responds after the switchover").isFalse();
     await("the second nginx responds").until(second::responds);
     assertThat(scenario.text("m1.log")).contains("containment: " + level);
+  }
+
+  @Test
+  void theGuardNeedsNoWritableDirectoryForItsNativeLibrary() throws Exception {
+    ProcessHandle guard = scenario.member("m1").startActive("sleep", "1000").guard();
+
+    assertThat(Path.of("/proc/" + guard.pid() + "/maps"))
+        .content()
+        .contains("/lib/native/com/sun/jna/");
   }
 
   @Test

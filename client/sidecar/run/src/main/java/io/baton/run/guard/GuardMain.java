@@ -18,6 +18,7 @@ public final class GuardMain {
 
   /** Runs the guard. The argument is the file descriptor number of the control socket. */
   public static void main(String[] args) throws IOException {
+    ThisProcess.loadNativeLibrary();
     ControlSocket socket = new ControlSocket(new Descriptor(Integer.parseInt(args[0])));
     Frame first = socket.take();
     if (first == null) {

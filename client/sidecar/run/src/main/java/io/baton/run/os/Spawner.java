@@ -87,7 +87,7 @@ public final class Spawner {
   }
 
   private static void redirect(Memory actions, Descriptor from, Descriptor to) {
-    if (!from.equals(to)) {
+    if (from.number() != to.number()) {
       Libc.posix_spawn_file_actions_adddup2(actions, from.number(), to.number());
     }
   }

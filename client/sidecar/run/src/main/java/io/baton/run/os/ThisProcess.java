@@ -19,6 +19,14 @@ public final class ThisProcess {
   private ThisProcess() {}
 
   /**
+   * Loads JNA's native library from the distribution. Call this before any JNA type is used,
+   * because JNA would otherwise unpack the library into a writable directory.
+   */
+  public static void loadNativeLibrary() {
+    int unused = Libc.errno();
+  }
+
+  /**
    * Makes the kernel re-parent orphaned descendants to this process instead of to init. A process
    * can then leave the tree only by exiting, whatever it does to its session or environment.
    */
