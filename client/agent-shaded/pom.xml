@@ -92,19 +92,38 @@
                   <exclude>com.google.protobuf:protobuf-java-util</exclude>
                 </excludes>
               </artifactSet>
+              <!-- Keeps the classes that a filter includes, and the classes that they refer to. -->
+              <minimizeJar>true</minimizeJar>
               <filters>
-                <!-- Keep only META-INF/services of the libraries. Their licences are in src/main/resources. -->
+                <!-- The libraries' licences are in src/main/resources. -->
                 <filter>
                   <artifact>io.grpc:*</artifact>
-                  <includes>
-                    <include>io/**</include>
-                    <include>META-INF/services/io.grpc.*</include>
-                  </includes>
-                  <!-- Omit the native libraries and their loaders, so that the JVM prints no warning about native access. -->
                   <excludes>
+                    <exclude>%regex[(?!io/|META-INF/services/io.grpc).*]</exclude>
+                    <!-- Omit the native libraries' loaders, so that the JVM prints no warning about native access. -->
                     <exclude>io/grpc/netty/shaded/io/netty/channel/epoll/**</exclude>
                     <exclude>io/grpc/netty/shaded/io/netty/internal/tcnative/**</exclude>
                   </excludes>
+                </filter>
+                <!-- These packages load classes by name, so they are kept whole. -->
+                <filter>
+                  <artifact>io.grpc:*</artifact>
+                  <excludeDefaults>false</excludeDefaults>
+                  <includes>
+                    <include>io/grpc/*</include>
+                    <include>io/grpc/internal/*</include>
+                    <include>io/grpc/util/*</include>
+                    <include>io/grpc/netty/shaded/io/grpc/**</include>
+                    <include>io/grpc/netty/shaded/io/netty/channel/*</include>
+                    <include>io/grpc/netty/shaded/io/netty/channel/unix/*</include>
+                    <include>io/grpc/netty/shaded/io/netty/util/internal/*</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>com.google.protobuf:*</artifact>
+                  <includes>
+                    <include>com/google/protobuf/*</include>
+                  </includes>
                 </filter>
                 <filter>
                   <artifact>io.perfmark:*</artifact>
@@ -114,15 +133,15 @@
                 </filter>
                 <filter>
                   <artifact>com.google.*:*</artifact>
-                  <includes>
-                    <include>com/**</include>
-                  </includes>
+                  <excludes>
+                    <exclude>%regex[(?!com/).*]</exclude>
+                  </excludes>
                 </filter>
                 <filter>
                   <artifact>io.baton:baton-proto</artifact>
-                  <includes>
-                    <include>io/**</include>
-                  </includes>
+                  <excludes>
+                    <exclude>%regex[(?!io/).*]</exclude>
+                  </excludes>
                 </filter>
                 <filter>
                   <artifact>io.baton:baton-tls</artifact>

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
@@ -42,6 +43,11 @@ class PublishedJarIT {
       Pattern.compile(
           "(?<![/.])(?:com/google|io/grpc|io/netty|io/perfmark|io/baton/proto|io/baton/metrics)/\\w+");
 
+  /** Optional classes that the libraries look for, and the names of events and attribute keys. */
+  private static final Pattern OPTIONAL =
+      Pattern.compile(
+          "epoll|tcnative|google.app|binder|census|okhttp|override|perfmark.impl|netty.(Alloc|Realloc|Free)|[A-Z]_");
+
   @Test
   void thirdPartyClassesAreRelocated() throws IOException {
     List<String> unrelocated = new ArrayList<>();
@@ -60,6 +66,33 @@ class PublishedJarIT {
       }
     }
     assertThat(unrelocated).containsExactly("module-info.class");
+  }
+
+  @Test
+  void unusedClassesAreLeftOut() throws IOException {
+    try (JarFile jar = new JarFile(JAR.toFile())) {
+      assertThat(jar.stream().map(JarEntry::getName))
+          .filteredOn(name -> name.matches(".*(AdminServiceGrpc|/CacheBuilder|/spdy/).*class"))
+          .isEmpty();
+    }
+  }
+
+  /** The build follows class references, but does not see a name that is used for reflection. */
+  @Test
+  void noClassThatIsLoadedByNameIsLeftOut() throws IOException {
+    Pattern className =
+        Pattern.compile("io\\.baton\\.agent\\.shaded\\.([a-z0-9]+\\.)+[A-Z][\\w$]*");
+    Set<String> missing = new TreeSet<>();
+    try (JarFile jar = new JarFile(JAR.toFile())) {
+      for (String name : jar.stream().map(JarEntry::getName).toList()) {
+        if (!name.contains("BlockHound")) {
+          className.matcher(read(jar, name)).results().forEach(use -> missing.add(use.group()));
+        }
+      }
+      missing.removeIf(name -> jar.getEntry(name.replace('.', '/') + ".class") != null);
+    }
+    missing.removeIf(OPTIONAL.asPredicate());
+    assertThat(missing).isEmpty();
   }
 
   @Test

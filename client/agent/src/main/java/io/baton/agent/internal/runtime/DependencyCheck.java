@@ -1,16 +1,12 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.internal.transport.CoordinatorChannels;
-import io.baton.proto.v1.PeerServiceGrpc;
 import io.baton.proto.v1.SessionServiceGrpc;
-import io.baton.proto.v1.WatchServiceGrpc;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.NameResolverRegistry;
-import io.grpc.ServiceDescriptor;
-import java.util.List;
 import java.util.Objects;
 import java.util.ServiceConfigurationError;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +21,7 @@ final class DependencyCheck {
   private DependencyCheck() {}
 
   /**
-   * Creates a logger, serializes and parses a message of each type, and builds a channel without
+   * Creates a logger, serializes and parses the session's messages, and builds a channel without
    * connecting it.
    *
    * @throws IllegalStateException if any of these steps fails
@@ -33,16 +29,9 @@ final class DependencyCheck {
   static void check() {
     try {
       boolean unused = LoggerFactory.getLogger(DependencyCheck.class).isWarnEnabled();
-      for (ServiceDescriptor service :
-          List.of(
-              SessionServiceGrpc.getServiceDescriptor(),
-              WatchServiceGrpc.getServiceDescriptor(),
-              PeerServiceGrpc.getServiceDescriptor())) {
-        for (MethodDescriptor<?, ?> method : service.getMethods()) {
-          roundTripEmpty(method.getRequestMarshaller());
-          roundTripEmpty(method.getResponseMarshaller());
-        }
-      }
+      MethodDescriptor<?, ?> session = SessionServiceGrpc.getSessionMethod();
+      roundTripEmpty(session.getRequestMarshaller());
+      roundTripEmpty(session.getResponseMarshaller());
       require(NameResolverRegistry.getDefaultRegistry().getProviderForScheme("dns"), "look-ups");
       require(LoadBalancerRegistry.getDefaultRegistry().getProvider("pick_first"), "connections");
       try (CoordinatorChannels channels = new CoordinatorChannels(Runnable::run, Runnable::run)) {

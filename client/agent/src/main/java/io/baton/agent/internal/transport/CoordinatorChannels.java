@@ -6,9 +6,12 @@ import io.baton.tls.HostPort;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
+import io.grpc.netty.shaded.io.netty.buffer.UnpooledByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.PreferHeapByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
@@ -41,6 +44,13 @@ public class CoordinatorChannels implements AutoCloseable {
    * stream timeout.
    */
   private static final long MIN_RECONNECT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+
+  /**
+   * An agent's messages are small, so it uses plain heap buffers. gRPC's pool would take 2 MB of
+   * direct memory per arena, and would load the JDK Flight Recorder.
+   */
+  private static final ByteBufAllocator BUFFERS =
+      new PreferHeapByteBufAllocator(new UnpooledByteBufAllocator(false));
 
   private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
   private final Set<ManagedChannel> dropped = ConcurrentHashMap.newKeySet();
@@ -168,6 +178,7 @@ public class CoordinatorChannels implements AutoCloseable {
             .eventLoopGroup(network)
             .channelType(NioSocketChannel.class)
             .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
+            .withOption(ChannelOption.ALLOCATOR, BUFFERS)
             .maxInboundMessageSize(MAX_MESSAGE_BYTES)
             .executor(executor)
             .offloadExecutor(resolverExecutor)
