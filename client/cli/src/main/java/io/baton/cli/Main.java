@@ -2,6 +2,8 @@ package io.baton.cli;
 
 import io.baton.cli.command.ArgumentAliases;
 import io.baton.cli.command.BatonCommand;
+import io.baton.cli.command.StatusFastPath;
+import io.baton.cli.command.inspect.StatusCommand;
 import io.baton.cli.output.ProcessStreams;
 import io.baton.files.InputLimit;
 import io.baton.files.Passwords;
@@ -56,14 +58,7 @@ public final class Main {
           "an argument is not valid in the encoding of the locale; set LC_ALL to a locale that matches it, such as C.UTF-8");
       return ExitCode.USAGE.number();
     }
-    String[] words = ArgumentAliases.translate(args);
-    CommandLine command =
-        BatonCommand.commandLine(streams, words)
-            .setOut(new PrintWriter(streams.out(), true, StandardCharsets.UTF_8))
-            .setErr(new PrintWriter(streams.err(), true, StandardCharsets.UTF_8))
-            .setExecutionExceptionHandler((failure, line, parsed) -> report(failure))
-            .setParameterExceptionHandler((failure, arguments) -> reportUsageError(failure, words));
-    int code = execute(command, words);
+    int code = execute(ArgumentAliases.translate(args));
     streams.out().flush();
     streams.err().flush();
     return code;
@@ -79,13 +74,30 @@ public final class Main {
     }
   }
 
-  private int execute(CommandLine command, String[] words) {
+  private int execute(String[] words) {
     try {
-      return command.execute(words);
+      Optional<StatusCommand> status = StatusFastPath.parse(streams, words);
+      return status.isPresent() ? call(status.get()) : commandLine(words).execute(words);
     } catch (OutOfMemoryError e) {
       streams.printDiagnostic("out of memory; " + InputLimit.HEAP_ADVICE);
       return ExitCode.FAILED.number();
     }
+  }
+
+  private int call(StatusCommand status) {
+    try {
+      return status.call();
+    } catch (RuntimeException e) {
+      return report(e);
+    }
+  }
+
+  private CommandLine commandLine(String[] words) {
+    return BatonCommand.commandLine(streams, words)
+        .setOut(new PrintWriter(streams.out(), true, StandardCharsets.UTF_8))
+        .setErr(new PrintWriter(streams.err(), true, StandardCharsets.UTF_8))
+        .setExecutionExceptionHandler((failure, line, parsed) -> report(failure))
+        .setParameterExceptionHandler((failure, arguments) -> reportUsageError(failure, words));
   }
 
   private int report(Exception exception) {

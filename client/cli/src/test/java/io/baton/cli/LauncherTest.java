@@ -237,10 +237,18 @@ final class LauncherTest {
 
   @Test
   void theServerAndTheCliGetOptionsForFastStartup() throws Exception {
-    for (String subcommand : List.of("server", "status")) {
+    for (String subcommand : List.of("server", "run", "watch")) {
       assertThat(start(Map.of(), subcommand)).contains("-XX:TieredStopAtLevel=1", SERIAL);
     }
     assertThat(start(Map.of(), "server")).contains(SMALL_YOUNG_GENERATION);
+  }
+
+  @Test
+  void aShortCommandUsesG1OnJava17UnlessTheUserSelectsACollector() throws Exception {
+    String g1 = "-XX:+UseG1GC";
+
+    assertThat(start(Map.of(), "status")).contains(g1).doesNotContain(SERIAL);
+    assertThat(start(Map.of("JAVA_TOOL_OPTIONS", SERIAL), "status")).doesNotContain(g1);
   }
 
   @Test

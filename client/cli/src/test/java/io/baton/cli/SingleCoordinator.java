@@ -18,6 +18,7 @@ import io.baton.proto.v1.ListCoordinatorsRequest;
 import io.baton.proto.v1.ListCoordinatorsResponse;
 import io.baton.proto.v1.ListJobsRequest;
 import io.baton.proto.v1.ListJobsResponse;
+import io.baton.proto.v1.Member;
 import io.baton.proto.v1.ReadClocksRequest;
 import io.baton.proto.v1.ReadClocksResponse;
 import io.baton.tls.Credentials;
@@ -47,6 +48,9 @@ final class SingleCoordinator implements AutoCloseable {
 
   /** The jobs with problems. Each has a group of its own. */
   volatile List<JobRecord> jobs = List.of();
+
+  volatile List<Group> groups = List.of();
+  volatile List<Member> members = List.of();
 
   SingleCoordinator(Credentials credentials, Optional<DiskExamination> disk) throws IOException {
     NettyServerBuilder builder =
@@ -102,6 +106,8 @@ final class SingleCoordinator implements AutoCloseable {
                               Group.newBuilder().setName(job.getGroup()).setJobsOnly(true).build())
                       .toList())
               .setClusterId("c-1")
+              .addAllGroups(groups)
+              .addAllMembers(members)
               .setLeaderId(isLeader ? "n1" : "")
               .setAtMillis(System.currentTimeMillis() + aheadMillis)
               .addCoordinators(self())

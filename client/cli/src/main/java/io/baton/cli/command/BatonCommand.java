@@ -72,7 +72,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -178,9 +180,9 @@ public final class BatonCommand implements Runnable {
       description = "Show this help and exit.")
   boolean help;
 
-  @CommandLine.Spec CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
+  @CommandLine.Spec CommandLine.Model.@Nullable CommandSpec spec;
 
-  private BatonCommand() {}
+  BatonCommand() {}
 
   /**
    * Builds the picocli command line. Only the subcommands that appear in the arguments are
@@ -345,7 +347,7 @@ public final class BatonCommand implements Runnable {
         .addSubcommand("kubernetes", new KubernetesCommand(context));
   }
 
-  private static Duration duration(String text) {
+  static Duration duration(String text) {
     try {
       Duration duration = Quantities.duration(text);
       if (duration.isZero()) {
@@ -365,7 +367,7 @@ public final class BatonCommand implements Runnable {
     }
   }
 
-  private static OutputFormat format(String text) {
+  static OutputFormat format(String text) {
     try {
       return OutputFormat.parse(text);
     } catch (IllegalArgumentException invalid) {
@@ -381,6 +383,10 @@ public final class BatonCommand implements Runnable {
                     "'" + text + "' is not a valid cause; use one of " + EnumNames.causes()));
   }
 
+  static boolean isSubcommand(String word) {
+    return SUBCOMMANDS.contains(word);
+  }
+
   /** Returns the error message for an unknown subcommand, with a suggestion if there is one. */
   public static String unknownSubcommandMessage(String word) {
     return "unknown subcommand '" + word + "'" + ArgumentAliases.suggestion(word, SUBCOMMANDS);
@@ -388,6 +394,7 @@ public final class BatonCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new CommandLine.ParameterException(spec.commandLine(), "missing subcommand");
+    throw new CommandLine.ParameterException(
+        Objects.requireNonNull(spec).commandLine(), "missing subcommand");
   }
 }

@@ -102,7 +102,9 @@ public final class TrainingRun {
   private static void runSupervisor(String options) throws IOException, InterruptedException {
     TrainingProcess.start(
             "supervisor",
-            List.of("-Dbaton.guard.option=-XX:DumpLoadedClassList=guard.classes"),
+            List.of(
+                "-Dbaton.guard.option=-XX:DumpLoadedClassList=guard.classes",
+                "-Dio.grpc.netty.shaded.io.netty.allocator.type=unpooled"),
             Main.class.getName(),
             "run jobs --member c" + options + " -- /bin/sh -c echo")
         .awaitExit();

@@ -68,7 +68,12 @@ public final class ClusterClient implements AutoCloseable {
   private final CoordinatorSelector selector;
   private final Duration timeout;
   private final Consumer<String> notices;
-  private final String client = UUID.randomUUID().toString();
+
+  /**
+   * Created for the first request id, so that a read does not initialize the security providers.
+   */
+  private @Nullable String client;
+
   private @Nullable HelloResponse lastHello;
   private long sequence;
   private @Nullable Deadline overallDeadline;
@@ -175,6 +180,9 @@ public final class ClusterClient implements AutoCloseable {
 
   private RequestId nextId() {
     long base = hello().getRevision();
+    if (client == null) {
+      client = UUID.randomUUID().toString();
+    }
     sequence++;
     return RequestId.newBuilder()
         .setClient(client)
