@@ -158,6 +158,17 @@ class CoordinatorMetersTest {
   }
 
   @Test
+  void aReportedCrashIsCountedAsAFailover() {
+    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
+    node.join("g", "a", MemberReadiness.READY);
+    Lease lease = node.start("g", 0);
+    node.join("g", "b", MemberReadiness.READY);
+    node.accept(new AgentCommand.ReportCrash("a"));
+    node.start("g", 0);
+    assertThat(node.scrape()).containsEntry("baton_failovers_total{cause=crashed}", 1.0);
+  }
+
+  @Test
   void waitingAbortedAndForcedHandoversAreCounted() {
     node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
     node.join("g", "a", MemberReadiness.READY);

@@ -85,7 +85,6 @@ final class WitnessedHost implements AutoCloseable {
                 "-XX:-UsePerfData",
                 "-XX:-CreateCoredumpOnCrash",
                 "-XX:+SuppressFatalErrorMessage",
-                "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider",
                 "-Djdk.net.hosts.file=" + file("hosts")));
     Optional.ofNullable(System.getProperty(Credentials.PROPERTY))
         .ifPresent(keys -> command.add("-D" + Credentials.PROPERTY + "=" + keys));
@@ -125,7 +124,7 @@ final class WitnessedHost implements AutoCloseable {
         "the witness of " + id,
         TIMEOUT,
         Duration.ofMillis(50),
-        () -> witness().filter(this::isWatching));
+        () -> witness().filter(witness -> !hasExited(witness) && isWatching(witness)));
   }
 
   private Optional<ProcessHandle> witness() {
