@@ -161,7 +161,7 @@ class CoordinatorMetersTest {
   void aReportedCrashIsCountedAsAFailover() {
     node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
     node.join("g", "a", MemberReadiness.READY);
-    Lease lease = node.start("g", 0);
+    node.start("g", 0);
     node.join("g", "b", MemberReadiness.READY);
     node.accept(new AgentCommand.ReportCrash("a"));
     node.start("g", 0);

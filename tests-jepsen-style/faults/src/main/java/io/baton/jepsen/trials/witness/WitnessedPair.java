@@ -140,6 +140,7 @@ final class WitnessedPair {
         ProcessSuspension slow = active.member().starve();
         TimeUnit.MILLISECONDS.sleep(ttlMillis);
         slow.release();
+        TimeUnit.MILLISECONDS.sleep(ttlMillis / 5); // a lease that has just lapsed moves now
         yield 0;
       }
       case CLOSE_LOCK_FILE -> {
