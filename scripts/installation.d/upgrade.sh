@@ -46,7 +46,8 @@ leases() { cli_query '.[] | "\(.group) \(.member) \(.epoch)"' leases | sort; }
 
 # class_path_of MACHINE UNIT: prints the directory of the jars that the unit's process was started with.
 class_path_of() {
-  on "$1" "tr '\0' '\n' </proc/\$(systemctl show -P MainPID $2)/cmdline" | sed -n 's,^\(/.*/lib\)/\*$,\1,p' | grep . ||
+  on "$1" "tr '\0' '\n' </proc/\$(systemctl show -P MainPID $2)/cmdline" |
+    sed -n -e 's,^\(/.*/lib\)/\*$,\1,p' -e 's/^-Dbaton.lib=//p' | grep . ||
     fail "$2 is not running on $1."
 }
 

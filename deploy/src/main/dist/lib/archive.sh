@@ -78,7 +78,7 @@ build_archive() {
   fi
   find_client_jars
   dump server "$home/lib/*" && dump cli "$client_jars" || return 1
-  # The training run has a supervisor only on Linux. Its file omits TLS, which would take 8 MB even if it is not used.
+  # The training run has a supervisor only on Linux. Its file omits TLS, which would be resident even if it is not used.
   if [ -e "$work/training/guard.classes" ]; then
     set -- "$home"/lib/baton-run-*.jar "$home"/lib/jna-*.jar
     dump guard "$1:$2" && dump supervisor "$client_jars" '/ssl/|/tcnative/|crypto/|sun/security/|/security/(cert|spec)/' || return 1

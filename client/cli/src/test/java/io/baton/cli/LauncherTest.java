@@ -126,6 +126,9 @@ final class LauncherTest {
     String lib = home.toRealPath() + "/lib/";
 
     assertThat(start(Map.of(), "status")).contains(lib + "baton-cli-1.jar");
+    for (String offline : List.of("snapshot", "recover")) {
+      assertThat(start(Map.of(), offline)).contains(lib + "baton-cli-1.jar:" + lib + "*");
+    }
     assertThat(start(Map.of(), "proxy"))
         .contains(lib + "baton-cli-1.jar:" + lib + "micrometer-core-1.jar");
   }

@@ -37,7 +37,7 @@ final class ContainmentAcceptance {
 
   @Test
   void theGuardNeedsNoWritableDirectoryForItsNativeLibrary() throws Exception {
-    ProcessHandle guard = scenario.member("m1").startActive("sleep", "1000").guard();
+    ProcessHandle guard = scenario.member("m1").startActive(List.of("sleep", "1000")).guard();
 
     assertThat(Path.of("/proc/" + guard.pid() + "/maps"))
         .content()
