@@ -93,6 +93,9 @@ public record CallFailure(
               ? "the server does not use TLS"
               : CERTIFICATE_REJECTED + text;
     }
+    if (text != null && text.startsWith("First received frame was not SETTINGS")) {
+      return "the server does not speak gRPC; use a coordinator's API port, not its HTTP port";
+    }
     return text == null ? status.getCode().name() : text.lines().findFirst().orElse("");
   }
 

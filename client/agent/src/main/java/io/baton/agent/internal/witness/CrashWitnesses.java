@@ -55,10 +55,12 @@ public final class CrashWitnesses implements AutoCloseable {
       try {
         socket = WitnessSocket.open(stateDirectory, registration);
       } catch (IOException | UnsupportedOperationException e) {
-        log.info(
+        log.warn(
             "baton witness cannot watch "
                 + stateDirectory
-                + ", because no socket can be created there: "
+                + ", because no socket can be created there (the path may have up to "
+                + WitnessSocket.MAX_DIRECTORY_BYTES
+                + " bytes): "
                 + e);
       }
     }

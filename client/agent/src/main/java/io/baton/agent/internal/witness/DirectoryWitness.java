@@ -1,5 +1,6 @@
 package io.baton.agent.internal.witness;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -65,7 +66,7 @@ final class DirectoryWitness implements Runnable {
     } catch (IOException e) {
       WatchedMember previous = disconnected;
       if (previous == null) {
-        logProblem("waiting for a member at " + socket + ": " + e.getMessage());
+        logProblem("waiting for a member at " + socket + ": " + e.getMessage() + advice());
       } else if (e instanceof ConnectException) {
         disconnected = null;
         return previous;
@@ -74,6 +75,17 @@ final class DirectoryWitness implements Runnable {
       }
     }
     return null;
+  }
+
+  private String advice() {
+    File sockets = new File(directory, WitnessSocket.DIRECTORY);
+    File state = new File(directory);
+    if (!state.exists()) {
+      return "; the state directory does not exist yet, or this user cannot see it";
+    }
+    return !state.canExecute() || (sockets.exists() && !sockets.canExecute())
+        ? "; run the witness as the member's user or as root"
+        : "";
   }
 
   private void forgetDisconnected() {

@@ -113,7 +113,7 @@ public final class WitnessMain {
       throw new IllegalArgumentException(
           "'"
               + directory
-              + "' is too long for a Unix socket; use a path or symbolic link of at most "
+              + "' is too long for a Unix socket; give both the member and the witness a path or symbolic link of at most "
               + WitnessSocket.MAX_DIRECTORY_BYTES
               + " bytes");
     }

@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -157,5 +158,15 @@ final class DirectoryWitnessTest {
         .hasMessageContaining("is not a directory");
     assertThatThrownBy(() -> WitnessMain.watch(List.of(file + "x".repeat(90)), System.err))
         .hasMessageContaining("too long");
+  }
+
+  @Test
+  void pointsOutADirectoryThatMayBeMistyped() {
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    var mistyped =
+        new DirectoryWitness(directory + "x", new PrintStream(log, true, StandardCharsets.UTF_8));
+
+    assertThat(mistyped.watchOnce()).isNull();
+    assertThat(log.toString(StandardCharsets.UTF_8)).contains("state directory does not exist");
   }
 }

@@ -66,7 +66,7 @@ final class RunMemberOptions {
       paramLabel = "DIRECTORY",
       description =
           "A local directory for this member alone. With it, a restarted supervisor need not wait"
-              + " for its old lease to expire.")
+              + " for its old lease to expire, and baton witness can report a crash.")
   @Nullable Path stateDirectory;
 
   @Option(

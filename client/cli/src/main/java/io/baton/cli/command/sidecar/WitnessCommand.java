@@ -19,7 +19,8 @@ import picocli.CommandLine.Parameters;
       "Report crashes of the members on this machine, for a failover without waiting for the TTL.",
       "Run it in its own container or systemd unit, as the members' user or as root. It learns the"
           + " coordinators' addresses from the members, and needs no credentials. Requires Linux and"
-          + " feature level 3."
+          + " feature level 3.",
+      "The global options have no effect, except that they double the memory usage."
     })
 public final class WitnessCommand implements Callable<Integer> {
   @Parameters(
