@@ -30,7 +30,7 @@ public final class StatusFastPath {
         continue;
       }
       boolean valid =
-          word.equals("--check") || word.equals("--local")
+          (word.equals("--check") || word.equals("--local"))
               ? !operands.isEmpty()
               : words.hasNext() && set(global, word, words.next());
       if (!valid || !options.add(word)) {
