@@ -39,7 +39,7 @@ class ExamplesTest {
         }
       }
     }
-    assertThat(lines).hasSize(4);
+    assertThat(lines).hasSize(6);
     return lines;
   }
 
