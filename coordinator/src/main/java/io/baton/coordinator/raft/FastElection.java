@@ -3,6 +3,7 @@ package io.baton.coordinator.raft;
 import io.baton.internal.v1.Testimony;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.Proxy;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
@@ -215,7 +216,7 @@ final class FastElection implements AutoCloseable {
     if (address == null) {
       return false;
     }
-    try (Socket socket = new Socket()) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(NetUtils.createSocketAddr(address), CONNECT_TIMEOUT_MILLIS);
       return false;
     } catch (ConnectException refused) {
