@@ -43,6 +43,7 @@ final class BatonWatchers implements WatcherSet {
 
   private final class Listener implements StreamObserver<WatchResponse> {
     private final int number;
+    private boolean established;
 
     Listener(int number) {
       this.number = number;
@@ -50,10 +51,11 @@ final class BatonWatchers implements WatcherSet {
 
     @Override
     public void onNext(WatchResponse response) {
-      if (response.getEventsCount() == 0) {
-        pendingWatchers.countDown(); // A heartbeat shows that the watch is established.
-      } else {
+      if (response.getEventsCount() > 0) {
         arrivals.record(number);
+      } else if (!established) {
+        established = true; // Only the first heartbeat counts.
+        pendingWatchers.countDown();
       }
     }
 
