@@ -19,6 +19,9 @@ from prometheus_client.openmetrics import parser
 # A busy machine may make these alerts pending. They fire only after ten minutes, which is longer than a run.
 LOAD_DEPENDENT_ALERTS = ("BatonSlowDisk", "BatonSlowRenewals")
 
+# The run pauses this group on purpose. Its alert would fire only after four hours.
+EXPECTED_PENDING_ALERT = "BatonPausedTooLong/db"
+
 
 def fail(why):
     sys.exit("FAILED  " + why)
@@ -122,6 +125,7 @@ def alerts(what, *expected):
     def check():
         firing = alerts_now("firing")
         pending = {name for name in alerts_now("pending") if not name.startswith(LOAD_DEPENDENT_ALERTS)}
+        pending.discard(EXPECTED_PENDING_ALERT)
         fired = instant_query(f'count_over_time(ALERTS{{alertstate="firing"}}[{int(time.time() - since) + 1}s])')
         wrong = {alert_name(series["metric"]) for series in fired} - allowed - set(before)
         if wrong:
