@@ -463,8 +463,8 @@ public final class AgentBuilder {
 
   /**
    * Makes crash witnesses wait for work that can outlive this process, such as child processes.
-   * They then report the death only once the given file is no longer empty. Whoever stops that work
-   * after a crash must append to the file.
+   * They then report the death only once the given file is no longer empty. The process that stops
+   * that work after a crash must append to the file.
    *
    * @param fileName the name of an existing, empty file in the {@linkplain #stateDirectory(Path)
    *     state directory}. Use a new file for each start

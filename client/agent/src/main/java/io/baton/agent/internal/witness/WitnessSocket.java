@@ -73,7 +73,7 @@ final class WitnessSocket implements AutoCloseable {
     }
   }
 
-  /** Creates the directory anew, because an existing one may belong to another user. */
+  /** Recreates the directory, because an existing one may belong to another user. */
   private static Path createPrivateDirectory(Path directory) throws IOException {
     if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
       Files.deleteIfExists(directory.resolve(NAME));
