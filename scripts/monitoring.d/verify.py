@@ -19,9 +19,6 @@ from prometheus_client.openmetrics import parser
 # A busy machine may make these alerts pending. They fire only after ten minutes, which is longer than a run.
 LOAD_DEPENDENT_ALERTS = ("BatonSlowDisk", "BatonSlowRenewals")
 
-# The run pauses this group on purpose. Its alert would fire only after four hours.
-EXPECTED_PENDING_ALERT = "BatonPausedTooLong/db"
-
 
 def fail(why):
     sys.exit("FAILED  " + why)
@@ -113,25 +110,25 @@ def alerts_now(state):
 
 
 def alerts(what, *expected):
-    """Waits until exactly the expected alerts fire and none is pending. An alert prefixed with ? is optional.
+    """Waits until exactly the expected alerts fire. An alert prefixed with ? is optional, and one with ~ is pending.
 
     Other alerts that were firing at the start of the step must resolve. No further alert may fire, even briefly.
     """
-    wanted = {name for name in expected if not name.startswith("?")}
-    allowed = {name.lstrip("?") for name in expected}
+    wanted = {name for name in expected if not name.startswith(("?", "~"))}
+    wanted_pending = {name[1:] for name in expected if name.startswith("~")}
+    allowed = {name.lstrip("?") for name in expected if not name.startswith("~")}
     state_file = os.environ["ALERT_STATE_FILE"]
     since, before = json.load(open(state_file)) if os.path.exists(state_file) else (time.time() - 3600, [])
 
     def check():
         firing = alerts_now("firing")
         pending = {name for name in alerts_now("pending") if not name.startswith(LOAD_DEPENDENT_ALERTS)}
-        pending.discard(EXPECTED_PENDING_ALERT)
         fired = instant_query(f'count_over_time(ALERTS{{alertstate="firing"}}[{int(time.time() - since) + 1}s])')
         wrong = {alert_name(series["metric"]) for series in fired} - allowed - set(before)
         if wrong:
             fail(f"{what}: unexpected alerts fired: {sorted(wrong)}")
-        if pending or not wanted <= firing <= allowed:
-            return f"alerts {sorted(wanted)} ({what}); firing: {sorted(firing)}, pending: {sorted(pending)}"
+        if pending != wanted_pending or not wanted <= firing <= allowed:
+            return f"alerts {sorted(expected)} ({what}); firing: {sorted(firing)}, pending: {sorted(pending)}"
 
     begun = time.monotonic()
     wait_for(check)
