@@ -8,16 +8,23 @@ import io.baton.tls.Credentials;
 import io.baton.tls.Dialer;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Opens gRPC channels, and adapts gRPC calls to {@link CompletableFuture}. */
 public final class GrpcCalls {
+  /** One dialer per credentials directory, because loading credentials takes a trial handshake. */
+  private static final Map<String, Dialer> DIALERS = new ConcurrentHashMap<>();
+
   private GrpcCalls() {}
 
   public static ManagedChannel channel(String address) {
-    return new Dialer(Credentials.ofThisProcess())
+    String directory = System.getProperty(Credentials.PROPERTY, "");
+    return DIALERS
+        .computeIfAbsent(directory, unused -> new Dialer(Credentials.ofThisProcess()))
         .open(NettyChannelBuilder.forTarget(address).directExecutor());
   }
 

@@ -189,7 +189,7 @@ public final class BatonNodes implements SystemUnderTest {
   @Override
   public WatcherSet connectWatchers(int watchers) throws InterruptedException {
     String group = group();
-    AdminServiceBlockingStub leader = cluster.admin(leader(), TIMEOUT);
+    int leader = leader();
     AtomicInteger changes = new AtomicInteger(PROMOTE_MILLIS);
     long base = revision();
     return new BatonWatchers(
@@ -197,8 +197,10 @@ public final class BatonNodes implements SystemUnderTest {
         WatchRequest.newBuilder().setGroup(group).setFromRevision(base + 1).build(),
         watchers,
         () -> {
+          // A stub's deadline is absolute, so each change needs a new stub.
+          AdminServiceBlockingStub admin = cluster.admin(leader, TIMEOUT);
           var unused =
-              leader.updateGroup(
+              admin.updateGroup(
                   UpdateGroupRequest.newBuilder()
                       .setId(request(base))
                       .setName(group)

@@ -36,7 +36,7 @@ final class BatonWatchers implements WatcherSet {
     for (int i = 0; i < watchers; i++) {
       ManagedChannel channel = GrpcCalls.channel(addresses.get(i % addresses.size()));
       channels.add(channel);
-      WatchServiceGrpc.newStub(channel).watch(request, new Listener(i));
+      WatchServiceGrpc.newStub(channel).withWaitForReady().watch(request, new Listener(i));
     }
     pendingWatchers.await();
   }
