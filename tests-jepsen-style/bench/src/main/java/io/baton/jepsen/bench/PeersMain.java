@@ -40,6 +40,7 @@ public final class PeersMain {
     ThroughputSeries series = new ThroughputSeries();
     List<String> names = new ArrayList<>(options.names());
     names.removeIf(name -> !options.isIncluded(name));
+    boolean complete = true;
     try (SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start()) {
       for (String name : names) {
         try (SystemUnderTest system = system(name, options)) {
@@ -54,16 +55,12 @@ public final class PeersMain {
                 round == 1 ? options : options.forLaterRounds(),
                 System.out::println);
         for (String name : names) {
-          try (SystemUnderTest system = system(name, options)) {
-            sequence.runFresh(system);
-          }
-          try (SystemUnderTest system = system(name, options)) {
-            sequence.run(system);
-          }
+          complete &= attempt(name, () -> measure(sequence, name, options));
         }
         List<String> columns = new ArrayList<>(names);
         if (names.contains("Baton")) {
-          BatonWithTls.run(sequence, Objects.requireNonNull(options.homes().get("Baton")));
+          Path home = Objects.requireNonNull(options.homes().get("Baton"));
+          complete &= attempt(BatonWithTls.NAME, () -> BatonWithTls.run(sequence, home));
           columns.add(1, BatonWithTls.NAME);
         }
         ResultsTable table = new ResultsTable(results, columns);
@@ -73,7 +70,36 @@ public final class PeersMain {
         write(options, new ResultsPage(results, series, names, table));
       }
     }
-    System.exit(0);
+    if (!complete) {
+      System.err.println("bench peers: some results are missing; see the errors above");
+    }
+    System.exit(complete ? 0 : 1);
+  }
+
+  private static void measure(BenchmarkSequence sequence, String name, PeersOptions options)
+      throws InterruptedException {
+    try (SystemUnderTest system = system(name, options)) {
+      sequence.runFresh(system);
+    }
+    try (SystemUnderTest system = system(name, options)) {
+      sequence.run(system);
+    }
+  }
+
+  private interface Measurement {
+    void run() throws InterruptedException;
+  }
+
+  /** Returns false if the measurement fails, so that the other systems and rounds still run. */
+  private static boolean attempt(String name, Measurement measurement) throws InterruptedException {
+    try {
+      measurement.run();
+      return true;
+    } catch (RuntimeException | AssertionError e) {
+      System.err.println(name + " failed; skipping the rest of its round");
+      e.printStackTrace(System.err);
+      return false;
+    }
   }
 
   private static SystemUnderTest system(String name, PeersOptions options) {

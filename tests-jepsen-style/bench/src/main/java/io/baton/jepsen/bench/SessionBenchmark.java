@@ -2,6 +2,7 @@ package io.baton.jepsen.bench;
 
 import io.baton.jepsen.cluster.Await;
 import java.time.Duration;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
@@ -48,7 +49,7 @@ final class SessionBenchmark {
     if (options.large() && system.hasFailover() && system.canHoldSessions(LARGE_SESSIONS)) {
       try (SessionSet sessions = system.createSessions(LARGE_SESSIONS)) {
         try (SessionRenewer renewer = new SessionRenewer(sessions)) {
-          BulkJoin.joinAll(sessions);
+          joinAsManyAsPossible(sessions);
           TimeUnit.MILLISECONDS.sleep(HOLD_TTLS * sessions.ttlMillis());
           renewer.checkNoStall();
           results.accept(
@@ -56,6 +57,15 @@ final class SessionBenchmark {
         }
         double unused = expirySeconds(sessions);
       }
+    }
+  }
+
+  /** An overloaded system may fail a join. The sessions that are then missing count as lost. */
+  private void joinAsManyAsPossible(SessionSet sessions) throws InterruptedException {
+    try {
+      BulkJoin.joinAll(sessions);
+    } catch (CompletionException e) {
+      System.err.println(system.name() + ": a join failed: " + e.getCause());
     }
   }
 
