@@ -181,7 +181,7 @@ def dashboard(file):
     print(f"ok  all {len(targets)} queries of the dashboard return data")
 
 
-def names(rules, manual):
+def names(rules, manual, saved_metrics):
     """Checks that the rules use only scraped metrics, and that the manual documents exactly the scraped metrics."""
 
     def families(names):
@@ -191,6 +191,7 @@ def names(rules, manual):
         return families(re.findall(r"\bbaton_[a-z_]*[a-z]\b", open(file).read()))
 
     read = families(name for name in call_api("label/__name__/values") if name.startswith("baton_"))
+    read |= families(re.findall(r"^baton_\w+", open(saved_metrics).read(), re.MULTILINE))
     if unknown := (named_in(rules) | named_in(manual)) - read:
         fail(f"the rules or the manual use metrics that no process exports: {sorted(unknown)}")
     if undocumented := read - named_in(manual):
