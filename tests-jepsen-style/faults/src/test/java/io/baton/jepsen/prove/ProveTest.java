@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,36 +41,13 @@ final class ProveTest {
   @BeforeEach
   void makeRepository() throws Exception {
     repository = Files.createDirectory(workDirectory.resolve("repository"));
+    try (Stream<Path> scripts = Files.list(Path.of("../../scripts"))) {
+      for (Path script : scripts.filter(Files::isRegularFile).toList()) {
+        write("scripts/" + script.getFileName(), CHECK);
+      }
+    }
     write("scripts/lib.sh", LIBRARY);
     write("scripts/prove", Files.readString(Path.of("../../scripts/prove")));
-    for (String check :
-        List.of(
-            "torture",
-            "simulate",
-            "mutants",
-            "compat",
-            "trials",
-            "demo",
-            "demo-real",
-            "doctor-faults",
-            "job-faults",
-            "database-faults",
-            "demo-postgres",
-            "monitoring",
-            "browser-test",
-            "installation",
-            "python-member",
-            "real-programs",
-            "spring-example",
-            "fence-conformance",
-            "spring-listeners",
-            "with-servers",
-            "properties",
-            "fuzz",
-            "long-tests",
-            "transcript")) {
-      write("scripts/" + check, CHECK);
-    }
     write("tests-jepsen-style/mutants/quick.mutant", "# Bug.\n# rule: 1\n# catcher: simulation\n");
     write("tests-jepsen-style/mutants/real.mutant", "# Bug.\n# rule: 1\n# catcher: torture\n");
     write(".gitignore", "/.prove/\n");
@@ -173,16 +151,12 @@ final class ProveTest {
 
   @Test
   void recordsTheCommitSeedAndDurationOfEachResult() throws Exception {
-    prove("simulation");
+    prove("simulation-20", "simulation-jobs");
 
     String commit = run("git", "rev-parse", "--short", "HEAD").said().strip();
     String line = "[0-9-]+T[0-9:]+Z\t%s\t[0-9a-f]{12}\t" + commit + "\t\\d+\tpassed\t\\d+\n";
     assertThat(Files.readString(repository.resolve(".prove/results.tsv")))
-        .matches(
-            line.formatted("simulation-20")
-                + line.formatted("simulation-handovers-20")
-                + line.formatted("simulation-jobs-20")
-                + line.formatted("simulation-replication-20"));
+        .matches(line.formatted("simulation-20") + line.formatted("simulation-jobs-20"));
   }
 
   // ------------------------------------------------------------------ helpers
