@@ -113,7 +113,7 @@ final class CoverageTest {
    * whose host has fewer active members, and a member that has failed more often than others.
    */
   private static long[] rareSeeds() {
-    return new long[] {110, 145, 148, 155};
+    return new long[] {34, 110, 145, 148, 155};
   }
 
   private static long[] stormySeeds() {
