@@ -67,7 +67,7 @@ public final class PeersMain {
         System.out.printf(
             "%nRound %d of %d; the highest scheduling delay was %.0f ms%n%n%s",
             round, options.rounds(), delayProbe.maxDelayMillis(), table);
-        write(options, new ResultsPage(results, series, names, table));
+        write(options, new ResultsPage(results, series, columns, table));
       }
     }
     if (!complete) {

@@ -119,8 +119,8 @@ record ResultsPage(
   }
 
   private double maxOf(Function<ThroughputSeries.Load, List<Double>> values) {
-    return series.rounds().values().stream()
-        .flatMap(List::stream)
+    return systems.stream()
+        .flatMap(system -> series.of(system).stream())
         .flatMap(load -> values.apply(load).stream())
         .mapToDouble(Double::doubleValue)
         .max()
@@ -135,11 +135,9 @@ record ResultsPage(
    */
   private String curves(Function<ThroughputSeries.Load, List<Double>> heights, String top) {
     StringBuilder curves = new StringBuilder();
-    series
-        .rounds()
-        .forEach(
-            (system, loads) ->
-                loads.forEach(load -> curves.append(curve(heights.apply(load), colour(system)))));
+    for (String system : systems) {
+      series.of(system).forEach(load -> curves.append(curve(heights.apply(load), colour(system))));
+    }
     return svg(HEIGHT, curves.append("<text x=\"0\" y=\"12\">%s</text>".formatted(top)));
   }
 

@@ -1,7 +1,6 @@
 package io.baton.jepsen.bench;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,8 @@ final class ThroughputSeries {
         .add(new Load(load.countsPerSecond(), millis));
   }
 
-  Map<String, List<Load>> rounds() {
-    return Collections.unmodifiableMap(rounds);
+  /** Returns the system's series, one per round. */
+  List<Load> of(String system) {
+    return List.copyOf(rounds.getOrDefault(system, List.of()));
   }
 }
