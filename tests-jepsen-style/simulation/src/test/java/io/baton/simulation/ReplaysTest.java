@@ -57,6 +57,12 @@ final class ReplaysTest {
     replay(Scenario.REPLICATION, 1798422238138465L);
   }
 
+  @Test
+  @Tag("long")
+  void aHandoverNeedNotWaitForABackupAfterEveryCopyWasWiped() {
+    replay(Scenario.REPLICATION, 1798478341L);
+  }
+
   private static void replay(Scenario scenario, long seed) {
     assertThatCode(() -> Simulation.run(scenario, seed, SimulationTrace.OFF))
         .doesNotThrowAnyException();

@@ -86,7 +86,8 @@ public final class HandoversLoseNoWrites extends Invariant {
     boolean canCatchUp =
         stop.hasFinalOffset
             && grant.isBefore(GroupSetting.CATCH_UP_DEADLINE)
-            && ledger.databases().stream().anyMatch(copy -> copy.log().contains(writes));
+            && ledger.databases().stream()
+                .anyMatch(copy -> copy.log().contains(writes) && !isUnknownBackup(copy, ledger));
     boolean lossless = canReturn || canCatchUp;
     if (judged && lossless && !grant.holder().log().contains(writes)) {
       recordViolation(
@@ -107,5 +108,13 @@ public final class HandoversLoseNoWrites extends Invariant {
     if (!lossless || ledger.isSynchronous() || !ledger.spec().equals(grant.group().info().spec())) {
       stops.remove(grant.event().group());
     }
+  }
+
+  /**
+   * Returns whether the copy was wiped and has no lineage yet. A restored backup may contain the
+   * writes, but the coordinators cannot know that.
+   */
+  private static boolean isUnknownBackup(SimDatabase copy, DataLedger ledger) {
+    return copy.isWiped() && ledger.lineageOf(copy) == 0;
   }
 }
