@@ -10,14 +10,9 @@ import io.baton.agent.NotActiveException;
 import io.baton.agent.Readiness;
 import io.baton.agent.RoleListener;
 import io.baton.proto.v1.AgentMessage;
-import java.io.File;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Path;
-import java.util.Arrays;
+import java.lang.reflect.Constructor;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,43 +25,9 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class LostClassPathTest {
   private final List<String> calls = new CopyOnWriteArrayList<>();
-  private final ClassPath classPath = new ClassPath();
+  private final IsolatedClassLoader loader = new IsolatedClassLoader();
   private FakeCoordinator coordinator;
   private AutoCloseable service;
-
-  /** A second class loader for this process's class path, which can be made to fail. */
-  private static final class ClassPath extends URLClassLoader {
-    private volatile boolean unavailable;
-
-    ClassPath() {
-      super(
-          Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-              .map(ClassPath::url)
-              .toArray(URL[]::new),
-          ClassLoader.getPlatformClassLoader());
-    }
-
-    private static URL url(String entry) {
-      try {
-        return Path.of(entry).toUri().toURL();
-      } catch (java.net.MalformedURLException e) {
-        throw new IllegalArgumentException(entry, e);
-      }
-    }
-
-    @Override
-    protected Class<?> findClass(String name) throws ClassNotFoundException {
-      if (unavailable) {
-        throw new ClassNotFoundException(name);
-      }
-      return super.findClass(name);
-    }
-
-    @Override
-    public @Nullable URL findResource(String name) {
-      return unavailable ? null : super.findResource(name);
-    }
-  }
 
   /** A service that shares only JDK classes with the test. */
   public static final class Service implements RoleListener, AutoCloseable {
@@ -111,37 +72,41 @@ class LostClassPathTest {
   @BeforeEach
   void startInASeparateClassLoader() throws Exception {
     coordinator = new FakeCoordinator(1_000);
+    Constructor<?> constructor =
+        loader.loadClass(Service.class.getName()).getConstructor(String.class, List.class);
     service =
-        (AutoCloseable)
-            classPath
-                .loadClass(Service.class.getName())
-                .getConstructor(String.class, List.class)
-                .newInstance(coordinator.address(), calls);
+        (AutoCloseable) loader.call(() -> constructor.newInstance(coordinator.address(), calls));
     await().until(() -> coordinator.received().stream().anyMatch(AgentMessage::hasJoin));
     coordinator.grant("g");
     await().until(() -> calls.contains("active"));
-    classPath.unavailable = true;
+    loader.hide(name -> true);
   }
 
   @AfterEach
   void close() throws Exception {
-    classPath.unavailable = false;
-    service.close();
+    loader.hide(name -> false);
+    closeService();
     coordinator.close();
-    classPath.close();
+    loader.close();
   }
 
   @Test
   void becomesPassiveAtTheDeadline() {
     coordinator.stopResponding();
-    await()
-        .dontCatchUncaughtExceptions() // other threads, such as the network's, are expected to fail
-        .untilAsserted(() -> assertThat(calls).containsExactly("active", "passive"));
+    await().untilAsserted(() -> assertThat(calls).containsExactly("active", "passive"));
   }
 
   @Test
   void becomesPassiveWhenTheAgentIsClosed() throws Exception {
-    service.close();
+    closeService();
     assertThat(calls).containsExactly("active", "passive");
+  }
+
+  private void closeService() throws Exception {
+    loader.call(
+        () -> {
+          service.close();
+          return null;
+        });
   }
 }
