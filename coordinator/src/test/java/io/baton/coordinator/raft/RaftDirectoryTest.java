@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.coordinator.disk.DataDirectory;
+import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.disk.UnusableDirectoryException;
 import io.baton.coordinator.raft.segment.SegmentCheck;
@@ -34,6 +35,7 @@ class RaftDirectoryTest {
   private static final int HEADER_BYTES = 8;
 
   private RaftConfig config;
+  private DirectoryMarker marker;
   private Path group;
   private Path current;
   private Path pristine;
@@ -46,7 +48,8 @@ class RaftDirectoryTest {
     cluster.bootstrap("n1");
     cluster.createGroups("g-", 600);
     config = cluster.leader().config;
-    group = config.groupDirectory(cluster.leader().directory.marker().group());
+    marker = cluster.leader().directory.marker();
+    group = config.groupDirectory(marker.group());
     cluster.close();
     current = group.resolve("current");
     pristine = Files.createDirectory(root.resolve("pristine"));
@@ -58,6 +61,8 @@ class RaftDirectoryTest {
     DurableFiles.deleteTree(current);
     Files.createDirectories(current);
     copy(pristine, current);
+    // The coordinator copies the vote file in the background, and may have stopped before it did.
+    new VoteFile(config, marker).copy();
   }
 
   private static void copy(Path from, Path to) throws IOException {
@@ -215,6 +220,18 @@ class RaftDirectoryTest {
 
     assertThat(term(Files.readString(vote()))).isEqualTo(term + 1_000);
     assertThat(Files.readString(vote())).contains("votedFor=n1");
+  }
+
+  @Test
+  void restoresAnUnusedTermEvenIfTheCopyMissedTheLastElection() throws IOException {
+    long term = term(Files.readString(vote()));
+    Files.writeString(vote(), "term=" + (term - 1) + "\nvotedFor=\n");
+    new VoteFile(config, marker).copy();
+    Files.write(vote(), new byte[0]);
+
+    prepare();
+
+    assertThat(term(Files.readString(vote()))).isGreaterThan(term);
   }
 
   @Test
