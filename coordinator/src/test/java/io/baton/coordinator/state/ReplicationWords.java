@@ -22,7 +22,7 @@ final class ReplicationWords {
   /**
    * Parses {@code replica AGENT GROUP OFFSET}. The report is fresh unless {@code stale=1}. With
    * {@code follows=1}, its source is the latest primary, and with {@code final=1}, the offset is
-   * the member's final one.
+   * the member's final one. {@code source=EPOCH} names an earlier source.
    */
   static Command report(ScenarioWords words, Group group, Member member) {
     ReplicatedData data = Objects.requireNonNull(group.replication());
@@ -34,7 +34,7 @@ final class ReplicationWords {
             words.option("sequence", known.reportOf(member).sequence() + 1),
             words.option("data", known.hasData() ? known.dataId() : member.id() + "1"),
             offset,
-            follows ? data.lineages().latest().epoch() : 0,
+            words.option("source", follows ? data.lineages().latest().epoch() : 0),
             words.option("stale", 0) == 1 ? 0 : data.succession().positionRequest(),
             words.option("final", 0) == 1 ? known.lineage() : 0,
             offset,

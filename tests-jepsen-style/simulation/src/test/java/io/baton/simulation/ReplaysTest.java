@@ -63,6 +63,12 @@ final class ReplaysTest {
     replay(Scenario.REPLICATION, 1798478341L);
   }
 
+  @Test
+  @Tag("long")
+  void aReplicaThatReconnectsToARestoredPrimaryDoesNotTakeItsEarlierLineage() {
+    replay(Scenario.REPLICATED_ZONES, 1798505579L);
+  }
+
   private static void replay(Scenario scenario, long seed) {
     assertThatCode(() -> Simulation.run(scenario, seed, SimulationTrace.OFF))
         .doesNotThrowAnyException();

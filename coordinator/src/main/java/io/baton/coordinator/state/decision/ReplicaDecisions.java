@@ -134,6 +134,10 @@ final class ReplicaDecisions {
   /**
    * Moves each follower that has reached its source's start offset to that lineage. All are
    * checked, because the primary may report after them.
+   *
+   * <p>An abandoned lineage gains no followers. A database reconnects to its source's address by
+   * itself, so it may have reached the offset with a later primary's writes while its agent still
+   * reports the earlier epoch.
    */
   private static ReplicatedData advanceLineages(ReplicatedData data) {
     ReplicatedData next = data;
@@ -142,7 +146,8 @@ final class ReplicaDecisions {
       if (replica.lastReport().hasData()
           && source.epoch() > replica.lineage()
           && !source.primary().equals(replica.member())
-          && source.isReachedAt(replica.offset())) {
+          && source.isReachedAt(replica.offset())
+          && !data.lineages().isAbandoned(source)) {
         next = next.with(replica.withLineage(source.epoch()));
       }
     }

@@ -31,9 +31,13 @@ public record LineageHistory(List<Lineage> all) {
    * common ancestor.
    */
   public OptionalLong sharedOffset(ReplicaRecord replica, long epoch) {
-    long shared = replica.offset();
-    long older = Math.min(replica.lineage(), epoch);
-    long newer = Math.max(replica.lineage(), epoch);
+    return sharedOffset(replica.lineage(), replica.offset(), epoch);
+  }
+
+  private OptionalLong sharedOffset(long lineage, long offset, long epoch) {
+    long shared = offset;
+    long older = Math.min(lineage, epoch);
+    long newer = Math.max(lineage, epoch);
     while (older != 0 && older != newer) {
       Lineage branch = get(newer);
       shared = Math.min(shared, branch.forkOffset());
@@ -41,6 +45,14 @@ public record LineageHistory(List<Lineage> all) {
       older = Math.min(older, branch.parent());
     }
     return older == 0 ? OptionalLong.empty() : OptionalLong.of(shared);
+  }
+
+  /** Returns whether a later holder was chosen without some of the log that a lineage inherited. */
+  public boolean isAbandoned(Lineage lineage) {
+    return all.stream()
+        .filter(later -> later.epoch() > lineage.epoch())
+        .map(later -> sharedOffset(lineage.epoch(), lineage.forkOffset(), later.epoch()))
+        .anyMatch(shared -> shared.isEmpty() || shared.getAsLong() < lineage.forkOffset());
   }
 
   /** Returns how much of the latest lineage a copy lacks, or empty if that is unknown. */
