@@ -23,7 +23,8 @@ final class FeatureLevelUpgradeTest extends AdminTest {
 
   @Test
   void raisesTheLevelOnceAllCoordinatorsSupportIt() {
-    setSupportedLevels(Map.of("n1", 3, "n2", 3, "n3", 3));
+    int latest = FeatureLevel.LATEST;
+    setSupportedLevels(Map.of("n1", latest, "n2", latest, "n3", latest));
 
     RaiseLevelResponse raised = admin.raiseLevel(RaiseLevelRequest.getDefaultInstance());
 

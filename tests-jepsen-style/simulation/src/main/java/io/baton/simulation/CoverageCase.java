@@ -176,9 +176,9 @@ public enum CoverageCase {
   UPGRADED(OldCoordinatorsStayCompatible.class, "process upgraded"),
   WENT_BACK(OldCoordinatorsStayCompatible.class, "process rolled back"),
   LEVEL_RAISED(OldCoordinatorsStayCompatible.class, "feature level raised"),
-  RAISED_TWO_LEVELS(OldCoordinatorsStayCompatible.class, "feature level raised from 1 to 3"),
+  RAISED_TWO_LEVELS(OldCoordinatorsStayCompatible.class, "feature level raised by two or more"),
   RAISED_DURING_HANDOVER(
-      OldCoordinatorsStayCompatible.class, "feature level raised to 3 during a handover"),
+      OldCoordinatorsStayCompatible.class, "feature level raised past 2 during a handover"),
 
   READ_BY_NEW_LEADER(NothingAcknowledgedIsLost.class, "read served by a new leader"),
   READ_REFUSED(NothingAcknowledgedIsLost.class, "read rejected by a deposed leader"),

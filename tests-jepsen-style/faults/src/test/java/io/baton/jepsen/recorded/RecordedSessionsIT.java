@@ -36,7 +36,7 @@ final class RecordedSessionsIT {
   }
 
   @ParameterizedTest(name = "at feature level {0}")
-  @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.LATEST})
+  @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.THIRD, FeatureLevel.LATEST})
   void agentsOfTheSecondReleaseGetTheRecordedResponses(int level)
       throws IOException, InterruptedException {
     replay("sessions-2.txt", level);

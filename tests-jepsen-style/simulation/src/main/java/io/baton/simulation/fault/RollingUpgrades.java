@@ -103,7 +103,7 @@ public final class RollingUpgrades {
                       || scenario.usesJobs()
                       || scenario.usesReplication()
                       || scenario.losesDisks()
-                  ? newest
+                  ? randomLevel(newest, FeatureLevel.THIRD)
                   : randomLevel(newest, FeatureLevel.SECOND);
           case UPGRADED ->
               hasThirdRelease() ? random.nextInt(FeatureLevel.FIRST, newest) : FeatureLevel.FIRST;
@@ -221,7 +221,7 @@ public final class RollingUpgrades {
 
   /**
    * Returns a random {@code demote-deadline}. Values above the TTL are only useful, and only
-   * chosen, at level 3.
+   * chosen, from level 3.
    */
   public long demoteMillis() {
     return DEMOTE_MILLIS[

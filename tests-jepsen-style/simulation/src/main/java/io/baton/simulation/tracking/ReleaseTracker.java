@@ -117,10 +117,12 @@ public final class ReleaseTracker {
 
   private void onLevelRaised(int to) {
     cluster.recordCase(CoverageCase.LEVEL_RAISED, !specs.isEmpty());
-    cluster.recordCase(CoverageCase.RAISED_TWO_LEVELS, !specs.isEmpty() && to == level + 2);
+    cluster.recordCase(CoverageCase.RAISED_TWO_LEVELS, !specs.isEmpty() && to >= level + 2);
     cluster.recordCase(
         CoverageCase.RAISED_DURING_HANDOVER,
-        to == FeatureLevel.THIRD && held.values().stream().anyMatch(lease -> lease.revoked));
+        level < FeatureLevel.THIRD
+            && to >= FeatureLevel.THIRD
+            && held.values().stream().anyMatch(lease -> lease.revoked));
     level = to;
   }
 
