@@ -434,9 +434,9 @@ public final class AgentBuilder {
    * Sets whether this start may use the {@linkplain #stateDirectory(Path) state directory} to prove
    * that earlier processes are dead. On by default. Pass false if work of an earlier process may
    * have outlived it, such as a child process. The leases of earlier processes then last until
-   * their TTL expires, and later starts do not prove those processes dead either. {@code baton
-   * witness} does not report this process either, unless it has a {@link
-   * #crashWitnessMarker(String)}.
+   * their TTL expires, and later starts do not prove those processes dead either. Neither they nor
+   * {@code baton witness} prove this process dead, unless it has a {@link
+   * #crashWitnessMarker(String)}. Without one, the agent creates no socket in the directory.
    */
   public AgentBuilder detectDeadPredecessors(boolean detect) {
     detectDeadPredecessors = detect;
@@ -464,7 +464,8 @@ public final class AgentBuilder {
   /**
    * Makes crash witnesses wait for work that can outlive this process, such as child processes.
    * They then report the death only once the given file is no longer empty. The process that stops
-   * that work after a crash must append to the file.
+   * that work after a crash must append to the file. A restarted member needs the same evidence, so
+   * delete the file only after the next agent has started.
    *
    * @param fileName the name of an existing, empty file in the {@linkplain #stateDirectory(Path)
    *     state directory}. Use a new file for each start

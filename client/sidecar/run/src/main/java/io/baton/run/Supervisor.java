@@ -15,7 +15,6 @@ import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
 import io.baton.run.os.InheritedEnvironment;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -106,6 +105,9 @@ public final class Supervisor implements AutoCloseable {
       if (!started) {
         guard.close();
         addresses.ifPresent(AddressKeeper::close);
+        if (marker != null) {
+          marker.delete();
+        }
       }
     }
     if (marker != null) {
@@ -161,7 +163,7 @@ public final class Supervisor implements AutoCloseable {
           inheritance, containment, marker == null ? "" : marker.pathForGuard(), log);
     } catch (IOException e) {
       if (marker != null) {
-        Files.deleteIfExists(marker.file());
+        marker.delete();
       }
       throw containment.explain(e);
     }

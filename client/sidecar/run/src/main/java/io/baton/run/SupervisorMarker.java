@@ -10,14 +10,12 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A file in the state directory that exists for as long as a supervisor's command may be running.
+ * A file in the state directory that is empty for as long as a supervisor's command may be running.
  *
- * <p>The agent's lock in that directory only proves that the previous supervisor is dead, and its
- * command may have outlived it. The guard deletes this marker once all processes are gone. While an
- * earlier marker exists, the agent must not present a proof of death. A successor deletes markers
- * too, so the guard first writes to the marker, which is what a crash witness waits for.
+ * <p>A command can outlive its supervisor. The guard writes to this marker once all processes are
+ * gone, which completes the proof of death for a crash witness and for the next supervisor.
  *
- * <p>A floating address outlives all processes, so a supervisor with one leaves its marker behind.
+ * <p>A floating address outlives all processes, so a supervisor with one allows no such proof.
  */
 final class SupervisorMarker {
   private static final String PREFIX = "supervisor-";
@@ -46,34 +44,28 @@ final class SupervisorMarker {
 
   /** Sets the agent's state directory, and allows only the proofs of death that are safe. */
   void configure(AgentBuilder agent) {
-    agent
-        .stateDirectory(directory)
-        .detectDeadPredecessors(!floatingAddress && haveEarlierCommandsExited());
+    agent.stateDirectory(directory).detectDeadPredecessors(!floatingAddress);
     if (!floatingAddress) {
       agent.crashWitnessMarker(file.getFileName().toString());
     }
   }
 
   /**
-   * Returns the file that the guard clears once all processes are gone, or an empty string if that
-   * proves nothing.
+   * Returns the file that the guard writes to once all processes are gone, or an empty string if
+   * that proves nothing.
    */
   String pathForGuard() {
     return floatingAddress ? "" : file.toString();
   }
 
-  Path file() {
-    return file;
-  }
-
-  /** Returns whether every process of every earlier supervisor is known to be gone. */
-  boolean haveEarlierCommandsExited() {
-    return earlier.isEmpty();
+  /** Deletes the marker of a supervisor that has failed to start. */
+  void delete() throws IOException {
+    Files.deleteIfExists(file);
   }
 
   /**
    * Deletes the markers of earlier supervisors. Call this only after the agent has started, because
-   * the agent must first discard the proofs of death that those markers invalidate.
+   * the agent must first read them.
    */
   void deleteEarlier() throws IOException {
     for (Path marker : earlier) {

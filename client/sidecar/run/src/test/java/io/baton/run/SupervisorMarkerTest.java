@@ -19,16 +19,14 @@ final class SupervisorMarkerTest {
   @TempDir Path directory;
 
   @Test
-  void anEarlierCommandCountsAsGoneOnlyIfItsGuardDeletedTheMarker() throws IOException {
-    Files.delete(new SupervisorMarker(directory, false).file());
-    assertThat(new SupervisorMarker(directory, false).haveEarlierCommandsExited()).isTrue();
+  void aSupervisorDeletesOnlyTheMarkersOfItsPredecessors() throws IOException {
+    SupervisorMarker first = new SupervisorMarker(directory, false);
+    SupervisorMarker second = new SupervisorMarker(directory, false);
 
-    SupervisorMarker afterCrash = new SupervisorMarker(directory, false);
-    assertThat(afterCrash.haveEarlierCommandsExited()).isFalse();
+    second.deleteEarlier();
 
-    afterCrash.deleteEarlier();
-    assertThat(directory.toFile().list())
-        .containsExactly(afterCrash.file().getFileName().toString());
+    assertThat(Path.of(first.pathForGuard())).doesNotExist();
+    assertThat(Path.of(second.pathForGuard())).isEmptyFile();
   }
 
   /**
@@ -57,10 +55,8 @@ final class SupervisorMarkerTest {
     assertThat(acceptsWitnesses(floating)).isFalse();
     assertThat(floating.pathForGuard()).isEmpty();
 
-    // Its successor cannot prove it dead either, but can be watched itself.
+    // Its successor can be watched.
     SupervisorMarker successor = new SupervisorMarker(directory, false);
-    assertThat(successor.haveEarlierCommandsExited()).isFalse();
-    assertThat(successor.pathForGuard()).isEqualTo(successor.file().toString());
     assertThat(acceptsWitnesses(successor)).isTrue();
   }
 }

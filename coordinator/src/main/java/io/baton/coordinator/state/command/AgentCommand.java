@@ -56,8 +56,7 @@ public sealed interface AgentCommand extends Command {
    * Adds the session to a group as a member. A join also counts as a renewal.
    *
    * @param directory the id of the member's state directory, or empty if it has none
-   * @param deadIncarnations the incarnations that must be dead, because the joining process holds
-   *     the lock on that directory
+   * @param deadIncarnations the incarnations that the joining process has proved dead
    * @param sharesOut whether the agent can hold several slots of a group
    * @param runsChecks whether the agent runs the health checks in the group's spec
    * @param stoppedEpoch the epoch up to which all work of this process has stopped, or 0 if not

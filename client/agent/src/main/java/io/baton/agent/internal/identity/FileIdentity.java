@@ -11,7 +11,7 @@ import java.util.Set;
  */
 final class FileIdentity {
   /**
-   * The file systems whose locks and inode numbers are reliable, because a single kernel manages
+   * The file systems whose sockets and inode numbers are reliable, because a single kernel manages
    * them.
    */
   private static final Set<String> LOCAL =
@@ -36,7 +36,7 @@ final class FileIdentity {
 
   /**
    * Returns the identity of an existing file, or an empty string if it cannot be determined or the
-   * file system's locks are unreliable.
+   * file system is not local.
    */
   static String of(Path file) throws IOException {
     if (!Files.isReadable(BOOT_ID) || !isLocal(Files.getFileStore(file).type())) {

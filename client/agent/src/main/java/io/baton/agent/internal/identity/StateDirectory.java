@@ -1,101 +1,75 @@
 package io.baton.agent.internal.identity;
 
+import io.baton.agent.internal.witness.IncarnationRecord;
+import io.baton.agent.internal.witness.IncarnationRecord.State;
+import io.baton.agent.internal.witness.PredecessorCheck;
+import io.baton.agent.internal.witness.WatchedProcess;
+import io.baton.agent.internal.witness.WitnessSocket;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A directory that lets a restarted process prove that its predecessors are dead, so that it does
- * not have to wait for their leases to expire (protocol rule 18).
+ * not have to wait for their leases to expire (protocol rule 18). Thread-safe.
  *
- * <p>The directory holds a file that stays locked for the life of the process. The file's
- * {@linkplain FileIdentity identity} consists of the machine, the boot, the device and the inode.
- * Each process appends its incarnation to the file, together with the file's current identity. If a
- * process acquires the lock, all incarnations listed under the current identity are dead. The
- * identity changes if the file is copied, or after a reboot, so older entries then prove nothing. A
- * file on a network file system never proves anything, because its lock is not reliable.
- *
- * <p>Each line has the form {@code identity incarnation}, and anything else is ignored. A line is
- * appended and synced before its incarnation is used, so a torn write can lose a proof but never
- * create one.
+ * <p>Each incarnation listens at a {@link WitnessSocket} there, and then writes an {@link
+ * IncarnationRecord} to a file. Its successor examines both with a {@link PredecessorCheck}. A
+ * record counts only under the file's current {@linkplain FileIdentity identity}, so nothing is
+ * proved with a copy, after a reboot, or on a network file system.
  */
 public final class StateDirectory implements AutoCloseable {
   private static final String FILE = "incarnations";
-  private static final int MAX_FILE_BYTES = 1 << 20;
 
   /** The number of most recent predecessors to report. Any older ones never joined a group. */
   private static final int MAX_PREDECESSORS = 64;
 
-  /**
-   * The directories that are open in this process. The set is checked before the file is opened,
-   * because closing any descriptor of a file drops the process's locks on it.
-   */
-  private static final Set<Path> OPEN = new HashSet<>();
-
-  /**
-   * Files that are locked elsewhere in this process, for example by another copy of this class or
-   * through another link to the directory. They stay open for the life of the process. Closing one
-   * would drop that lock, and let another process prove the death of a running member.
-   */
-  private static final List<RandomAccessFile> NEVER_CLOSED = new ArrayList<>();
-
   private final Path directory;
-  private final RandomAccessFile file;
-  private final FileLock lock;
+  private final LockedFile file;
   private final String identity;
   private final String incarnation = UUID.randomUUID().toString();
-  private final List<String> predecessors;
+  private List<IncarnationRecord> dead = List.of();
+  private @Nullable IncarnationRecord own;
+  private @Nullable WitnessSocket socket;
+  private @Nullable String problem;
+  private boolean allowsProof;
+  private boolean closed;
 
-  private StateDirectory(
-      Path directory,
-      RandomAccessFile file,
-      FileLock lock,
-      String identity,
-      boolean detectDeadPredecessors)
-      throws IOException {
+  private StateDirectory(Path directory, LockedFile file) throws IOException {
     this.directory = directory;
     this.file = file;
-    this.lock = lock;
-    this.identity = identity;
-    if (!detectDeadPredecessors) {
-      erase();
-    }
-    this.predecessors = identity.isEmpty() ? List.of() : parseIncarnations(content(), identity);
-    appendIncarnation();
+    this.identity = FileIdentity.of(directory.resolve(FILE));
   }
 
   /**
-   * Creates the directory if necessary, locks it, and records a new incarnation in it.
+   * Creates the directory if necessary, and records a new incarnation in it.
    *
-   * @param detectDeadPredecessors if false, the earlier incarnations are erased from the file, so
-   *     that neither this process nor a later one reports them as dead
-   * @throws IllegalStateException if another process or agent holds the lock
+   * @param detectDeadPredecessors if false, neither this process nor a later one reports the
+   *     earlier incarnations as dead. This incarnation can then be proven dead only with a marker
+   * @param marker see {@link io.baton.agent.AgentBuilder#crashWitnessMarker}; empty for none
+   * @throws IllegalStateException if another process or agent uses the directory
    */
-  public static StateDirectory open(Path path, boolean detectDeadPredecessors) {
+  public static StateDirectory open(Path path, boolean detectDeadPredecessors, String marker) {
     try {
       Path directory = Files.createDirectories(path).toRealPath();
-      synchronized (OPEN) {
-        if (!OPEN.add(directory)) {
-          throw inUse(directory, "another agent in this process");
+      LockedFile file = LockedFile.open(directory, FILE);
+      try {
+        StateDirectory opened = new StateDirectory(directory, file);
+        if (!opened.identity.isEmpty()) {
+          opened.checkPredecessors(detectDeadPredecessors);
+          opened.recordStart(detectDeadPredecessors || !marker.isEmpty(), marker);
         }
-        try {
-          return openFile(directory, detectDeadPredecessors);
-        } catch (IOException | RuntimeException e) {
-          OPEN.remove(directory);
-          throw e;
-        }
+        return opened;
+      } catch (IOException | RuntimeException e) {
+        file.close();
+        throw e;
       }
     } catch (IOException e) {
       throw new UncheckedIOException(
@@ -115,30 +89,53 @@ public final class StateDirectory implements AutoCloseable {
         : String.valueOf(e.getMessage());
   }
 
-  private static StateDirectory openFile(Path directory, boolean detectDeadPredecessors)
-      throws IOException {
-    Path path = directory.resolve(FILE);
-    RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw");
+  private synchronized void checkPredecessors(boolean detectDead) throws IOException {
+    List<IncarnationRecord> earlier = IncarnationRecord.parse(file.read(), identity);
+    PredecessorCheck check = PredecessorCheck.of(directory);
+    if (check.isSocketOpen() || earlier.stream().anyMatch(check::isRunning)) {
+      throw LockedFile.inUse(directory, "another process");
+    }
+    if (detectDead) {
+      dead =
+          earlier.stream()
+              .skip(Math.max(0, earlier.size() - MAX_PREDECESSORS))
+              .filter(check::isProvenDead)
+              .map(record -> record.with(State.DEAD))
+              .toList();
+    }
+  }
+
+  private synchronized void recordStart(boolean provable, String marker) throws IOException {
+    allowsProof = provable;
     try {
-      FileLock lock = file.getChannel().tryLock();
-      if (lock == null) {
-        throw inUse(directory, "another process");
+      WatchedProcess process = WatchedProcess.current();
+      own = new IncarnationRecord(incarnation, State.STARTED, process, "", marker);
+      if (provable) {
+        socket = WitnessSocket.open(directory);
+        own = new IncarnationRecord(incarnation, State.STARTED, process, socket.inode(), marker);
       }
-      return new StateDirectory(
-          directory, file, lock, FileIdentity.of(path), detectDeadPredecessors);
-    } catch (OverlappingFileLockException e) {
-      NEVER_CLOSED.add(file);
-      throw inUse(directory, "another agent in this process");
-    } catch (IOException | RuntimeException e) {
-      file.close();
+    } catch (IOException | UnsupportedOperationException e) {
+      problem =
+          "stateDirectory: cannot listen at a Unix socket in %s (%s); neither a restart nor baton witness can prove a crash, so the TTL applies"
+              .formatted(directory, e);
+    }
+    try {
+      save();
+    } catch (IOException e) {
+      if (socket != null) {
+        socket.close();
+      }
       throw e;
     }
   }
 
-  private static IllegalStateException inUse(Path directory, String owner) {
-    return new IllegalStateException(
-        "stateDirectory: %s is in use by %s; give each instance its own directory"
-            .formatted(directory, owner));
+  private void save() throws IOException {
+    StringBuilder content = new StringBuilder();
+    dead.forEach(record -> content.append(record.encode(identity)));
+    if (own != null) {
+      content.append(own.encode(identity));
+    }
+    file.write(content.toString());
   }
 
   /**
@@ -155,44 +152,18 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   /** Returns the dead incarnations that used this same directory. */
-  public List<String> predecessors() {
-    return predecessors;
+  public synchronized List<String> predecessors() {
+    return dead.stream().map(IncarnationRecord::incarnation).toList();
   }
 
-  public static List<String> parseIncarnations(String content, String identity) {
-    List<String> found = new ArrayList<>();
-    for (String line : content.split("\n", -1)) {
-      String[] words = line.split(" ", -1);
-      if (words.length == 2 && words[0].equals(identity) && isUuid(words[1])) {
-        found.add(words[1]);
-      }
-    }
-    int from = Math.max(0, found.size() - MAX_PREDECESSORS);
-    return List.copyOf(found.subList(from, found.size()));
+  /** Returns the socket for witnesses, or null if a crash of this process cannot be proved. */
+  public synchronized @Nullable WitnessSocket socket() {
+    return socket;
   }
 
-  private static boolean isUuid(String text) {
-    return text.length() == 36
-        && text.chars().allMatch(c -> c == '-' || Character.digit(c, 16) >= 0);
-  }
-
-  private String content() throws IOException {
-    byte[] bytes = new byte[(int) Math.min(file.length(), MAX_FILE_BYTES)];
-    file.seek(file.length() - bytes.length);
-    file.readFully(bytes);
-    return new String(bytes, StandardCharsets.UTF_8);
-  }
-
-  private void appendIncarnation() throws IOException {
-    if (!identity.isEmpty()) {
-      file.seek(file.length());
-      file.write(("\n" + line()).getBytes(StandardCharsets.UTF_8));
-      file.getFD().sync();
-    }
-  }
-
-  private String line() {
-    return identity + " " + incarnation + "\n";
+  /** Returns a warning if the socket could not be created. */
+  public synchronized Optional<String> problem() {
+    return Optional.ofNullable(problem);
   }
 
   /**
@@ -200,48 +171,38 @@ public final class StateDirectory implements AutoCloseable {
    * acknowledged. Blocks for a disk write.
    */
   public synchronized void forgetPredecessors() {
-    if (identity.isEmpty() || predecessors.isEmpty() || !lock.isValid()) {
+    if (dead.isEmpty() || closed) {
       return;
     }
+    dead = List.of();
     try {
-      byte[] bytes = line().getBytes(StandardCharsets.UTF_8);
-      file.seek(0);
-      file.write(bytes);
-      file.setLength(bytes.length);
-      file.getFD().sync();
+      save();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write to state directory " + directory, e);
     }
   }
 
-  /**
-   * Removes all incarnations from the file, so that no later start proves this one dead. Blocks for
-   * a disk write.
-   */
-  public synchronized void forgetAll() {
-    try {
-      erase();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write to state directory " + directory, e);
-    }
+  /** Makes {@link #close} leave no record, so that no later start proves this incarnation dead. */
+  public synchronized void forbidProof() {
+    allowsProof = false;
   }
 
-  private void erase() throws IOException {
-    file.setLength(0);
-    file.getFD().sync();
-  }
-
-  /** Releases the lock. All work of this incarnation must have stopped. */
+  /** Records that all work of this incarnation has stopped, and frees the directory. */
   @Override
   public synchronized void close() {
-    synchronized (OPEN) {
-      try {
-        file.close();
-      } catch (IOException e) {
-        throw new UncheckedIOException("cannot close state directory " + directory, e);
-      } finally {
-        OPEN.remove(directory);
+    if (closed) {
+      return;
+    }
+    closed = true;
+    WitnessSocket listening = socket;
+    try (file;
+        listening) {
+      if (own != null) {
+        own = allowsProof ? own.with(State.CLOSED) : null;
+        save();
       }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot close state directory " + directory, e);
     }
   }
 }

@@ -191,7 +191,7 @@ final class AgentShutdown {
 
   /**
    * Frees the agent's resources, unless a callback is still running. In that case the watchdog
-   * still has work to do, and the state directory must stay locked until the work stops, so the
+   * still has work to do, and the state directory must stay open until the work stops, so the
    * resources are freed when the callback returns.
    *
    * @param leaving the number of threads that have stopped waiting in {@code close()}
@@ -219,8 +219,7 @@ final class AgentShutdown {
     runAndLogFailure(engine::stop);
     if (directory != null) {
       if (engine.effects().hasCloseTimedOut()) {
-        runAndLogFailure(
-            directory::forgetAll); // work under a lock may still run, so allow no proof of death
+        directory.forbidProof(); // work under a lock may still run
       }
       runAndLogFailure(directory::close);
     }

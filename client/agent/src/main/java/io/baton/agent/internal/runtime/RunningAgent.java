@@ -42,7 +42,10 @@ public final class RunningAgent implements Agent {
     StateDirectory directory =
         settings.stateDirectory() == null
             ? null
-            : StateDirectory.open(settings.stateDirectory(), settings.detectDeadPredecessors());
+            : StateDirectory.open(
+                settings.stateDirectory(),
+                settings.detectDeadPredecessors(),
+                settings.witness().marker());
     SharedRuntime shared = settings.runtime();
     SharedRuntime own = null;
     try {

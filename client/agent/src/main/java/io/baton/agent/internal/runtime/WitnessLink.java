@@ -4,9 +4,9 @@ import io.baton.agent.internal.identity.StateDirectory;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.witness.CrashWitnesses;
+import io.baton.agent.internal.witness.WitnessSocket;
 import io.baton.tls.CrashSecrets;
 import io.baton.tls.Tokens;
-import java.io.IOException;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class WitnessLink {
   private final AgentSettings settings;
   private final SharedRuntime runtime;
-  private final boolean listens;
+  private final @Nullable WitnessSocket socket;
   private final @Nullable String secret;
   private volatile @Nullable CrashWitnesses witnesses;
   private volatile @Nullable LatestValueMailbox<Set<String>> updates;
@@ -28,12 +28,11 @@ final class WitnessLink {
   WitnessLink(AgentSettings settings, SharedRuntime runtime, @Nullable StateDirectory directory) {
     this.settings = settings;
     this.runtime = runtime;
-    // If work can outlive the process, only a marker can show that it has ended.
-    listens =
-        directory != null
-            && !directory.identity().isEmpty()
-            && (settings.detectDeadPredecessors() || !settings.witness().marker().isEmpty());
-    secret = listens || settings.witness().startsProcess() ? Tokens.create() : null;
+    socket = directory == null ? null : directory.socket();
+    if (directory != null) {
+      directory.problem().ifPresent(runtime.log()::warn);
+    }
+    secret = socket != null || settings.witness().startsProcess() ? Tokens.create() : null;
   }
 
   /** Creates the agent's id, which commits to the secret if there is one. */
@@ -52,7 +51,7 @@ final class WitnessLink {
             secret,
             "member " + first.member() + " of group " + first.group(),
             settings.stateDirectory(),
-            listens,
+            socket,
             runtime.log());
     if (started != null) {
       witnesses = started;
@@ -94,13 +93,7 @@ final class WitnessLink {
   void close() {
     CrashWitnesses started = witnesses;
     if (started != null) {
-      try {
-        started.close();
-      } catch (IOException e) {
-        runtime
-            .log()
-            .warn("cannot remove the witness socket from " + settings.stateDirectory() + ": " + e);
-      }
+      started.close();
     }
   }
 }

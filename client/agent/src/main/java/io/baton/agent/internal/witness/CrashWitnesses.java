@@ -25,11 +25,10 @@ public final class CrashWitnesses implements AutoCloseable {
   }
 
   /**
-   * Starts the witness process and opens the socket, as far as they are wanted.
+   * Starts the witness process and registers at the socket, as far as they are wanted.
    *
    * @param name the member's name in log messages
-   * @param listen whether to accept witnesses in the state directory, which the caller must have
-   *     locked
+   * @param socket the state directory's socket, which the caller closes
    * @return null if this system does not support witnesses
    */
   public static @Nullable CrashWitnesses start(
@@ -37,7 +36,7 @@ public final class CrashWitnesses implements AutoCloseable {
       String secret,
       String name,
       @Nullable Path stateDirectory,
-      boolean listen,
+      @Nullable WitnessSocket socket,
       AsyncLog log) {
     Registration registration;
     try {
@@ -50,19 +49,8 @@ public final class CrashWitnesses implements AutoCloseable {
               + "); a crash is detected only after the TTL");
       return null;
     }
-    WitnessSocket socket = null;
-    if (listen && stateDirectory != null) {
-      try {
-        socket = WitnessSocket.open(stateDirectory, registration);
-      } catch (IOException | UnsupportedOperationException e) {
-        log.warn(
-            "baton witness cannot watch "
-                + stateDirectory
-                + ", because no socket can be created there (the path may have up to "
-                + WitnessSocket.MAX_DIRECTORY_BYTES
-                + " bytes): "
-                + e);
-      }
+    if (socket != null) {
+      socket.update(registration);
     }
     boolean startsProcess = settings.startsProcess();
     if (startsProcess && ProcessHandle.current().pid() == 1) {
@@ -87,14 +75,11 @@ public final class CrashWitnesses implements AutoCloseable {
     }
   }
 
-  /** Dismisses the witnesses without a report. */
+  /** Dismisses the agent's own witness without a report. */
   @Override
-  public void close() throws IOException {
+  public void close() {
     if (child != null) {
       child.close();
-    }
-    if (socket != null) {
-      socket.close();
     }
   }
 }

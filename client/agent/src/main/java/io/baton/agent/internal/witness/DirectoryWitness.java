@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.net.ConnectException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -67,7 +66,7 @@ final class DirectoryWitness implements Runnable {
       WatchedMember previous = disconnected;
       if (previous == null) {
         logProblem("waiting for a member at " + socket + ": " + e.getMessage() + advice());
-      } else if (e instanceof ConnectException) {
+      } else if (DeathProof.showsClosedSocket(e)) {
         disconnected = null;
         return previous;
       } else if (++attempts == QUICK_ATTEMPTS) {

@@ -1,10 +1,8 @@
 package io.baton.agent.internal.witness;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.io.RandomAccessFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,27 +17,12 @@ final class WatchedMember implements Runnable {
   private static final long PROOF_TIMEOUT_MILLIS = 60_000;
 
   private final PrintStream log;
-  private final boolean sameNamespace;
-
-  /**
-   * Held open, because the file is deleted both when the work has ended and when a successor cleans
-   * up.
-   */
-  private final @Nullable RandomAccessFile marker;
-
+  private final DeathProof proof;
   private Registration registration;
 
   private WatchedMember(Registration first, String directory, PrintStream log) throws IOException {
-    WatchedProcess self = WatchedProcess.current();
-    if (!self.bootId().equals(first.process().bootId())) {
-      throw new IOException(first + " runs on another kernel, so its death cannot be proved");
-    }
     this.log = log;
-    sameNamespace = self.namespace().equals(first.process().namespace());
-    marker =
-        first.marker().isEmpty()
-            ? null
-            : new RandomAccessFile(new File(directory, first.marker()), "r");
+    proof = new DeathProof(first.process(), directory, first.marker());
     registration = first;
   }
 
@@ -116,18 +99,15 @@ final class WatchedMember implements Runnable {
    * DirectoryWitness} has proved the exit.
    */
   boolean isProvenDead() throws IOException {
-    return (!sameNamespace || registration.process().hasExited())
-        && (marker == null || marker.length() > 0);
+    return proof.isComplete();
   }
 
   /** Frees the member's resources without a report. */
   void discard() {
-    if (marker != null) {
-      try {
-        marker.close();
-      } catch (IOException e) {
-        log.println("cannot close the marker file of " + registration + ": " + e);
-      }
+    try {
+      proof.close();
+    } catch (IOException e) {
+      log.println("cannot close the marker file of " + registration + ": " + e);
     }
   }
 }

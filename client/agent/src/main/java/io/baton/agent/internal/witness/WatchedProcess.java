@@ -14,7 +14,7 @@ import java.nio.file.Path;
  * @param namespace the PID namespace
  * @param pid the name of the process's directory in its own {@code /proc}
  */
-record WatchedProcess(String bootId, String namespace, String pid, String startTime) {
+public record WatchedProcess(String bootId, String namespace, String pid, String startTime) {
   // Positions in /proc/PID/stat, counted from the field after the command's name.
   private static final int STATE = 0;
   private static final int PARENT = 1;
@@ -24,7 +24,7 @@ record WatchedProcess(String bootId, String namespace, String pid, String startT
   private static final int MAX_FILE_BYTES = 2048;
 
   /** Returns this process. Fails if there is no Linux {@code /proc}. */
-  static WatchedProcess current() throws IOException {
+  public static WatchedProcess current() throws IOException {
     String stat = read("/proc/self/stat");
     return new WatchedProcess(
         read("/proc/sys/kernel/random/boot_id").trim(),
@@ -44,6 +44,18 @@ record WatchedProcess(String bootId, String namespace, String pid, String startT
       return !fields(read("/proc/self/stat"))[PARENT].equals(pid)
           && (!new File("/proc/" + pid).exists() || showsExit(read("/proc/" + pid + "/stat")));
     } catch (IOException unreadable) {
+      return false;
+    }
+  }
+
+  /** Returns whether the process is running, and is not the caller. False if in doubt. */
+  boolean isAnotherRunningProcess() {
+    try {
+      WatchedProcess self = current();
+      return self.namespace.equals(namespace)
+          && !self.pid.equals(pid)
+          && !showsExit(read("/proc/" + pid + "/stat"));
+    } catch (IOException goneOrHidden) {
       return false;
     }
   }

@@ -56,6 +56,7 @@ public final class WitnessMain {
   static List<Class<?>> classes() {
     return List.of(
         WitnessMain.class,
+        DeathProof.class,
         DirectoryWitness.class,
         Registration.class,
         ReportCall.class,
@@ -113,7 +114,7 @@ public final class WitnessMain {
       throw new IllegalArgumentException(
           "'"
               + directory
-              + "' is too long for a Unix socket; give both the member and the witness a path or symbolic link of at most "
+              + "' is too long for a Unix socket; give the witness a path or symbolic link of at most "
               + WitnessSocket.MAX_DIRECTORY_BYTES
               + " bytes");
     }

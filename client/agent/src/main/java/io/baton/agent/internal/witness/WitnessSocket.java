@@ -17,16 +17,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Unix socket in the state directory at which a member registers with {@code baton witness}.
- * Only the member's user and root can connect, and both could kill the member anyway.
+ * While it is open, it also shows a starting process that the member is alive. Only the member's
+ * user and root can connect, and both could kill the member anyway.
  *
  * <p>A connection that ends without a withdrawal is evidence of this process's death. It is
  * therefore never closed unless the witness has received the withdrawal or has closed its own end.
  * The channels are non-blocking, because an interrupt closes a blocking channel. Thread-safe.
  */
-final class WitnessSocket implements AutoCloseable {
+public final class WitnessSocket implements AutoCloseable {
   static final String DIRECTORY = "witness";
   static final String NAME = "socket";
 
@@ -47,30 +49,35 @@ final class WitnessSocket implements AutoCloseable {
   private final ServerSocketChannel listener;
   private final Selector selector;
   private final List<Connection> connections = new ArrayList<>();
-  private Registration registration;
+  private final String inode;
+  private @Nullable Registration registration;
 
-  private WitnessSocket(Path path, ServerSocketChannel listener, Registration registration)
-      throws IOException {
+  private WitnessSocket(Path path, ServerSocketChannel listener) throws IOException {
     this.path = path;
     this.listener = listener;
-    this.registration = registration;
-    listener.bind(UnixDomainSocketAddress.of(path)).configureBlocking(false);
+    inode = SocketPath.inodeOf(path);
     selector = Selector.open();
     listener.register(selector, SelectionKey.OP_ACCEPT);
   }
 
-  /** Replaces the socket of an earlier process. The caller must hold the state directory's lock. */
-  static WitnessSocket open(Path stateDirectory, Registration registration) throws IOException {
+  /** Replaces the socket of an earlier process, which the caller has checked. */
+  public static WitnessSocket open(Path stateDirectory) throws IOException {
     Path path = createPrivateDirectory(stateDirectory.resolve(DIRECTORY)).resolve(NAME);
     ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-    try {
-      WitnessSocket socket = new WitnessSocket(path, listener, registration);
+    try (SocketPath address = SocketPath.in(stateDirectory)) {
+      listener.bind(UnixDomainSocketAddress.of(address.path())).configureBlocking(false);
+      WitnessSocket socket = new WitnessSocket(path, listener);
       WitnessMain.startThread(socket::serve);
       return socket;
     } catch (IOException e) {
       listener.close();
       throw e;
     }
+  }
+
+  /** Returns the inode number of the socket's file. */
+  public String inode() {
+    return inode;
   }
 
   /** Recreates the directory, because an existing one may belong to another user. */
@@ -116,10 +123,12 @@ final class WitnessSocket implements AutoCloseable {
     }
     Connection connection = new Connection(channel);
     connections.add(connection);
-    connection.send(registration.encode());
+    if (registration != null) {
+      connection.send(registration.encode());
+    }
   }
 
-  /** Sends the registration to all witnesses. Never blocks. */
+  /** Sends the registration to all present and future witnesses. Never blocks. */
   synchronized void update(Registration next) {
     registration = next;
     connections.forEach(connection -> connection.send(next.encode()));
@@ -134,7 +143,9 @@ final class WitnessSocket implements AutoCloseable {
     try (listener;
         selector) {
       for (Connection connection : connections) {
-        connection.send(Registration.WITHDRAWN);
+        if (registration != null) {
+          connection.send(Registration.WITHDRAWN);
+        }
         if (connection.intact || connection.isClosedByWitness()) {
           connection.channel.close();
         } else {
@@ -142,8 +153,10 @@ final class WitnessSocket implements AutoCloseable {
         }
       }
       connections.clear();
-      Files.deleteIfExists(path);
-      Files.deleteIfExists(path.getParent());
+      if (inode.equals(SocketPath.inodeOf(path))) {
+        Files.deleteIfExists(path);
+        Files.deleteIfExists(path.getParent());
+      }
     }
   }
 

@@ -9,6 +9,7 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +25,7 @@ class StateDirectoryTest {
   void aRestartListsThePredecessorsRecordedInTheSameFile() {
     String first = openAndClose(temp);
     String second = openAndClose(temp);
-    try (StateDirectory third = StateDirectory.open(temp, true)) {
+    try (StateDirectory third = StateDirectory.open(temp, true, "")) {
       assertThat(third.identity()).isNotEmpty();
       assertThat(third.predecessors()).containsExactly(first, second);
       assertThat(third.incarnation()).isNotIn(first, second);
@@ -32,21 +33,20 @@ class StateDirectoryTest {
   }
 
   private static String openAndClose(Path path) {
-    try (StateDirectory directory = StateDirectory.open(path, true)) {
+    try (StateDirectory directory = StateDirectory.open(path, true, "")) {
       return directory.incarnation();
     }
   }
 
   @Test
-  void aStartWithoutProofOfDeathErasesItsPredecessorsPermanently() {
+  void aStartWithoutProofOfDeathErasesItsPredecessorsAndCreatesNoSocket() {
     openAndClose(temp);
-    String unproven;
-    try (StateDirectory directory = StateDirectory.open(temp, false)) {
+    try (StateDirectory directory = StateDirectory.open(temp, false, "")) {
       assertThat(directory.predecessors()).isEmpty();
-      unproven = directory.incarnation();
+      assertThat(temp.toFile().list()).containsExactly("incarnations");
     }
-    try (StateDirectory next = StateDirectory.open(temp, true)) {
-      assertThat(next.predecessors()).containsExactly(unproven);
+    try (StateDirectory next = StateDirectory.open(temp, true, "")) {
+      assertThat(next.predecessors()).isEmpty();
     }
   }
 
@@ -54,11 +54,11 @@ class StateDirectoryTest {
   void predecessorsAreForgottenOnceTheJoinsAreAcknowledged() {
     openAndClose(temp);
     String last;
-    try (StateDirectory directory = StateDirectory.open(temp, true)) {
+    try (StateDirectory directory = StateDirectory.open(temp, true, "")) {
       directory.forgetPredecessors();
       last = directory.incarnation();
     }
-    try (StateDirectory next = StateDirectory.open(temp, true)) {
+    try (StateDirectory next = StateDirectory.open(temp, true, "")) {
       assertThat(next.predecessors()).containsExactly(last);
     }
   }
@@ -70,7 +70,7 @@ class StateDirectoryTest {
             FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = other.lock()) {
       assertThat(lock.isValid()).isTrue();
-      assertThatThrownBy(() -> StateDirectory.open(temp, true)).hasMessageContaining("in use");
+      assertThatThrownBy(() -> StateDirectory.open(temp, true, "")).hasMessageContaining("in use");
       assertThat(lockFromAnotherProcess()).isEqualTo("locked by another");
     }
   }
@@ -81,7 +81,7 @@ class StateDirectoryTest {
     Path copy = Files.createDirectory(temp.resolve("copy"));
     openAndClose(original);
     Files.copy(original.resolve("incarnations"), copy.resolve("incarnations"));
-    try (StateDirectory directory = StateDirectory.open(copy, true)) {
+    try (StateDirectory directory = StateDirectory.open(copy, true, "")) {
       assertThat(directory.predecessors()).isEmpty();
     }
   }
@@ -93,7 +93,7 @@ class StateDirectoryTest {
     String boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
     String other = boot.startsWith("0") ? "1" + boot.substring(1) : "0" + boot.substring(1);
     Files.writeString(file, Files.readString(file).replace(boot, other));
-    try (StateDirectory directory = StateDirectory.open(temp, true)) {
+    try (StateDirectory directory = StateDirectory.open(temp, true, "")) {
       assertThat(directory.predecessors()).isEmpty();
     }
   }
@@ -103,8 +103,38 @@ class StateDirectoryTest {
     String first = openAndClose(temp);
     Path file = temp.resolve("incarnations");
     Files.writeString(file, Files.readString(file) + "garbage\n" + "half a li");
-    try (StateDirectory directory = StateDirectory.open(temp, true)) {
+    try (StateDirectory directory = StateDirectory.open(temp, true, "")) {
       assertThat(directory.predecessors()).containsExactly(first);
+    }
+  }
+
+  @Test
+  void theRecordsOfVersionsThatTrustedTheLockProveNothingInEitherDirection() throws IOException {
+    Path file = Files.createFile(temp.resolve("incarnations"));
+    String identity = FileIdentity.of(file);
+    Files.writeString(file, "\n" + identity + " " + UUID.randomUUID() + "\n");
+    try (StateDirectory directory = StateDirectory.open(temp, true, "")) {
+      assertThat(directory.identity()).isEqualTo(identity);
+      assertThat(directory.predecessors()).isEmpty();
+      assertThat(Files.readAllLines(file)).noneMatch(line -> line.split(" ", -1).length == 2);
+    }
+  }
+
+  @Test
+  void anAgentThatWasClosedWithUnfinishedWorkIsNotProvenDead() {
+    try (StateDirectory directory = StateDirectory.open(temp, true, "")) {
+      directory.forbidProof();
+    }
+    try (StateDirectory next = StateDirectory.open(temp, true, "")) {
+      assertThat(next.predecessors()).isEmpty();
+    }
+  }
+
+  @Test
+  void aDirectoryWithoutRoomForTheSocketIsUsedWithAWarning() throws IOException {
+    Files.createFile(temp.resolve("witness"));
+    try (StateDirectory directory = StateDirectory.open(temp, true, "")) {
+      assertThat(directory.problem().orElseThrow()).contains("the TTL applies");
     }
   }
 
@@ -118,9 +148,9 @@ class StateDirectoryTest {
 
   @Test
   void aSecondAgentOfTheProcessIsRefusedAndTheFirstKeepsItsLock() throws Exception {
-    try (StateDirectory first = StateDirectory.open(temp, true)) {
+    try (StateDirectory first = StateDirectory.open(temp, true, "")) {
       assertThat(first.identity()).isNotEmpty();
-      assertThatThrownBy(() -> StateDirectory.open(temp, true))
+      assertThatThrownBy(() -> StateDirectory.open(temp, true, ""))
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("in use by another agent in this process");
       assertThat(lockFromAnotherProcess()).isEqualTo("locked by another");
@@ -157,7 +187,7 @@ class StateDirectoryTest {
     private LockProbe() {}
 
     public static void main(String[] args) {
-      try (StateDirectory directory = StateDirectory.open(Path.of(args[0]), true)) {
+      try (StateDirectory directory = StateDirectory.open(Path.of(args[0]), true, "")) {
         System.out.println(directory.identity().isEmpty() ? "no identity" : "free");
       } catch (IllegalStateException e) {
         System.out.println(

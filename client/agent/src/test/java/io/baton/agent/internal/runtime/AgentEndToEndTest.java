@@ -226,7 +226,7 @@ class AgentEndToEndTest {
   }
 
   private static boolean canBeOpened(Path state) {
-    try (StateDirectory directory = StateDirectory.open(state, true)) {
+    try (StateDirectory directory = StateDirectory.open(state, true, "")) {
       return !directory.incarnation().isEmpty();
     } catch (IllegalStateException e) {
       return false;

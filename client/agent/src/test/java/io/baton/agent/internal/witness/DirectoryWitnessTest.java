@@ -115,7 +115,8 @@ final class DirectoryWitnessTest {
 
   @Test
   void aMemberWithdrawsEvenIfItIsClosedOnAnInterruptedThread() throws Exception {
-    WitnessSocket open = WitnessSocket.open(directory, member(self, ""));
+    WitnessSocket open = WitnessSocket.open(directory);
+    open.update(member(self, ""));
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(socket.getParent())))
         .isEqualTo("rwx------");
     try (InputStream in =
@@ -133,7 +134,8 @@ final class DirectoryWitnessTest {
 
   @Test
   void aFrozenWitnessNeitherBlocksTheMemberNorSeesItsConnectionEnd() throws Exception {
-    WitnessSocket open = WitnessSocket.open(directory, member(self, ""));
+    WitnessSocket open = WitnessSocket.open(directory);
+    open.update(member(self, ""));
     try (SocketChannel frozen = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
       ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
       int read = frozen.read(buffer);

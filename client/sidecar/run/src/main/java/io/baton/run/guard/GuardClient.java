@@ -36,7 +36,7 @@ public final class GuardClient implements AutoCloseable {
    * Starts a guard, and waits until it is ready.
    *
    * @param inheritance what the command and its hooks inherit
-   * @param marker a file that the guard deletes once the supervisor and all of its processes are
+   * @param marker a file that the guard writes to once the supervisor and all of its processes are
    *     gone; empty for none
    * @throws IOException if the guard does not start
    */

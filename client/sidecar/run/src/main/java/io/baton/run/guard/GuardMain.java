@@ -42,23 +42,19 @@ public final class GuardMain {
     // If the loop throws, this process exits, and the supervisor or the kernel kills the command.
     loop.run();
     if (!configuration.marker().isEmpty()) {
-      clearMarker(Path.of(configuration.marker()));
+      writeMarker(Path.of(configuration.marker()));
     }
     starter.flushOutput(FLUSH_TIMEOUT);
     // A normal exit would wait 300 ms for threads that are in native code.
     Runtime.getRuntime().halt(0);
   }
 
-  /**
-   * Tells a crash witness, which has the marker open, and the next supervisor that all processes
-   * are gone.
-   */
-  private static void clearMarker(Path marker) throws IOException {
+  /** Tells a crash witness and the next supervisor that all processes are gone. */
+  private static void writeMarker(Path marker) {
     try {
       Files.write(marker, new byte[] {'\n'}, StandardOpenOption.APPEND);
     } catch (IOException deletedOrDiskFull) {
-      // The witness does not report, and the TTL applies.
+      // There is no proof of death, and the TTL applies.
     }
-    Files.deleteIfExists(marker);
   }
 }

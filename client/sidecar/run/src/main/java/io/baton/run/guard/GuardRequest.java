@@ -10,7 +10,7 @@ sealed interface GuardRequest {
   /**
    * The first request.
    *
-   * @param marker a file to delete once the supervisor and all processes are gone; empty for none
+   * @param marker a file to write to once the supervisor and all processes are gone; empty for none
    */
   record Configure(InheritedEnvironment inheritance, Containment containment, String marker)
       implements GuardRequest {}

@@ -111,7 +111,7 @@ final class ContainmentTest {
   }
 
   @Test
-  void whenTheSupervisorIsGoneTheGuardKillsCleansUpAndDeletesTheMarker() throws Exception {
+  void whenTheSupervisorIsGoneTheGuardKillsCleansUpAndWritesToTheMarker() throws Exception {
     var unused = startDaemonizingCommand();
     guard.arm(KernelTimer.nowNanos() + TimeUnit.HOURS.toNanos(1), scripts.program(":>cleaned"));
 
@@ -119,7 +119,7 @@ final class ContainmentTest {
 
     assertThat(scripts.processes()).isZero();
     assertThat(scripts.file("cleaned")).exists();
-    assertThat(scripts.file("marker")).doesNotExist();
+    assertThat(scripts.file("marker")).isNotEmptyFile();
   }
 
   @Test

@@ -1,8 +1,8 @@
 package io.baton.agent.internal.watch;
 
 import io.baton.agent.internal.grpc.InboundCodec;
-import io.baton.agent.internal.identity.StateDirectory;
 import io.baton.agent.internal.port.PortAccessPolicy;
+import io.baton.agent.internal.witness.IncarnationRecord;
 import io.baton.jepsen.fuzz.FuzzTarget;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.ErrorDetail;
@@ -23,8 +23,9 @@ public final class AgentTargets {
     return List.of(
         FuzzTarget.ofText(
             "StateDirectory",
-            text -> StateDirectory.parseIncarnations(text, "boot:1:2"),
-            ("\nboot:1:2 " + new UUID(1, 2) + "\n").repeat(3)),
+            text -> IncarnationRecord.parse(text, "boot:1:2"),
+            ("\nboot:1:2 " + new UUID(1, 2) + " STARTED boot pid:[1] 7 500 12 a%20b end\n")
+                .repeat(3)),
         FuzzTarget.ofMessage(
             "Audience", GetAudienceResponse.getDefaultInstance(), AgentTargets::checkAccess),
         FuzzTarget.ofMessage(
