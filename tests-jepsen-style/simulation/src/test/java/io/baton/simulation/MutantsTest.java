@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class MutantsTest {
   private static final Path ROOT = Path.of("../..");
-  private static final String SEED = " --seed \\d+";
+  private static final String SEED = "( --level \\d+)? --seed \\d+";
   private static final String FIX_INSTRUCTIONS =
       """
       These mutants no longer apply, because the sources have changed.

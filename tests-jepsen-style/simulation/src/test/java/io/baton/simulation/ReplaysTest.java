@@ -69,8 +69,9 @@ final class ReplaysTest {
     replay(Scenario.REPLICATED_ZONES, 1798505579L);
   }
 
+  /** Replays a seed that was found when 3 was the latest level. */
   private static void replay(Scenario scenario, long seed) {
-    assertThatCode(() -> Simulation.run(scenario, seed, SimulationTrace.OFF))
+    assertThatCode(() -> Simulation.run(scenario.withLevel(3), seed, SimulationTrace.OFF))
         .doesNotThrowAnyException();
   }
 
