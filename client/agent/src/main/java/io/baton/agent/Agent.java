@@ -346,6 +346,21 @@ public interface Agent extends AutoCloseable {
   Optional<String> problem();
 
   /**
+   * Returns what {@link #problem} describes, with a code for each problem. The list also says why a
+   * group's latest request for a lock or a job was rejected, unless the lock was merely taken. The
+   * agent retries whatever the code is, so a program that prefers to give up can check this list:
+   *
+   * <pre>{@code
+   * boolean rejected = agent.problems().stream().anyMatch(p -> p.code() == ProblemCode.DENIED);
+   * }</pre>
+   *
+   * @return the problem of the whole agent if there is one, and otherwise those of its groups
+   */
+  default List<AgentProblem> problems() {
+    return problem().map(text -> new AgentProblem(ProblemCode.UNKNOWN, text)).stream().toList();
+  }
+
+  /**
    * Shuts down gracefully. The agent takes no new work, leases or locks. It keeps renewing while it
    * waits for running tasks, {@code onPassive} and held locks. Then it releases everything, so that
    * the successors can start immediately.

@@ -25,7 +25,13 @@ class LayersTest {
                       "java.lang..",
                       "java.util..",
                       "org.jspecify..")
-                  .or(belongToAnyOf(ActiveMember.class, Cause.class, Readiness.class)));
+                  .or(
+                      belongToAnyOf(
+                          ActiveMember.class,
+                          AgentProblem.class,
+                          ProblemCode.class,
+                          Cause.class,
+                          Readiness.class)));
 
   @ArchTest
   static final ArchRule protocolHasNoClockAndNoThreads =

@@ -4,10 +4,12 @@ import io.baton.agent.ActiveMember;
 import io.baton.agent.ActiveObserver;
 import io.baton.agent.ActiveTask;
 import io.baton.agent.Agent;
+import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.agent.LeaseTask;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.Readiness;
 import io.baton.agent.Role;
 import io.baton.agent.RoleListener;
@@ -384,6 +386,12 @@ public final class FakeAgent implements Agent {
   @Override
   public synchronized Optional<String> problem() {
     return readiness == Readiness.UNHEALTHY ? Optional.of(readinessReason) : Optional.empty();
+  }
+
+  @Override
+  public List<AgentProblem> problems() {
+    return problem().map(text -> new AgentProblem(ProblemCode.NOT_READY, group, "", text)).stream()
+        .toList();
   }
 
   /** Ends the lease at once, and refuses new locks. Held locks stay valid until released. */

@@ -27,7 +27,7 @@ final class FakeJobStore implements JobStore {
     LocalJobRecord record = records.computeIfAbsent(name, any -> new LocalJobRecord());
     boolean granted = record.apply(request, true, clock.millis());
     return new Response(
-        record.status(clock.millis()), granted ? new FakeClaim(record, ++lastEpoch) : null, "");
+        record.status(clock.millis()), granted ? new FakeClaim(record, ++lastEpoch) : null, null);
   }
 
   @Override

@@ -1,14 +1,17 @@
 package io.baton.run;
 
+import io.baton.agent.AgentProblem;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
 
 /** Logs the changes of the agent's problem, which is sampled once a second. Not thread-safe. */
 final class ProblemLog {
   private final Consumer<String> log;
   private final boolean replicated;
+  private final @Nullable Path groupFile;
   private String previous = "";
   private String logged = "";
 
@@ -19,6 +22,11 @@ final class ProblemLog {
    *     logged only if they last for two samples, and not again if only their numbers change
    */
   ProblemLog(Consumer<String> log, boolean replicated) {
+    this(log, replicated, null);
+  }
+
+  private ProblemLog(Consumer<String> log, boolean replicated, @Nullable Path groupFile) {
+    this.groupFile = groupFile;
     this.log = log;
     this.replicated = replicated;
   }
@@ -26,19 +34,28 @@ final class ProblemLog {
   /** Creates a log that suggests the recipe's group file if the group is missing or unsuitable. */
   static ProblemLog forRecipe(Consumer<String> log, Path recipe) {
     Path groupFile = Path.of(recipe + ".yaml");
-    return new ProblemLog(
-        line -> log.accept(Files.exists(groupFile) ? suggest(groupFile, line) : line), true);
+    return new ProblemLog(log, true, Files.exists(groupFile) ? groupFile : null);
   }
 
-  private static String suggest(Path groupFile, String line) {
+  private String describe(AgentProblem problem) {
+    if (groupFile == null) {
+      return problem.toString();
+    }
     String command = "baton apply -f " + groupFile;
-    return line.endsWith("needs the setting \"replication\"")
-        ? line + "; the recipe's group file has it: " + command
-        : line.replaceFirst("baton group create \\S+", Matcher.quoteReplacement(command));
+    return switch (problem.code()) {
+      case GROUP_NOT_FOUND ->
+          "there is no group "
+              + problem.group()
+              + "; check the name, or create it with: "
+              + command;
+      case GROUP_NOT_REPLICATED -> problem + "; the recipe's group file has it: " + command;
+      default -> problem.toString();
+    };
   }
 
-  /** Takes the current problem, which is empty if there is none. */
-  void sample(String problem) {
+  /** Takes the current problems. */
+  void sample(List<AgentProblem> problems) {
+    String problem = String.join("; ", problems.stream().map(this::describe).toList());
     boolean lasting = !replicated || isSame(problem, previous);
     previous = problem;
     if (lasting && !isSame(problem, logged)) {

@@ -283,7 +283,7 @@ public final class Supervisor implements AutoCloseable {
 
   private void reportLiveness() {
     systemd.send("WATCHDOG=1");
-    problems.sample(agent.problem().orElse(""));
+    problems.sample(agent.problems());
   }
 
   private void logStatus(String line) {

@@ -2,6 +2,8 @@ package io.baton.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +19,9 @@ final class ProblemLogTest {
     Path file = Files.createFile(directory.resolve("postgres.yaml"));
     List<String> logged = new ArrayList<>();
     ProblemLog problems = ProblemLog.forRecipe(logged::add, directory.resolve("postgres"));
-    for (String problem :
-        List.of("create it with: baton group create db", "needs the setting \"replication\"")) {
+    for (ProblemCode code :
+        List.of(ProblemCode.GROUP_NOT_FOUND, ProblemCode.GROUP_NOT_REPLICATED)) {
+      List<AgentProblem> problem = List.of(new AgentProblem(code, "db", "", "any wording"));
       problems.sample(problem);
       problems.sample(problem);
     }
@@ -29,8 +32,12 @@ final class ProblemLogTest {
   void briefStatesAndProgressOfAReplicatedServiceAreNotLogged() {
     List<String> lines = new ArrayList<>();
 
-    List.of("probing", "loading 8%", "loading 9%", "loading 10%", "", "")
-        .forEach(new ProblemLog(lines::add, true)::sample);
+    ProblemLog problems = new ProblemLog(lines::add, true);
+    for (String text : List.of("probing", "loading 8%", "loading 9%", "loading 10%")) {
+      problems.sample(List.of(new AgentProblem(ProblemCode.NOT_READY, text)));
+    }
+    problems.sample(List.of());
+    problems.sample(List.of());
 
     assertThat(lines).containsExactly("loading 9%", "no longer reported: loading 9%");
   }

@@ -1,6 +1,7 @@
 package io.baton.simulation.node;
 
 import io.baton.agent.ActiveMember;
+import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.health.ReadinessEvaluator;
@@ -772,8 +773,8 @@ public final class SimAgent implements SimMachine {
     public void viewChanged(String viewedGroup, int slots, List<ActiveMember> active) {}
 
     @Override
-    public void reportProblem(@Nullable String inGroup, @Nullable String text) {
-      cluster.trace(id, () -> "problem: " + text);
+    public void reportProblem(@Nullable String inGroup, @Nullable AgentProblem problem) {
+      cluster.trace(id, () -> "problem: " + problem);
     }
 
     @Override

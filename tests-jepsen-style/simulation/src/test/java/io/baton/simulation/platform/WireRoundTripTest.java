@@ -3,6 +3,8 @@ package io.baton.simulation.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.ActiveMember;
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.MemberConfig;
@@ -264,7 +266,8 @@ final class WireRoundTripTest {
             "g",
             null,
             new InboundMessage.JoinRefused(
-                InboundMessage.JoinRefused.Reason.ALREADY_EXISTS, "no")));
+                InboundMessage.JoinRefused.Reason.ALREADY_EXISTS,
+                new AgentProblem(ProblemCode.UNAVAILABLE, "no"))));
     assertRoundTrip(
         new ToAgent.GroupView(
             1, 2, "g", 3, List.of(new ToAgent.Active(4, 5, "m", "m:80", Map.of("k", "v"), true))),

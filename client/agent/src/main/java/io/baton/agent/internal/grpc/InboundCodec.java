@@ -2,7 +2,9 @@ package io.baton.agent.internal.grpc;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.baton.agent.ActiveMember;
+import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.CheckDefinition;
 import io.baton.agent.internal.protocol.CheckDefinition.Kind;
 import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
@@ -111,7 +113,7 @@ public final class InboundCodec {
         claim.getPhase() == ClaimPhase.CLAIM_PHASE_HELD ? claim.getEpoch() : 0,
         claim.hasRefused()
             ? new LockClaim.Refusal(
-                refused.getCode() == ErrorCode.ERROR_CODE_CONFLICT, describe(refused))
+                refused.getCode() == ErrorCode.ERROR_CODE_CONFLICT, ProblemCodec.of(refused))
             : null,
         claim.hasJob() ? JobCodec.decode(claim.getJob()) : null);
   }
@@ -239,25 +241,7 @@ public final class InboundCodec {
               Reason.INVALID;
           default -> Reason.TRANSIENT;
         };
-    return new InboundMessage.JoinRefused(reason, withRemedy(group, reason, error));
-  }
-
-  /**
-   * Appends the remedy to a rejection. The agent adds it, so that it is also there with older
-   * coordinators.
-   */
-  private static String withRemedy(String group, Reason reason, ErrorDetail error) {
-    if (reason == Reason.NOT_FOUND && error.getField().endsWith("group")) {
-      return error.getMessage()
-          + "; check the name, or create it with: baton group create "
-          + group;
-    }
-    if (reason == Reason.ALREADY_EXISTS && error.getField().endsWith("member")) {
-      return error.getMessage()
-          + ". Give each instance its own member id. If the other process has just died, this"
-          + " resolves itself after the group's TTL";
-    }
-    return describe(error);
+    return new InboundMessage.JoinRefused(reason, ProblemCodec.ofJoin(group, error));
   }
 
   private static InboundMessage groupView(GroupView view) {
@@ -290,20 +274,22 @@ public final class InboundCodec {
     if (detail == null) {
       String text = StatusText.ofCoordinator(status);
       return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
-          ? new StreamCloseReason.Overloaded(text)
+          ? new StreamCloseReason.Overloaded(new AgentProblem(ProblemCode.UNAVAILABLE, text))
           : new StreamCloseReason.Broken(text);
     }
     return switch (detail.getCode()) {
       case ERROR_CODE_NOT_LEADER -> new StreamCloseReason.NotLeader(hint(detail.getLeader()));
       case ERROR_CODE_WRONG_CLUSTER ->
           new StreamCloseReason.Refused(
-              "the coordinator belongs to a different cluster than the one that this agent joined ("
-                  + detail.getMessage()
-                  + "). If the cluster was replaced on purpose, restart this process",
+              ProblemCodec.of(detail)
+                  .withMessage(
+                      "the coordinator belongs to a different cluster than the one that this agent joined ("
+                          + detail.getMessage()
+                          + "). If the cluster was replaced on purpose, restart this process"),
               detail.getDevClusterId());
-      case ERROR_CODE_INVALID -> new StreamCloseReason.Refused(describe(detail));
+      case ERROR_CODE_INVALID -> new StreamCloseReason.Refused(ProblemCodec.of(detail), "");
       case ERROR_CODE_OVERLOADED, ERROR_CODE_LIMIT, ERROR_CODE_DENIED, ERROR_CODE_UNAUTHENTICATED ->
-          new StreamCloseReason.Overloaded(describe(detail));
+          new StreamCloseReason.Overloaded(ProblemCodec.of(detail));
       default -> new StreamCloseReason.Broken(describe(detail));
     };
   }

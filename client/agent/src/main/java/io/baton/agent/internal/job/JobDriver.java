@@ -1,15 +1,19 @@
 package io.baton.agent.internal.job;
 
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.JobOutcome;
 import io.baton.agent.internal.protocol.JobRequest;
 import io.baton.agent.internal.protocol.JobResult;
 import io.baton.agent.internal.protocol.JobStatus;
+import io.baton.agent.internal.protocol.LockClaim;
 import io.baton.agent.job.Job;
 import io.baton.agent.job.JobRun;
 import io.baton.agent.job.JobTask;
 import io.baton.agent.lock.LockLostException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +23,15 @@ import org.jspecify.annotations.Nullable;
 public final class JobDriver {
   private static final int MAX_DETAIL_CHARS = 512;
 
+  private static final AgentProblem NOT_GRANTED =
+      new AgentProblem(ProblemCode.UNAVAILABLE, "the claim was not granted");
+
   private final JobStore store;
   private final JobLog log;
   private final Job job;
   private final JobTask task;
   private final JobView view = new JobView();
-  private String reason = "";
+  private AgentProblem problem = NOT_GRANTED;
 
   /** A finished call of the task, and what the task threw, if anything. */
   public record Attempt(JobRun run, @Nullable Throwable failure) {}
@@ -49,8 +56,8 @@ public final class JobDriver {
   }
 
   /** Returns why the latest request failed or was rejected. */
-  String reason() {
-    return reason;
+  AgentProblem problem() {
+    return isClosed() ? LockClaim.Refusal.CLOSED.problem() : problem;
   }
 
   /** Sends a request. Returns the attempt if the request led to one, and null otherwise. */
@@ -58,11 +65,11 @@ public final class JobDriver {
     long sentMillis = job.clock().millis();
     JobStore.Response response = store.send(job.name(), request);
     JobStatus status = response.status();
-    reason = response.reason();
+    problem = Objects.requireNonNullElse(response.problem(), NOT_GRANTED);
     if (status == null) {
       view.onFailure(request, job.clock().millis());
       if (!store.isClosed()) {
-        log.requestFailed(job, reason);
+        log.requestFailed(job, problem.toString());
       }
       return null;
     }

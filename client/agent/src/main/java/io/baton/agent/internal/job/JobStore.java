@@ -1,5 +1,6 @@
 package io.baton.agent.internal.job;
 
+import io.baton.agent.AgentProblem;
 import io.baton.agent.internal.protocol.JobRequest;
 import io.baton.agent.internal.protocol.JobResult;
 import io.baton.agent.internal.protocol.JobStatus;
@@ -19,9 +20,10 @@ public interface JobStore {
    *
    * @param status the job's record, or null if the request failed
    * @param claim the granted claim, which the caller must finish, or null
-   * @param reason why the request failed or was rejected, or an empty string
+   * @param problem why the request failed or was rejected, or null
    */
-  record Response(@Nullable JobStatus status, @Nullable Claim claim, String reason) {}
+  record Response(
+      @Nullable JobStatus status, @Nullable Claim claim, @Nullable AgentProblem problem) {}
 
   /** A granted claim on a due time. */
   interface Claim {

@@ -1,5 +1,6 @@
 package io.baton.agent.internal.job;
 
+import io.baton.agent.AgentProblem;
 import io.baton.agent.internal.protocol.JobOutcome;
 import io.baton.agent.internal.protocol.JobStatus;
 import io.baton.agent.job.JobsUnavailableException;
@@ -61,8 +62,8 @@ public final class SingleRun {
     if (failure != null) {
       return result(Status.FAILED, failure);
     }
-    throw new JobsUnavailableException(
-        driver.job().name(), driver.isClosed() ? "the agent is closed" : driver.reason());
+    AgentProblem problem = driver.problem();
+    throw new JobsUnavailableException(driver.job().name(), problem.code(), problem.toString());
   }
 
   private RunResult result(Status status, @Nullable Throwable failure) {

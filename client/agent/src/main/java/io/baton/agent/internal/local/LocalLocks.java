@@ -2,6 +2,8 @@ package io.baton.agent.internal.local;
 
 import static io.baton.agent.internal.local.LocalCoordinator.SESSION;
 
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.JobStatus;
 import io.baton.agent.internal.protocol.LockClaim;
@@ -20,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * granted in order of arrival, and the smallest number of permits among the holders applies.
  */
 final class LocalLocks {
-  private static final LockClaim.Refusal TAKEN = new LockClaim.Refusal(true, "the lock is taken");
+  private static final LockClaim.Refusal TAKEN =
+      new LockClaim.Refusal(true, new AgentProblem(ProblemCode.UNAVAILABLE, "the lock is taken"));
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private record LockId(String group, String name) {}

@@ -1,5 +1,7 @@
 package io.baton.agent.internal.lock;
 
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.job.JobStore;
 import io.baton.agent.internal.protocol.JobRequest;
 import io.baton.agent.internal.protocol.JobResult;
@@ -16,6 +18,11 @@ public final class ClusterJobStore implements JobStore {
    * and the retries of thousands of jobs would compete with the reconnect for the engine's lock.
    */
   private static final long MIN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private static final AgentProblem UNSUPPORTED =
+      new AgentProblem(
+          ProblemCode.UNSUPPORTED,
+          "the leader runs a version that does not support jobs; upgrade the coordinators");
 
   private final AgentEngine engine;
   private final String group;
@@ -40,19 +47,19 @@ public final class ClusterJobStore implements JobStore {
       LockClaim.Phase phase = claim.phase();
       JobStatus status = claim.jobStatus();
       LockClaim.Refusal refusal = claim.refusal();
-      if (status != null && phase == LockClaim.Phase.HELD) {
+      if (status == null && phase == LockClaim.Phase.HELD) {
+        engine.claimResponded(group, UNSUPPORTED);
+        return new Response(null, null, UNSUPPORTED);
+      }
+      grant.reportResponse();
+      if (phase == LockClaim.Phase.HELD) {
         granted = true;
-        return new Response(status, new GrantedClaim(grant), "");
+        return new Response(status, new GrantedClaim(grant), null);
       }
       if (status != null && phase == LockClaim.Phase.OVER && claim.epoch() == 0) {
-        return new Response(status, null, refusal == null ? "" : refusal.reason());
+        return new Response(status, null, refusal == null ? null : grant.failure());
       }
-      return new Response(
-          null,
-          null,
-          phase == LockClaim.Phase.HELD
-              ? "the leader runs a version that does not support jobs; upgrade the coordinators"
-              : grant.unavailableReason());
+      return new Response(null, null, grant.failure());
     } finally {
       if (!granted) {
         claim.setJobResult(JobResult.NOT_STARTED);

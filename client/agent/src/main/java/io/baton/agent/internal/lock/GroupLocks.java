@@ -1,5 +1,6 @@
 package io.baton.agent.internal.lock;
 
+import io.baton.agent.AgentProblem;
 import io.baton.agent.internal.protocol.LockClaim;
 import io.baton.agent.internal.runtime.AgentEngine;
 import io.baton.agent.lock.HeldLock;
@@ -47,7 +48,8 @@ public final class GroupLocks implements Locks {
       }
       if (engine.isClosing()
           || (waited >= timeoutNanos && grant.responseTimeLeft(startNanos) <= 0)) {
-        throw new LocksUnavailableException(request.name(), grant.unavailableReason());
+        AgentProblem failure = grant.failure();
+        throw new LocksUnavailableException(request.name(), failure.code(), failure.toString());
       }
       if (refusal != null) {
         TimeUnit.NANOSECONDS.sleep(RETRY_NANOS);
@@ -64,7 +66,10 @@ public final class GroupLocks implements Locks {
     boolean held = false;
     try {
       grant.awaitResponse(GroupLocks::hasResponse, startNanos);
+      grant.reportResponse();
       grant.await(claim -> claim.phase() != LockClaim.Phase.OPEN, timeoutNanos, startNanos);
+      // After an outage, the response arrives during the second wait.
+      grant.reportResponse();
       held = grant.claim().wasHeld();
     } finally {
       if (!held) {

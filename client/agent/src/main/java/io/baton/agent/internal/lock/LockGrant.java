@@ -1,5 +1,7 @@
 package io.baton.agent.internal.lock;
 
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.LockClaim;
 import io.baton.agent.internal.runtime.AgentEngine;
 import io.baton.agent.lock.HeldLock;
@@ -85,14 +87,36 @@ final class LockGrant implements HeldLock {
   }
 
   /** Returns why the claim was not granted. */
-  String unavailableReason() {
-    if (engine.isClosing()) {
-      return "the agent is closed";
+  AgentProblem failure() {
+    LockClaim.Refusal refusal = engine.isClosing() ? LockClaim.Refusal.CLOSED : claim.refusal();
+    if (refusal == null) {
+      return engine
+          .membershipProblem(group)
+          .orElse(new AgentProblem(ProblemCode.UNAVAILABLE, "no coordinator has responded"));
     }
+    AgentProblem problem = refusal.problem();
+    return problem.code() == ProblemCode.PRECONDITION
+        ? new AgentProblem(preconditionCode(), problem.message())
+        : problem;
+  }
+
+  /**
+   * Tells a feature level that is too low from a temporary block, as after a restore. Coordinators
+   * send the same error for both, and an assignment shows only whether level 3 has been reached.
+   */
+  private ProblemCode preconditionCode() {
+    boolean belowLevel3 =
+        engine.assignment(group).filter(each -> !each.acceptsReleasing()).isPresent();
+    if (!belowLevel3) {
+      return ProblemCode.UNAVAILABLE;
+    }
+    return claim.terms().job() == null ? ProblemCode.PRECONDITION : ProblemCode.UNSUPPORTED;
+  }
+
+  /** Lists the claim's rejection among the agent's problems, or clears an earlier rejection. */
+  void reportResponse() {
     LockClaim.Refusal refusal = claim.refusal();
-    return refusal != null
-        ? refusal.reason()
-        : engine.problem().orElse("no coordinator has responded");
+    engine.claimResponded(group, refusal == null || refusal.taken() ? null : failure());
   }
 
   /** Releases or withdraws the claim, without waiting for the cluster. */

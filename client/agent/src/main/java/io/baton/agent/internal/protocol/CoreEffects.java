@@ -1,6 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.ActiveMember;
+import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import java.util.List;
@@ -125,9 +126,9 @@ public interface CoreEffects {
    * Reports what prevents the agent, or one of its memberships, from working.
    *
    * @param group the affected group, or null for the whole agent
-   * @param text the problem, or null if it has been resolved
+   * @param problem the problem, or null if it has been resolved
    */
-  void reportProblem(@Nullable String group, @Nullable String text);
+  void reportProblem(@Nullable String group, @Nullable AgentProblem problem);
 
   /** Logs a state change and its cause. */
   void log(String line);

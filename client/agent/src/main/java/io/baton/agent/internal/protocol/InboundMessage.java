@@ -1,6 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.ActiveMember;
+import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import java.util.List;
@@ -179,7 +180,7 @@ public sealed interface InboundMessage {
    * The rejection of a join. Every rejected join is retried, with a backoff that depends on the
    * reason.
    */
-  record JoinRefused(Reason reason, String message) {
+  record JoinRefused(Reason reason, AgentProblem problem) {
     /** The kind of rejection, which selects the backoff. */
     public enum Reason {
       NOT_FOUND,

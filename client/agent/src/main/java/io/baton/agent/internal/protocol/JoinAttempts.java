@@ -1,5 +1,6 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.AgentProblem;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.InboundMessage.JoinRefused;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ final class JoinAttempts {
   private MemberConfig config;
   private @Nullable PendingJoin pending;
   private long nextAt = NanoTimes.DISTANT_PAST;
-  private String problem = "";
+  private @Nullable AgentProblem problem;
 
   /** The join in flight. */
   record PendingJoin(long id, long at, int suspensions, Readiness readiness) {}
@@ -66,7 +67,7 @@ final class JoinAttempts {
     pending = null;
     rejoinBackoff.reset();
     rejectedBackoff.reset();
-    problem = "";
+    problem = null;
     context.effects().reportProblem(config.group(), null);
     context.effects().groupJoined(config.group());
   }
@@ -76,10 +77,11 @@ final class JoinAttempts {
     boolean ignored =
         config.createGroup() != null && refused.reason() == JoinRefused.Reason.NOT_FOUND;
     String message =
-        refused.message()
+        refused.problem().message()
             + (ignored ? " (coordinators before 0.3.0 cannot create a group on join)" : "");
-    if (!problem.equals(message)) {
-      problem = message;
+    AgentProblem next = refused.problem().withMessage(message);
+    if (!next.equals(problem)) {
+      problem = next;
       context.effects().reportProblem(config.group(), problem);
     }
   }

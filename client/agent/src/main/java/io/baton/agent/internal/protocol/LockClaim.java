@@ -1,5 +1,7 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +60,11 @@ public final class LockClaim {
    * @param taken whether the cluster reported that the lock is unavailable. If false, the lock's
    *     state is unknown
    */
-  public record Refusal(boolean taken, String reason) {}
+  public record Refusal(boolean taken, AgentProblem problem) {
+    /** The response to every claim once the agent is closing. */
+    public static final Refusal CLOSED =
+        new Refusal(false, new AgentProblem(ProblemCode.CLOSED, "the agent is closed"));
+  }
 
   private final long number;
   private final Terms terms;

@@ -1,5 +1,7 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.LockClaim.Phase;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,10 +30,11 @@ final class LockClaims {
    */
   private static final int MAX_IN_FLIGHT = 48;
 
-  private static final LockClaim.Refusal CLOSED =
-      new LockClaim.Refusal(false, "the agent is closed");
   private static final LockClaim.Refusal UNSUPPORTED =
-      new LockClaim.Refusal(false, "the leader runs a version that does not support locks");
+      new LockClaim.Refusal(
+          false,
+          new AgentProblem(
+              ProblemCode.UNSUPPORTED, "the leader runs a version that does not support locks"));
   private static final LockClaim.Terms STRAY_TERMS = new LockClaim.Terms("", 1, 0, 0, false);
 
   private final String group;
@@ -56,7 +59,7 @@ final class LockClaims {
   LockClaim request(LockClaim.Terms terms, Runnable onChange) {
     LockClaim claim = new LockClaim(++lastNumber, terms, onChange);
     if (closing) {
-      claim.markOver(CLOSED);
+      claim.markOver(LockClaim.Refusal.CLOSED);
     } else {
       byNumber.put(claim.number(), claim);
       unsent.add(claim);
@@ -112,7 +115,7 @@ final class LockClaims {
   /** Ends all claims without notifying the cluster, because the agent has shut down. */
   void closed() {
     endValidity();
-    all().forEach(claim -> discard(claim, CLOSED));
+    all().forEach(claim -> discard(claim, LockClaim.Refusal.CLOSED));
   }
 
   // ------------------------------------------------------------------ inputs from the cluster

@@ -1,6 +1,10 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.ProblemCode;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the delay before a new stream is opened. Retries are quick for about as long as a leader
@@ -43,7 +47,8 @@ final class ReconnectPolicy {
   private int overloads;
   private long overloadedAt = NanoTimes.DISTANT_PAST;
   private boolean problemOpen;
-  private boolean reported;
+  private @Nullable ProblemCode reported;
+  private final Map<ProblemCode, Integer> otherFailures = new EnumMap<>(ProblemCode.class);
 
   ReconnectPolicy(RandomGenerator random) {
     this.random = random;
@@ -97,18 +102,38 @@ final class ReconnectPolicy {
   }
 
   /**
-   * Returns true, once per outage, when enough attempts have failed to report a problem. The
-   * recovery is reported only if the problem was.
+   * Returns true when enough attempts have failed to report a problem, and again if a problem of
+   * another kind has replaced it. The recovery is reported only if the problem was.
    *
    * @param redirected whether the last attempt reached a coordinator that is not the leader
    */
-  boolean shouldReport(boolean redirected) {
-    if (reported || failures < (redirected ? REPORT_AFTER_REDIRECTS : REPORT_AFTER_ATTEMPTS)) {
-      return false;
+  boolean shouldReport(ProblemCode code, boolean redirected) {
+    boolean due =
+        reported == null
+            ? failures >= (redirected ? REPORT_AFTER_REDIRECTS : REPORT_AFTER_ATTEMPTS)
+            : replacesReported(code);
+    if (due) {
+      reported = code;
+      otherFailures.clear();
+      problemOpen = true;
     }
-    reported = true;
-    problemOpen = true;
-    return true;
+    return due;
+  }
+
+  /**
+   * Counts a failure. If some coordinators are down and the others reject the agent, the two kinds
+   * of failure alternate, and the rejection prevails.
+   */
+  private boolean replacesReported(ProblemCode code) {
+    boolean outage = code == ProblemCode.UNAVAILABLE;
+    if (code != reported) {
+      return otherFailures.merge(code, 1, Integer::sum)
+          >= (outage ? REPORT_AFTER_REDIRECTS : REPORT_AFTER_ATTEMPTS);
+    }
+    if (!outage) {
+      otherFailures.clear();
+    }
+    return false;
   }
 
   /** Records that a stream works, and returns whether that resolves a reported problem. */
@@ -116,7 +141,7 @@ final class ReconnectPolicy {
     boolean resolved = problemOpen;
     failures = 0;
     problemOpen = false;
-    reported = false;
+    reported = null;
     return resolved;
   }
 

@@ -1,5 +1,7 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.AgentProblem;
+
 /** The reason why a session stream was closed. */
 public sealed interface StreamCloseReason {
   /**
@@ -20,17 +22,12 @@ public sealed interface StreamCloseReason {
    * @param devClusterId the id of the other cluster if it is a development cluster, or an empty
    *     string
    */
-  record Refused(String message, String devClusterId) implements StreamCloseReason {
-    /** Creates a rejection by a cluster that is not a development cluster. */
-    public Refused(String message) {
-      this(message, "");
-    }
-  }
+  record Refused(AgentProblem problem, String devClusterId) implements StreamCloseReason {}
 
   /**
    * The coordinator is overloaded, or denies access to this agent. A quick retry would not help.
    */
-  record Overloaded(String message) implements StreamCloseReason {}
+  record Overloaded(AgentProblem problem) implements StreamCloseReason {}
 
   /**
    * The connection failed, or the stream was closed for another reason that a retry may resolve.

@@ -1,5 +1,7 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.OutboundMessage.KeepAlive;
 import java.util.List;
 import java.util.Map;
@@ -155,7 +157,7 @@ final class StreamState {
   void onClosed(StreamCloseReason closeReason, long now, ReconnectPolicy.LossAtRisk stake) {
     recordWorking(now);
     if (closeReason instanceof StreamCloseReason.Refused refusal) {
-      onRejected(refusal.message(), now);
+      onRejected(refusal.problem(), now);
       return;
     }
     phase = Phase.CLOSED;
@@ -173,9 +175,9 @@ final class StreamState {
         stagger.onLeaderLost(notLeader.hint(), now);
       }
       scheduleReconnect(now, stake);
-      reportIfPersistent(notLeaderMessage(notLeader.hint().address()), true);
+      reportIfPersistent(outage(notLeaderMessage(notLeader.hint().address())), true);
     } else if (closeReason instanceof StreamCloseReason.Overloaded overloaded) {
-      overloaded(now, stake, address + ": " + overloaded.message());
+      overloaded(now, stake, overloaded.problem());
     } else if (closeReason instanceof StreamCloseReason.Broken broken) {
       retry(now, stake, unreachableMessage(broken.message()));
     }
@@ -192,22 +194,26 @@ final class StreamState {
         .formatted(String.join(", ", leaders.endpoints()), address, lastError);
   }
 
-  private void overloaded(long now, ReconnectPolicy.LossAtRisk stake, String reason) {
+  private void overloaded(long now, ReconnectPolicy.LossAtRisk stake, AgentProblem problem) {
     openAt = now + retries.delayAfterOverload(now, stake);
-    reportIfPersistent(reason, false);
+    reportIfPersistent(problem.withMessage(address + ": " + problem.message()), false);
+  }
+
+  private static AgentProblem outage(String message) {
+    return new AgentProblem(ProblemCode.UNAVAILABLE, message);
   }
 
   /** Closes a stream that another cluster has accepted, and treats that as a rejection. */
   void closeForeign(String reason, long now) {
     context.effects().closeStream(streamNumber);
-    onRejected(reason, now);
+    onRejected(new AgentProblem(ProblemCode.WRONG_CLUSTER, reason), now);
   }
 
   /**
    * Handles a rejection. The other coordinators are tried promptly. The long delay, which leaves
    * time for an operator to intervene, applies only once all have rejected the agent.
    */
-  private void onRejected(String reason, long now) {
+  private void onRejected(AgentProblem reason, long now) {
     phase = Phase.CLOSED;
     leaders.reset();
     boolean rejectedByAll = ++refusals >= leaders.endpoints().size();
@@ -226,7 +232,7 @@ final class StreamState {
 
   private void retry(long now, ReconnectPolicy.LossAtRisk stake, String reason) {
     scheduleReconnect(now, stake);
-    reportIfPersistent(reason, false);
+    reportIfPersistent(outage(reason), false);
   }
 
   private void scheduleReconnect(long now, ReconnectPolicy.LossAtRisk stake) {
@@ -242,8 +248,8 @@ final class StreamState {
             .formatted(address, leader);
   }
 
-  private void reportIfPersistent(String reason, boolean redirected) {
-    if (retries.shouldReport(redirected)) {
+  private void reportIfPersistent(AgentProblem reason, boolean redirected) {
+    if (retries.shouldReport(reason.code(), redirected)) {
       context.effects().reportProblem(null, reason);
     }
   }

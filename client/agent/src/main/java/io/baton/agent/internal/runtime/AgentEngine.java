@@ -1,5 +1,7 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.SerialExecutor;
@@ -175,7 +177,7 @@ public final class AgentEngine {
         groupRuntime.membersView().active());
   }
 
-  synchronized Optional<InboundMessage.Assignment> assignment(String group) {
+  public synchronized Optional<InboundMessage.Assignment> assignment(String group) {
     return core.assignment(group);
   }
 
@@ -363,6 +365,27 @@ public final class AgentEngine {
 
   public synchronized Optional<String> problem() {
     return effects.problems().text();
+  }
+
+  synchronized List<AgentProblem> problems() {
+    return effects.problems().list(this::notReadyCode);
+  }
+
+  private ProblemCode notReadyCode(String group) {
+    return groupRuntimes.get(group).settings().replicatedService() != null
+            && core.assignment(group).filter(each -> each.replication() == null).isPresent()
+        ? ProblemCode.GROUP_NOT_REPLICATED
+        : ProblemCode.NOT_READY;
+  }
+
+  /** Returns why the agent cannot reach the cluster or join the group, if that is known. */
+  public synchronized Optional<AgentProblem> membershipProblem(String group) {
+    return effects.problems().ofMembership(group);
+  }
+
+  /** Records why the group's latest claim was rejected, or null if it was not. Takes no lock. */
+  public void claimResponded(String group, @Nullable AgentProblem rejection) {
+    effects.problems().claimResponded(group, rejection);
   }
 
   AsyncLog log() {

@@ -2,6 +2,7 @@ package io.baton.agent.internal.runtime;
 
 import io.baton.agent.ActiveMember;
 import io.baton.agent.ActiveObserver;
+import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
 import io.baton.agent.EmergencyHook;
 import io.baton.agent.internal.clock.AgentClock;
@@ -296,8 +297,8 @@ final class EffectDispatcher implements CoreEffects {
   }
 
   @Override
-  public void reportProblem(@Nullable String group, @Nullable String text) {
-    problems.report(group, text);
+  public void reportProblem(@Nullable String group, @Nullable AgentProblem problem) {
+    problems.report(group, problem);
   }
 
   @Override

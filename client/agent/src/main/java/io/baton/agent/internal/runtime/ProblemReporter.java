@@ -1,11 +1,17 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.protocol.ReadinessBlocker;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -14,16 +20,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks the problems that prevent an agent from working, or its members from becoming active. A
  * problem is visible to queries immediately. It is logged once at WARN, and its resolution is
- * logged too. Called under the agent's lock.
+ * logged too. Called under the agent's lock, except for {@link #claimResponded}.
  */
 final class ProblemReporter {
   /** How long a member may be not ready yet, or drained, before that is logged. */
   private static final long LOG_DELAY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final AsyncLog log;
-  private final Map<String, String> rejections = new HashMap<>();
+  private final Map<String, AgentProblem> rejections = new HashMap<>();
+  private final Map<String, AgentProblem> claimRejections = new ConcurrentHashMap<>();
   private final Map<String, Problem> groupProblems = new LinkedHashMap<>();
-  private String agentProblem = "";
+  private @Nullable AgentProblem agentProblem;
 
   ProblemReporter(AsyncLog log) {
     this.log = log;
@@ -42,19 +49,32 @@ final class ProblemReporter {
    * members.
    *
    * @param group the affected group, or null for the whole agent
-   * @param text the problem, or null if it has been resolved
+   * @param problem the problem, or null if it has been resolved
    */
-  void report(@Nullable String group, @Nullable String text) {
-    String next = text == null ? "" : text;
+  void report(@Nullable String group, @Nullable AgentProblem problem) {
     if (group != null) {
-      rejections.put(group, next);
-    } else if (!next.equals(agentProblem)) {
-      agentProblem = next;
-      if (next.isEmpty()) {
+      set(rejections, group, problem);
+    } else if (!Objects.equals(problem, agentProblem)) {
+      agentProblem = problem;
+      if (problem == null) {
         log.info("the previously reported problem is resolved");
       } else {
-        log.warn(next);
+        log.warn(problem.message());
       }
+    }
+  }
+
+  /** Records why the group's latest claim was rejected, or null if it was not. */
+  void claimResponded(String group, @Nullable AgentProblem rejection) {
+    set(claimRejections, group, rejection);
+  }
+
+  private static void set(
+      Map<String, AgentProblem> byGroup, String group, @Nullable AgentProblem problem) {
+    if (problem == null) {
+      byGroup.remove(group);
+    } else {
+      byGroup.put(group, problem.inGroup(group));
     }
   }
 
@@ -69,8 +89,8 @@ final class ProblemReporter {
       ReadinessBlocker blocker,
       Function<String, @Nullable Throwable> causes,
       long nanos) {
-    String refusal = rejections.getOrDefault(group, "");
-    String text = refusal.isEmpty() ? blocker.text() : refusal;
+    AgentProblem refusal = rejections.get(group);
+    String text = refusal == null ? blocker.text() : refusal.message();
     Problem before = groupProblems.get(group);
     if (text.isEmpty()) {
       if (before != null) {
@@ -83,7 +103,7 @@ final class ProblemReporter {
       return;
     }
     long since = before == null ? nanos : before.sinceNanos;
-    boolean due = !refusal.isEmpty() || blocker.unexpected() || nanos - since >= LOG_DELAY_NANOS;
+    boolean due = refusal != null || blocker.unexpected() || nanos - since >= LOG_DELAY_NANOS;
     if (due) {
       warn(prefix(group) + text, causes.apply(text));
     }
@@ -117,8 +137,8 @@ final class ProblemReporter {
    * groups.
    */
   Optional<String> text() {
-    if (!agentProblem.isEmpty()) {
-      return Optional.of(agentProblem);
+    if (agentProblem != null) {
+      return Optional.of(agentProblem.message());
     }
     return groupProblems.isEmpty()
         ? Optional.empty()
@@ -126,5 +146,29 @@ final class ProblemReporter {
             groupProblems.entrySet().stream()
                 .map(each -> prefix(each.getKey()) + each.getValue().text)
                 .collect(Collectors.joining("; ")));
+  }
+
+  /**
+   * Returns the problems behind {@link #text}, followed by the rejections of claims.
+   *
+   * @param notReady returns the code for a group whose member has joined, but is not ready
+   */
+  List<AgentProblem> list(Function<String, ProblemCode> notReady) {
+    if (agentProblem != null) {
+      return List.of(agentProblem);
+    }
+    List<AgentProblem> all = new ArrayList<>();
+    groupProblems.forEach(
+        (group, problem) ->
+            all.add(
+                rejections.getOrDefault(
+                    group, new AgentProblem(notReady.apply(group), group, "", problem.text))));
+    all.addAll(claimRejections.values());
+    return List.copyOf(all);
+  }
+
+  /** Returns why the agent cannot reach the cluster or join the group, if that is known. */
+  Optional<AgentProblem> ofMembership(String group) {
+    return Optional.ofNullable(agentProblem != null ? agentProblem : rejections.get(group));
   }
 }

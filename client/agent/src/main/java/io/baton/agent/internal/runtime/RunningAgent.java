@@ -4,6 +4,7 @@ import io.baton.agent.ActiveMember;
 import io.baton.agent.ActiveObserver;
 import io.baton.agent.ActiveTask;
 import io.baton.agent.Agent;
+import io.baton.agent.AgentProblem;
 import io.baton.agent.Lease;
 import io.baton.agent.LeaseTask;
 import io.baton.agent.NotActiveException;
@@ -238,6 +239,11 @@ public final class RunningAgent implements Agent {
   @Override
   public Optional<String> problem() {
     return engine.problem();
+  }
+
+  @Override
+  public List<AgentProblem> problems() {
+    return engine.problems();
   }
 
   @Override

@@ -3,7 +3,9 @@ package io.baton.agent.internal.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.ActiveMember;
+import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
@@ -355,7 +357,8 @@ class AgentCorePropertiesTest {
                 GROUP,
                 null,
                 new InboundMessage.JoinRefused(
-                    InboundMessage.JoinRefused.Reason.ALREADY_EXISTS, "no")));
+                    InboundMessage.JoinRefused.Reason.ALREADY_EXISTS,
+                    new AgentProblem(ProblemCode.MEMBER_ID_IN_USE, "no"))));
         return;
       }
       if (joinRevision == 0) {
@@ -615,7 +618,7 @@ class AgentCorePropertiesTest {
     }
 
     @Override
-    public void reportProblem(@Nullable String group, @Nullable String text) {
+    public void reportProblem(@Nullable String group, @Nullable AgentProblem problem) {
       mayFail();
     }
 

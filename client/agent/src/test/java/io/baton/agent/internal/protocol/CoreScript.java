@@ -1,7 +1,9 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.ActiveMember;
+import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
@@ -200,7 +202,8 @@ final class CoreScript implements CoreEffects {
             lastJoin().joinId(),
             GROUP,
             null,
-            new InboundMessage.JoinRefused(reason, "rejected: " + reason)));
+            new InboundMessage.JoinRefused(
+                reason, new AgentProblem(ProblemCode.UNKNOWN, "rejected: " + reason))));
   }
 
   void receive(InboundMessage message) {
@@ -492,9 +495,9 @@ final class CoreScript implements CoreEffects {
   }
 
   @Override
-  public void reportProblem(@Nullable String group, @Nullable String text) {
-    if (text != null) {
-      lines.add("problem " + text);
+  public void reportProblem(@Nullable String group, @Nullable AgentProblem problem) {
+    if (problem != null) {
+      lines.add("problem " + problem);
     }
   }
 

@@ -3,6 +3,8 @@ package io.baton.agent.internal.protocol;
 import static io.baton.agent.internal.protocol.CoreScript.SESSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +31,8 @@ class DevClusterTest {
     script.core.onStreamClosed(
         script.now(),
         script.stream,
-        new StreamCloseReason.Refused("another cluster", devClusterId));
+        new StreamCloseReason.Refused(
+            new AgentProblem(ProblemCode.WRONG_CLUSTER, "another cluster"), devClusterId));
     script.advance(100);
   }
 

@@ -4,10 +4,14 @@ import static io.baton.agent.internal.protocol.CoreScript.hold;
 import static io.baton.agent.internal.protocol.CoreScript.stop;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
+import io.baton.agent.ProblemCode;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -184,14 +188,18 @@ class StreamTest {
     script.takeEffects();
     for (int i = 0; i < 6; i++) {
       script.core.onStreamClosed(
-          script.now(), script.stream, new StreamCloseReason.Overloaded("too large"));
+          script.now(),
+          script.stream,
+          new StreamCloseReason.Overloaded(new AgentProblem(ProblemCode.UNAVAILABLE, "too large")));
       assertThat(script.takeEffects()).noneMatch(line -> line.startsWith("open"));
       awaitOpened();
       script.welcome(CoreScript.SESSION, script.assignment());
       script.ackLatest();
     }
     script.core.onStreamClosed(
-        script.now(), script.stream, new StreamCloseReason.Overloaded("too large"));
+        script.now(),
+        script.stream,
+        new StreamCloseReason.Overloaded(new AgentProblem(ProblemCode.UNAVAILABLE, "too large")));
     script.takeEffects();
 
     script.advance(249);
@@ -378,7 +386,10 @@ class StreamTest {
   void retriesSlowlyOnlyAfterEveryCoordinatorHasRejectedTheAgent() {
     for (int i = 0; i < 3; i++) {
       script.core.onStreamClosed(
-          script.now(), script.stream, new StreamCloseReason.Refused("this is cluster other"));
+          script.now(),
+          script.stream,
+          new StreamCloseReason.Refused(
+              new AgentProblem(ProblemCode.WRONG_CLUSTER, "this is cluster other"), ""));
       assertThat(script.takeEffects()).contains("problem this is cluster other");
       script.advance(100);
     }
@@ -395,7 +406,10 @@ class StreamTest {
     script.core.onLeaderHint(script.now(), foreign);
     assertThat(script.address).isEqualTo("f1:1");
     script.core.onStreamClosed(
-        script.now(), script.stream, new StreamCloseReason.Refused("cluster other"));
+        script.now(),
+        script.stream,
+        new StreamCloseReason.Refused(
+            new AgentProblem(ProblemCode.WRONG_CLUSTER, "cluster other"), ""));
     assertThat(script.core.coordinators()).containsExactly("n1:1", "n2:1", "n3:1");
     script.advance(100);
     assertThat(script.address).startsWith("n");
@@ -520,5 +534,22 @@ class StreamTest {
     script.onPassiveReturns(30);
     assertThat(script.lastReport().stopped()).containsExactly(new OutboundMessage.SlotEpoch(0, 30));
     assertThat(script.lastReport().joinRevision()).isEqualTo(rejoinRevision);
+  }
+
+  @Test
+  void aRejectionReplacesAReportedOutageAlthoughOneCoordinatorStaysDown() {
+    ReconnectPolicy policy = new ReconnectPolicy(new SplittableRandom(1));
+    List<ProblemCode> reported = new ArrayList<>();
+    for (int attempt = 0; attempt < 150; attempt++) {
+      boolean rejected = attempt >= 10 && attempt < 100 && attempt % 2 == 0;
+      ProblemCode code = rejected ? ProblemCode.DENIED : ProblemCode.UNAVAILABLE;
+      long unused = policy.nextDelay(ReconnectPolicy.LossAtRisk.NOTHING);
+      if (policy.shouldReport(code, false)) {
+        reported.add(code);
+      }
+    }
+
+    assertThat(reported)
+        .containsExactly(ProblemCode.UNAVAILABLE, ProblemCode.DENIED, ProblemCode.UNAVAILABLE);
   }
 }

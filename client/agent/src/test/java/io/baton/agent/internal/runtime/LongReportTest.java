@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
+import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
 import io.baton.agent.Lease;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.Readiness;
 import io.baton.agent.ShardListener;
 import io.baton.agent.internal.grpc.InboundCodec;
@@ -59,7 +61,9 @@ class LongReportTest {
   void distinguishesAnOverloadedStreamFromABrokenOne() {
     assertThat(
             InboundCodec.closeReason(Status.RESOURCE_EXHAUSTED.withDescription("too large"), null))
-        .isEqualTo(new StreamCloseReason.Overloaded("RESOURCE_EXHAUSTED too large"));
+        .isEqualTo(
+            new StreamCloseReason.Overloaded(
+                new AgentProblem(ProblemCode.UNAVAILABLE, "RESOURCE_EXHAUSTED too large")));
     assertThat(InboundCodec.closeReason(Status.UNAVAILABLE, null))
         .isInstanceOf(StreamCloseReason.Broken.class);
   }

@@ -3,6 +3,8 @@ package io.baton.agent.internal.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.protocol.ReadinessBlocker;
 import java.util.concurrent.TimeUnit;
@@ -69,10 +71,10 @@ final class ProblemReporterTest {
   @Test
   void anAgentProblemOutranksAJoinRejectionWhichOutranksABlocker() {
     updateAt(0, new ReadinessBlocker("waits", false));
-    problems.report("g", "there is no group g");
+    problems.report("g", new AgentProblem(ProblemCode.GROUP_NOT_FOUND, "there is no group g"));
     updateAt(1, new ReadinessBlocker("waits", false));
     assertThat(problems.text()).contains("group g: there is no group g");
-    problems.report(null, "no coordinator responds");
+    problems.report(null, new AgentProblem(ProblemCode.UNAVAILABLE, "no coordinator responds"));
     assertThat(problems.text()).contains("no coordinator responds");
     problems.report(null, null);
     problems.report("g", null);

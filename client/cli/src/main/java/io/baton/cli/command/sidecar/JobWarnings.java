@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the agent's warnings about jobs, which are its only report of a refused claim while it
- * keeps retrying. The CLI's logger has no appenders, so this class takes the warnings out of {@link
+ * Receives the agent's warnings about jobs, so that a subcommand can print them in its own format
+ * or drop them. The CLI's logger has no appenders, so this class takes the warnings out of {@link
  * System#err} until it is closed. All other output passes through.
  */
 final class JobWarnings extends PrintStream {

@@ -1,6 +1,7 @@
 package io.baton.cli.command.sidecar;
 
 import io.baton.agent.Agent;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.job.JobsUnavailableException;
 import io.baton.agent.lock.LocksUnavailableException;
 import io.baton.cli.command.CliContext;
@@ -99,7 +100,7 @@ abstract class LockingSubcommand implements Callable<Integer> {
     context.requireConfiguredOrReachable();
     JobWarnings.enable();
     try (CommandMember member = join(level, onShutdown)) {
-      return run(member, work);
+      return run(member, work, onShutdown == OnShutdown.AWAIT_COMMAND);
     }
   }
 
@@ -140,27 +141,34 @@ abstract class LockingSubcommand implements Callable<Integer> {
     }
   }
 
-  private int run(CommandMember member, Work work) {
-    MemberProblems problems = new MemberProblems(context::notice, member::leave);
+  private int run(CommandMember member, Work work, boolean daemon) {
+    MemberProblems problems = new MemberProblems(context::notice, member::leave, daemon);
     member.observeProblem(problems);
-    JobWarnings warnings =
-        JobWarnings.redirectTo(
-            warning -> {
-              if (!problems.failIfUnsupported(warning)) {
-                onJobWarning(CommandMember.clarify(warning));
-              }
-            });
+    JobWarnings warnings = JobWarnings.redirectTo(this::onJobWarning);
     try (warnings) {
       return work.run(member);
     } catch (IOException e) {
       context.notice(String.valueOf(e.getMessage()));
       return CANNOT_EXECUTE;
-    } catch (JobsUnavailableException | LocksUnavailableException | InterruptedException e) {
-      String message = CommandMember.clarify(String.valueOf(e.getMessage()));
-      CommandFailure failure =
-          problems.failure().orElse(new CommandFailure(MemberProblems.exitCode(message), message));
-      return ExitStatus.killedBy(member.shutdownSignal().orElseThrow(() -> failure)).shellCode();
+    } catch (JobsUnavailableException e) {
+      return endedWaiting(member, problems, e.code(), e);
+    } catch (LocksUnavailableException e) {
+      return endedWaiting(member, problems, e.code(), e);
+    } catch (InterruptedException e) {
+      return endedWaiting(member, problems, ProblemCode.CLOSED, e);
     }
+  }
+
+  /** Returns the exit code for the signal that has ended the wait, or fails if there was none. */
+  private static int endedWaiting(
+      CommandMember member, MemberProblems problems, ProblemCode code, Exception cause) {
+    CommandFailure failure =
+        problems
+            .failure()
+            .orElse(
+                new CommandFailure(
+                    MemberProblems.exitCode(code), String.valueOf(cause.getMessage())));
+    return ExitStatus.killedBy(member.shutdownSignal().orElseThrow(() -> failure)).shellCode();
   }
 
   /** Receives a warning of the agent about a job, such as a failed or missed run. */

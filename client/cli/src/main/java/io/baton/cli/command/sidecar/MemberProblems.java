@@ -1,17 +1,18 @@
 package io.baton.cli.command.sidecar;
 
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Decides what {@code baton once} and {@code baton lock} do about their agent's problem, which they
  * sample once a second. The agent retries forever, but a configuration error must end the process.
  * An outage is reported only if it lasts, because cron mails any output.
  */
-final class MemberProblems implements Consumer<String> {
+final class MemberProblems implements Consumer<Optional<AgentProblem>> {
   /** More than one sample, because a single coordinator may not know a new account yet. */
   private static final int SAMPLES_TO_FAIL = 2;
 
@@ -19,40 +20,44 @@ final class MemberProblems implements Consumer<String> {
 
   private final Consumer<String> log;
   private final Runnable giveUp;
+  private final boolean daemon;
   private int samples;
   private int rejections;
   private volatile Optional<CommandFailure> failure = Optional.empty();
 
-  MemberProblems(Consumer<String> log, Runnable giveUp) {
+  /**
+   * Creates the observer.
+   *
+   * @param daemon whether the process runs a schedule, and so outlasts an exhausted quota
+   */
+  MemberProblems(Consumer<String> log, Runnable giveUp, boolean daemon) {
+    this.daemon = daemon;
     this.log = log;
     this.giveUp = giveUp;
   }
 
   @Override
-  public void accept(String problem) {
+  public void accept(Optional<AgentProblem> problem) {
     if (problem.isEmpty() && samples >= SAMPLES_TO_WARN) {
       log.accept("the problem is resolved");
     }
-    ExitCode code = exitCode(problem);
+
     samples = problem.isEmpty() ? 0 : samples + 1;
-    rejections = code == ExitCode.UNREACHABLE ? 0 : rejections + 1;
+    rejections = problem.filter(this::endsWaiting).isPresent() ? rejections + 1 : 0;
     if (rejections == SAMPLES_TO_FAIL) {
-      failure = Optional.of(new CommandFailure(code, problem));
+      failure = problem.map(each -> new CommandFailure(exitCode(each.code()), each.toString()));
       giveUp.run();
     } else if (samples == SAMPLES_TO_WARN) {
-      log.accept("still trying: " + problem);
+      log.accept("still trying: " + problem.orElseThrow());
     }
   }
 
-  /** Ends the waiting, and returns true, if a warning says that the cluster cannot run jobs. */
-  boolean failIfUnsupported(String warning) {
-    if (exitCode(warning) != ExitCode.PRECONDITION) {
-      return false;
-    }
-    failure =
-        Optional.of(new CommandFailure(ExitCode.PRECONDITION, warning.replace(", retrying:", ":")));
-    giveUp.run();
-    return true;
+  private boolean endsWaiting(AgentProblem problem) {
+    return switch (problem.code()) {
+      case UNAUTHENTICATED, DENIED, GROUP_NOT_FOUND, INVALID, UNSUPPORTED -> true;
+      case LIMIT -> !daemon || problem.field().equals("limits.groups");
+      default -> false;
+    };
   }
 
   /** Returns the configuration error that has ended the waiting, if there was one. */
@@ -60,29 +65,15 @@ final class MemberProblems implements Consumer<String> {
     return failure;
   }
 
-  /**
-   * Classifies a problem by its text. The agent reports nothing else, and an account with the role
-   * agent may not ask the admin API. Any unknown problem counts as an outage.
-   */
-  static ExitCode exitCode(String problem) {
-    if (problem.contains("there is no group ")) {
-      return ExitCode.NOT_FOUND;
-    }
-    if (problem.contains("feature level") || problem.contains("version that does not support")) {
-      return ExitCode.PRECONDITION;
-    }
-    if (problem.contains("cannot create the group") && !problem.contains("is not authorized")) {
-      return problem.contains("limits.groups") ? ExitCode.FAILED : ExitCode.USAGE;
-    }
-    return Stream.of(
-                "may not act as member",
-                "is not authorized",
-                "has no role",
-                "the role agent",
-                "requires TLS",
-                "token is unknown")
-            .anyMatch(problem::contains)
-        ? ExitCode.PERMISSION
-        : ExitCode.UNREACHABLE;
+  static ExitCode exitCode(ProblemCode code) {
+    return switch (code) {
+      case UNAUTHENTICATED, DENIED -> ExitCode.PERMISSION;
+      case GROUP_NOT_FOUND -> ExitCode.NOT_FOUND;
+      case INVALID -> ExitCode.USAGE;
+      case LIMIT -> ExitCode.FAILED;
+      case UNSUPPORTED, PRECONDITION, GROUP_NOT_REPLICATED -> ExitCode.PRECONDITION;
+      case UNAVAILABLE, WRONG_CLUSTER, MEMBER_ID_IN_USE, NOT_READY, CLOSED, UNKNOWN ->
+          ExitCode.UNREACHABLE;
+    };
   }
 }

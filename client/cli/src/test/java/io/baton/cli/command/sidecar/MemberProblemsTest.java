@@ -2,51 +2,66 @@ package io.baton.cli.command.sidecar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
 import io.baton.operator.ExitCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class MemberProblemsTest {
   private final List<String> effects = new ArrayList<>();
   private final MemberProblems problems =
-      new MemberProblems(effects::add, () -> effects.add("give up"));
+      new MemberProblems(effects::add, () -> effects.add("give up"), false);
 
   @Test
   void aShortOutageIsSilentAndALongOneIsReportedOnce() {
-    observe(9, "no leader");
-    observe(1, "");
+    observe(9, new AgentProblem(ProblemCode.UNAVAILABLE, "no leader"));
+    observe(1);
     assertThat(effects).isEmpty();
 
-    observe(100, "no leader");
-    observe(2, "");
+    observe(100, new AgentProblem(ProblemCode.UNAVAILABLE, "no leader"));
+    observe(2);
     assertThat(effects).containsExactly("still trying: no leader", "the problem is resolved");
   }
 
   @Test
   void onlyARejectionThatPersistsEndsTheWaiting() {
-    observe(1, "the token is unknown or has been revoked");
-    observe(1, "");
+    observe(1, new AgentProblem(ProblemCode.UNAUTHENTICATED, "any wording"));
+    observe(1);
     assertThat(effects).isEmpty();
 
-    observe(2, "the token is unknown or has been revoked");
+    observe(2, new AgentProblem(ProblemCode.UNAUTHENTICATED, "any wording"));
     assertThat(effects).containsExactly("give up");
     assertThat(problems.failure().orElseThrow().code()).isEqualTo(ExitCode.PERMISSION);
   }
 
   @Test
-  void aGroupThatCannotBeCreatedIsNotAnOutage() {
-    assertThat(
-            List.of(
-                "join.create_group.ttl_millis: cannot create the group: 5 is not between 1000 and 60000",
-                "cannot create the group: web-1 is not authorized to create groups",
-                "limits.groups: cannot create the group: the limit of 2 groups has been reached"))
-        .extracting(MemberProblems::exitCode)
-        .containsExactly(ExitCode.USAGE, ExitCode.PERMISSION, ExitCode.FAILED);
+  void anOutageIsWaitedOutWhateverItsMessageSays() {
+    observe(
+        5, new AgentProblem(ProblemCode.UNAVAILABLE, "there is no group at this feature level"));
+
+    assertThat(effects).isEmpty();
   }
 
-  private void observe(int seconds, String problem) {
-    Collections.nCopies(seconds, problem).forEach(problems);
+  @Test
+  void aScheduleOutlastsAQuotaUnlessItsGroupCannotBeCreated() {
+    MemberProblems daemon = new MemberProblems(effects::add, () -> {}, true);
+    Collections.nCopies(3, limit("limits.jobs-per-account")).forEach(daemon);
+    assertThat(daemon.failure()).isEmpty();
+
+    Collections.nCopies(2, limit("limits.groups")).forEach(daemon);
+    assertThat(daemon.failure().orElseThrow().code()).isEqualTo(ExitCode.FAILED);
+  }
+
+  private static Optional<AgentProblem> limit(String key) {
+    return Optional.of(new AgentProblem(ProblemCode.LIMIT, "g", key, "any wording"));
+  }
+
+  private void observe(int seconds, AgentProblem... problem) {
+    Collections.nCopies(seconds, Stream.of(problem).findFirst()).forEach(problems);
   }
 }

@@ -2,6 +2,8 @@ package io.baton.run.job;
 
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.Readiness;
 import io.baton.run.SignalForwarder;
 import io.baton.run.guard.Containment;
@@ -84,18 +86,17 @@ public final class CommandMember implements AutoCloseable {
     return command;
   }
 
-  /** Passes the agent's problem, or an empty string, to the observer once a second. */
-  public void observeProblem(Consumer<String> observer) {
-    everySecond(
-        () -> observer.accept(agent.problem().filter(text -> !text.endsWith(NOTE)).orElse("")));
-  }
-
   /**
-   * Corrects the agent's reason for a failed request. If the agent knows of no other problem, it
-   * cites the member's readiness, which does not affect locks.
+   * Passes the agent's problem to the observer once a second. The member's readiness is left out,
+   * because it does not affect locks.
    */
-  public static String clarify(String message) {
-    return message.replaceFirst("group \\S+: " + NOTE, "no coordinator has responded");
+  public void observeProblem(Consumer<Optional<AgentProblem>> observer) {
+    everySecond(
+        () ->
+            observer.accept(
+                agent.problems().stream()
+                    .filter(problem -> problem.code() != ProblemCode.NOT_READY)
+                    .findFirst()));
   }
 
   private void everySecond(Runnable task) {
