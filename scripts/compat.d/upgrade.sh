@@ -2,10 +2,11 @@
 # shellcheck disable=SC2154 # Set by scripts/compat and lib.sh.
 # `scripts/compat upgrade`: upgrades a cluster of each release, built from this repository's history, to this version.
 
-# Columns: version, commit
+# Columns: version, commit, feature level, module that builds the distribution
 releases="\
-0.1.0 5fbe061
-0.2.0 a6e6529"
+0.1.0 5fbe061 1 client/cli
+0.2.0 a6e6529 2 client/cli
+0.3.0 d039f863 3 deploy"
 
 # find_release VERSION-OR-COMMIT: prints its line of $releases.
 find_release() {
@@ -15,10 +16,11 @@ find_release() {
 
 # build_released VERSION: sets old_home to the distribution of that release.
 build_released() {
-  local top sources released released_version=$1
-  released=$(find_release "$1" | cut -d ' ' -f 2)
+  local top sources line released module released_version=$1
+  line=$(find_release "$1")
+  read -r _ released _ module <<<"$line"
   sources=$root/target/released-$released
-  old_home=$sources/client/cli/target/baton
+  old_home=$sources/$module/target/baton
   [[ ! -e $sources/built ]] || return 0
   git -C "$root" cat-file -e "$released^{commit}" 2>/dev/null ||
     fail "release $released_version is commit $released, which is not in this clone; run \"git fetch --unshallow\"."
@@ -28,7 +30,7 @@ build_released() {
   rm -rf "$sources"
   mkdir -p "$sources"
   git -C "$top" archive "$released" | tar -x -m -C "$sources"
-  (cd "$sources" && mvn -q -B -ntp -Dmaven.test.skip=true -pl client/cli -am package) ||
+  (cd "$sources" && mvn -q -B -ntp -Dmaven.test.skip=true -pl "$module" -am package) ||
     fail "release $released_version could not be built."
   touch "$sources/built"
 }
@@ -48,7 +50,7 @@ compile_member() {
     fail "the members' program could not be compiled for the agent of release $1."
 }
 
-# upgrade_from VERSION: runs the trial; build_released and compile_member have prepared that release.
+# upgrade_from VERSION LEVEL: runs the trial; build_released and compile_member have prepared that release.
 upgrade_from() {
   local agent old_member member
   agent=$dir/repository/io/baton/baton-agent/$version/baton-agent-$version.jar
@@ -59,12 +61,12 @@ upgrade_from() {
     -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider "-Dbaton.home=$distribution" \
     -cp "$tests_classpath" \
     io.baton.jepsen.trials.upgrade.UpgradeMain \
-    "release $1" "$old_home" "$old_member" "this version" "$distribution" "$member"
+    "$2" "release $1" "$old_home" "$old_member" "this version" "$distribution" "$member"
 }
 
 # upgrade [VERSION-OR-COMMIT]
 upgrade() {
-  local old_home from chosen=$releases status=0
+  local old_home from level chosen=$releases status=0
   (($# <= 1)) || fail "upgrade takes at most one release; see --help."
   (($# == 0)) || chosen=$(find_release "$1")
   build_tests_if_needed
@@ -72,10 +74,10 @@ upgrade() {
   choose_distribution
   create_temp_dir
   install_agent
-  while read -r from _ <&3; do
+  while read -r from _ level _ <&3; do
     build_released "$from"
     compile_member "$from"
-    upgrade_from "$from" || status=$?
+    upgrade_from "$from" "$level" || status=$?
   done 3<<<"$chosen"
   return "$status"
 }

@@ -8,5 +8,6 @@ import java.nio.file.Path;
  * @param name the release's name in the output
  * @param home the unpacked distribution
  * @param memberClasses the class path of a member, including this release's agent
+ * @param level the highest feature level that the release supports
  */
-record InstalledRelease(String name, Path home, String memberClasses) {}
+record InstalledRelease(String name, Path home, String memberClasses, int level) {}

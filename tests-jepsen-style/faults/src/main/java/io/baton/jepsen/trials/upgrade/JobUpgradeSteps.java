@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks a job across the raise to feature level 3. One agent of this version, in a group of its
+ * Checks a job across the raise of the feature level. One agent of this version, in a group of its
  * own, stays connected through all steps.
  */
 final class JobUpgradeSteps implements AutoCloseable {
@@ -57,10 +57,11 @@ final class JobUpgradeSteps implements AutoCloseable {
     report.printDetail(outcome);
   }
 
-  /** Checks that the same agent runs the job once the level has been raised. */
-  void checkRuns() throws InterruptedException {
+  /** Checks that the same agent runs the job once for a new due time. */
+  void checkRuns(String when) throws InterruptedException {
+    runs = 0;
     dueTime = Instant.now();
-    report.check("the job runs after the raise", runAndExpect(RunResult.Status.SUCCEEDED));
+    report.check("the job runs " + when, runAndExpect(RunResult.Status.SUCCEEDED));
   }
 
   /** Kills and restarts all coordinators, and checks that the due time does not run again. */

@@ -58,7 +58,10 @@ final class LevelRaiseStep {
         before.has("possible_level") ? List.of() : List.of(before.toString()));
     RejoinStep rejoin =
         new RejoinStep(cluster, cluster.awaitLeader(TrialCluster.TIMEOUT), current, report);
-    rejoin.wipeAndCheckRefused();
+    rejoin.wipe();
+    if (old.level() < FeatureLevel.THIRD) {
+      rejoin.checkRefused();
+    }
     var unused = runCli("cluster raise-level --reason upgraded");
     rejoin.checkRejoins();
     int level = status().get("featureLevel").getAsInt();

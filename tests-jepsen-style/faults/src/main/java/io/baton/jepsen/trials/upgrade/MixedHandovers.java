@@ -1,5 +1,6 @@
 package io.baton.jepsen.trials.upgrade;
 
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.jepsen.trials.GuaranteeReport;
 import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TimedHandover;
@@ -12,7 +13,7 @@ import java.util.List;
 /**
  * Moves the lease between an old and a new agent in a cluster at the latest feature level, with
  * {@code switchover} and {@code drain} of both the old and the new CLI. Each command must wait for
- * the handover. A new agent must get a release request, and an old agent must not.
+ * the handover. An agent must get a release request if and only if it supports feature level 3.
  */
 final class MixedHandovers {
   private static final String RELEASE_REQUESTED = "LEASE_RELEASE_REQUESTED";
@@ -28,16 +29,19 @@ final class MixedHandovers {
 
   private final TrialCluster trialCluster;
   private final TrialMember oldAgent;
+  private final int oldLevel;
   private final InstalledRelease cli;
   private final GuaranteeReport report;
 
   private MixedHandovers(
       TrialCluster trialCluster,
       TrialMember oldAgent,
+      int oldLevel,
       InstalledRelease cli,
       GuaranteeReport report) {
     this.trialCluster = trialCluster;
     this.oldAgent = oldAgent;
+    this.oldLevel = oldLevel;
     this.cli = cli;
     this.report = report;
   }
@@ -60,7 +64,7 @@ final class MixedHandovers {
             .findFirst()
             .orElseThrow();
     for (InstalledRelease cli : List.of(old, current)) {
-      new MixedHandovers(trialCluster, oldAgent, cli, report).run();
+      new MixedHandovers(trialCluster, oldAgent, old.level(), cli, report).run();
     }
   }
 
@@ -109,7 +113,7 @@ final class MixedHandovers {
     violations.addAll(handover.measureSince(startNanos).violations());
     TrialMember successor = trialCluster.awaitActive(successors);
     boolean requested = releaseWasRequested(epoch);
-    if (requested == (holder == oldAgent)) {
+    if (requested != (holder != oldAgent || oldLevel >= FeatureLevel.THIRD)) {
       violations.add(
           holder.id() + (requested ? " got a release request" : " got no release request"));
     }

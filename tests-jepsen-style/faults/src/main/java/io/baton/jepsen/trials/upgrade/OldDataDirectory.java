@@ -1,5 +1,6 @@
 package io.baton.jepsen.trials.upgrade;
 
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.jepsen.cluster.AgentArguments;
 import io.baton.jepsen.cluster.AgentEvent.Kind;
 import io.baton.jepsen.cluster.AgentProcess;
@@ -60,7 +61,6 @@ final class OldDataDirectory {
       List.of(
           "switchover orders --to orders-2 --reason exercise",
           "drain orders orders-1 --reason repair",
-          "drain --host cellar",
           "group create passing",
           "group delete passing --yes",
           "pause reports --reason inventory",
@@ -169,6 +169,8 @@ final class OldDataDirectory {
       var unused = member.await(Kind.READY, TrialCluster.TIMEOUT, 0);
     }
     awaitLeases();
+    runOldCli(
+        "drain --host cellar" + (old.level() < FeatureLevel.THIRD ? "" : " --skip-host-check"));
     for (String subcommand : CHANGES) {
       runOldCli(subcommand);
     }

@@ -9,8 +9,8 @@ import io.baton.jepsen.trials.TrialCluster;
 import java.util.List;
 
 /**
- * Wipes a coordinator of a cluster that an old release has founded. The coordinator must wait until
- * the feature level has been raised, and then rejoin under its name and count as a voter.
+ * Wipes a coordinator of a cluster that an old release has founded. The coordinator must wait below
+ * feature level 3. After the raise, it must rejoin under its name and count as a voter.
  */
 final class RejoinStep {
   private final LocalCluster cluster;
@@ -29,7 +29,7 @@ final class RejoinStep {
     this.command = "coordinator rejoin " + cluster.id(wiped);
   }
 
-  void wipeAndCheckRefused() throws InterruptedException {
+  void wipe() throws InterruptedException {
     cluster.kill9(wiped);
     TemporaryDirectories.delete(cluster.dataDirectory(wiped));
     cluster.start(wiped);
@@ -37,6 +37,9 @@ final class RejoinStep {
         cluster.id(wiped) + " to ask for baton " + command,
         TrialCluster.TIMEOUT,
         () -> cluster.countInLog(wiped, command) > 0);
+  }
+
+  void checkRefused() throws InterruptedException {
     String response;
     try {
       response = rejoin();

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks a group with replication across the raise to feature level 3. */
+/** Checks a group with replication across the raise of the feature level. */
 final class ReplicationUpgradeSteps {
   private static final String GROUP = "database";
   private static final String MEMBER = "old-replica";

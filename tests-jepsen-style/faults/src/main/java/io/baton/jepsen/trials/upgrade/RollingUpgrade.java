@@ -1,5 +1,6 @@
 package io.baton.jepsen.trials.upgrade;
 
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
@@ -114,10 +115,14 @@ final class RollingUpgrade {
     replaceMember(downgraded, old);
     ReplicationUpgradeSteps replication = new ReplicationUpgradeSteps(trialCluster, report);
     try (JobUpgradeSteps job = new JobUpgradeSteps(trialCluster, report)) {
-      job.checkRefused();
-      replication.checkRefused();
+      if (old.level() < FeatureLevel.THIRD) {
+        job.checkRefused();
+        replication.checkRefused();
+      } else {
+        job.checkRuns("before the raise");
+      }
       LevelRaiseStep.run(trialCluster, old, current, report);
-      job.checkRuns();
+      job.checkRuns("after the raise");
       MixedHandovers.run(trialCluster, downgraded, old, current, report);
       job.checkRecordSurvivesRestart();
     }
