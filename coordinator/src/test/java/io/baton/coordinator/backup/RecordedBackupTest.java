@@ -10,6 +10,7 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSetting;
@@ -22,36 +23,42 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A backup written by {@code baton snapshot save} of release 0.2.0 must keep restoring. Its cluster
- * had three groups, one of them paused, a drained host, and a member that held a lease and a lock.
+ * A backup written by {@code baton snapshot save} of a release must keep restoring. Each cluster
+ * had a paused group, a drained host, and a member that held a lease and a lock.
  */
 final class RecordedBackupTest {
-  private static final Path FILE = Path.of("src/test/resources/recorded/0.2.0.backup");
-  private static final long REVISION = 1_798_291_818_326L;
+  private static Backup read(int level) throws IOException {
+    Path file = Path.of("src/test/resources/recorded", FeatureLevel.version(level) + ".backup");
+    return BackupFile.read(Files.readAllBytes(file));
+  }
 
-  @Test
-  void theBackupIsReadCompletely() throws IOException {
-    Backup backup = BackupFile.read(Files.readAllBytes(FILE));
+  @ParameterizedTest(name = "level {0}")
+  @CsvSource({"2, 1798291818326, 28", "3, 1798524960767, 33"})
+  void theBackupIsReadCompletely(int level, long revision, int events) throws IOException {
+    Backup backup = read(level);
 
     assertThat(backup.clusterName()).isEqualTo("prod");
-    assertThat(backup.state().revision()).isEqualTo(REVISION);
+    assertThat(backup.state().revision()).isEqualTo(revision);
     assertThat(backup.state().sessions()).hasSize(1);
     assertThat(backup.state().locks().claims()).hasSize(1);
     assertThat(backup.history())
-        .hasSize(28)
+        .hasSize(events)
         .extracting(HistoryEvent::type)
         .endsWith(HistoryEvent.Type.GROUP_PAUSED, HistoryEvent.Type.HOST_DRAINED);
-    assertSettingsAreKept(backup.state());
+    assertSettingsAreKept(level, backup.state());
   }
 
-  @Test
-  void aRestoredClusterKeepsItsSettingsAndHistoryAndContinuesAtAHigherRevision(@TempDir Path data)
-      throws IOException {
-    Backup backup = BackupFile.read(Files.readAllBytes(FILE));
+  @ParameterizedTest(name = "level {0}")
+  @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.THIRD})
+  void aRestoredClusterKeepsItsSettingsAndHistoryAndContinuesAtAHigherRevision(
+      int level, @TempDir Path data) throws IOException {
+    Backup backup = read(level);
 
     BackupRestorer.restore(backup, data, "n1", RestoreOptions.DEFAULT);
 
@@ -63,19 +70,19 @@ final class RecordedBackupTest {
       Round first = new Round(new RoundId(new UUID(0, 1), 1), 1_000, List.of(), List.of(restore));
 
       assertThat(state.apply(first).outcomes()).singleElement().isInstanceOf(Outcome.Applied.class);
-      assertThat(state.revision()).isGreaterThan(REVISION);
+      assertThat(state.revision()).isGreaterThan(backup.state().revision());
       assertThat(state.sessions()).isEmpty();
       assertThat(state.locks().claims()).isEmpty();
       assertThat(store.retainedFrom("web", 0, 10))
           .extracting(HistoryEvent::type)
           .containsSubsequence(HistoryEvent.Type.GROUP_CREATED, HistoryEvent.Type.GROUP_PAUSED);
-      assertSettingsAreKept(state);
+      assertSettingsAreKept(level, state);
     }
   }
 
-  private static void assertSettingsAreKept(ClusterState state) {
-    assertThat(state.cluster().featureLevel()).isEqualTo(FeatureLevel.SECOND);
-    assertThat(state.groups()).containsOnlyKeys("g", "shards", "web");
+  private static void assertSettingsAreKept(int level, ClusterState state) {
+    assertThat(state.cluster().featureLevel()).isEqualTo(level);
+    assertThat(state.groups()).containsKeys("g", "shards", "web");
     assertThat(state.hostDrains()).containsOnlyKeys("h1");
     assertThat(spec(state, "g").ttlMillis()).isEqualTo(10_000);
 
@@ -89,6 +96,16 @@ final class RecordedBackupTest {
     assertThat(web.preference().zones()).containsExactly("north", "south");
     assertThat(web.checks()).hasSize(1);
     assertThat(Objects.requireNonNull(state.group("web")).info().operating().pause()).isNotNull();
+
+    if (level >= FeatureLevel.THIRD) {
+      assertThat(web.demoteMillis()).isEqualTo(Duration.ofHours(2).toMillis());
+      assertThat(web.setting(GroupSetting.ON_DEMOTE_DEADLINE)).as("abort").isEqualTo(2);
+      assertThat(web.setting(GroupSetting.CROSS_ZONE_FAILOVER)).as("manual").isEqualTo(2);
+      assertThat(spec(state, "db").setting(GroupSetting.REPLICATION))
+          .as("synchronous")
+          .isEqualTo(3);
+      assertThat(state.entities().filter(JobState.class::isInstance)).hasSize(1);
+    }
   }
 
   private static GroupSpec spec(ClusterState state, String group) {

@@ -78,10 +78,14 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
         recorded.toBuilder().setJoinRevision(numbers.toCurrent(recorded.getJoinRevision()));
     current.getStartedBuilderList().forEach(this::renumber);
     current.getStoppedBuilderList().forEach(this::renumber);
-    for (Lapse.Builder lapse : current.getLapsedBuilderList()) {
-      lapse.setEpoch(numbers.toCurrent(lapse.getEpoch()));
-    }
+    current.getDemotingBuilderList().forEach(this::renumber);
+    current.getLapsedBuilderList().forEach(this::renumber);
+    current.getReleasingBuilderList().forEach(this::renumber);
     return current.build();
+  }
+
+  private void renumber(Lapse.Builder lapse) {
+    lapse.setEpoch(numbers.toCurrent(lapse.getEpoch()));
   }
 
   private void renumber(SlotEpoch.Builder grant) {
@@ -231,6 +235,7 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
   private boolean matches(Order recorded, Order current) {
     return recorded.getSlot() == current.getSlot()
         && recorded.getRevokeCause() == current.getRevokeCause()
+        && recorded.getReleaseCause() == current.getReleaseCause()
         && (recorded.getRevokedAtRevision() == 0) == (current.getRevokedAtRevision() == 0)
         && numbers.matches(recorded.getEpoch(), current.getEpoch());
   }

@@ -42,6 +42,13 @@ final class RecordedSessionsIT {
     replay("sessions-2.txt", level);
   }
 
+  @ParameterizedTest(name = "at feature level {0}")
+  @ValueSource(ints = {FeatureLevel.THIRD, FeatureLevel.LATEST})
+  void agentsOfTheThirdReleaseGetTheRecordedResponses(int level)
+      throws IOException, InterruptedException {
+    replay("sessions-3.txt", level);
+  }
+
   private void replay(String file, int level) throws IOException, InterruptedException {
     try (FrozenClockCoordinator coordinator = new FrozenClockCoordinator(level)) {
       List<CompletableFuture<CommandLine>> commands = new ArrayList<>();

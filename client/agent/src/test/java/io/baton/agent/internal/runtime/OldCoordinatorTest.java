@@ -28,6 +28,11 @@ final class OldCoordinatorTest {
     replay("sessions-2.txt", 1_798_291_775_724L, 1_798_291_775_736L);
   }
 
+  @Test
+  void worksWithACoordinatorOfTheThirdRelease() throws Exception {
+    replay("sessions-3.txt", 1_798_524_960_727L, 1_798_524_960_742L);
+  }
+
   /**
    * Replays the session of member a, which becomes active, is switched over, becomes active again,
    * and closes.

@@ -19,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,8 +129,9 @@ final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBas
         && epochs(current).containsAll(epochs(recorded));
   }
 
+  /** Returns the leases that the agent has given up, or is about to. */
   private static List<SlotEpoch> epochs(Report report) {
-    return report.getLapsedList().stream()
+    return Stream.concat(report.getLapsedList().stream(), report.getReleasingList().stream())
         .map(l -> SlotEpoch.newBuilder().setSlot(l.getSlot()).setEpoch(l.getEpoch()).build())
         .toList();
   }
@@ -156,7 +158,7 @@ final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBas
   }
 
   private static boolean isIdle(Report report) {
-    return report.getStartedCount() + report.getLapsedCount() + report.getStoppedCount() == 0;
+    return report.getStartedCount() + epochs(report).size() + report.getStoppedCount() == 0;
   }
 
   private void acknowledge(long number) {
