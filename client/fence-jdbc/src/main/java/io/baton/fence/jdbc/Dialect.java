@@ -1,6 +1,7 @@
 package io.baton.fence.jdbc;
 
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
@@ -28,15 +29,26 @@ interface Dialect {
     return switch (product) {
       case "PostgreSQL" -> new PostgresDialect();
       case "MySQL", "MariaDB" -> MysqlDialect.of(connection);
-      case "H2" -> new H2Dialect();
+      case "H2" -> new H2Dialect(isAtLeast(connection, 2, 2));
       default ->
           throw new SQLFeatureNotSupportedException(
               "the fence supports PostgreSQL, MySQL, MariaDB and H2, but this is " + product);
     };
   }
 
+  /** Returns whether the server has the given version, or a later one. */
+  static boolean isAtLeast(Connection connection, int major, int minor) throws SQLException {
+    DatabaseMetaData server = connection.getMetaData();
+    return server.getDatabaseMajorVersion() == major
+        ? server.getDatabaseMinorVersion() >= minor
+        : server.getDatabaseMajorVersion() > major;
+  }
+
   /** Returns the name of the class path resource that has the {@code CREATE TABLE} statement. */
   String schemaFile();
+
+  /** Tries to add to the table what makes the fence cheaper, but is not needed for its safety. */
+  default void addOptionalParts(Connection connection) throws SQLException {}
 
   /** Throws if the server's configuration would let a superseded epoch commit. */
   default void requireSafeServer(Connection connection) throws SQLException {}

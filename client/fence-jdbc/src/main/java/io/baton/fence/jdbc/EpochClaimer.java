@@ -114,7 +114,7 @@ final class EpochClaimer {
       return steps.write(
           waitMillis, sql -> steps.dialect().claim(sql, token, from, steps.ownTransactions()));
     } catch (SQLException e) {
-      boolean deadlock = steps.ownTransactions() && SqlErrors.isSerializationFailure(e);
+      boolean deadlock = steps.ownTransactions() && SqlErrors.isDeadlock(e);
       if (!deadlock && !SqlErrors.isTimeout(e)) {
         throw e;
       }

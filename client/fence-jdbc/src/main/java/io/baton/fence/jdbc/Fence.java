@@ -96,6 +96,9 @@ public final class Fence {
   /**
    * Creates the table if it does not exist. Several members may call this at the same time. If the
    * table exists, no privilege to create one is needed.
+   *
+   * <p>On PostgreSQL, this also adds a trigger to the table if the user may. Without the trigger,
+   * concurrent transactions create multixacts.
    */
   public void createTable() throws SQLException {
     Transaction.use(database.getConnection(), table::create);

@@ -45,11 +45,17 @@ final class FenceTable {
     return known;
   }
 
+  /** Creates whatever is missing of the table and its optional parts. */
+  void create(Connection connection) throws SQLException {
+    createIfMissing(connection);
+    dialect(connection).addOptionalParts(connection);
+  }
+
   /**
    * Creates the table, and tolerates concurrent creation. Even {@code CREATE TABLE IF NOT EXISTS}
    * can fail if another session runs it at the same time.
    */
-  void create(Connection connection) throws SQLException {
+  private void createIfMissing(Connection connection) throws SQLException {
     String statement = load(dialect(connection).schemaFile());
     connection.commit();
     for (int attempt = 1; ; attempt++) {
@@ -127,7 +133,7 @@ final class FenceTable {
     return "GRANT SELECT, INSERT, UPDATE, DELETE ON baton_fence TO <user>";
   }
 
-  private static String load(String file) {
+  static String load(String file) {
     try (InputStream in = FenceTable.class.getResourceAsStream(file)) {
       return new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -29,7 +29,8 @@ final class H2Blockers {
 
   private H2Blockers() {}
 
-  static List<Blocker> find(Sql sql, FenceToken token, boolean dirtyReads) throws SQLException {
+  static List<Blocker> find(Sql sql, FenceToken token, boolean dirtyReads, String locking)
+      throws SQLException {
     String resource = token.resource();
     List<Session> sessions = sessions(sql);
     long latest = sql.row(resource, "").epoch();
@@ -45,7 +46,7 @@ final class H2Blockers {
     if (dirtyReads
         && sessions.size() == 1
         && latest != FenceRow.MISSING.epoch()
-        && isRowLocked(sql, resource)
+        && isRowLocked(sql, resource, locking)
         && sql.row(resource, "").epoch() == latest) {
       Session only = sessions.get(0);
       if (sessions(sql).stream().map(Session::id).toList().equals(List.of(only.id()))) {
@@ -59,11 +60,19 @@ final class H2Blockers {
     return sql.list(SESSIONS, row -> new Session(row.getLong(1), row.getString(2)));
   }
 
-  private static boolean isRowLocked(Sql sql, String resource) throws SQLException {
+  private static boolean isRowLocked(Sql sql, String resource, String locking) throws SQLException {
     Savepoint savepoint = sql.connection().setSavepoint();
-    boolean skipped = sql.row(resource, H2Dialect.TRY_LOCK).equals(FenceRow.MISSING);
-    sql.connection().rollback(savepoint);
-    return skipped;
+    try {
+      return H2Dialect.withLockTimeout(sql, PROBE_MILLIS, probe -> probe.row(resource, locking))
+          .equals(FenceRow.MISSING);
+    } catch (SQLException e) {
+      if (SqlErrors.isTimeout(e)) {
+        return true;
+      }
+      throw e;
+    } finally {
+      sql.connection().rollback(savepoint);
+    }
   }
 
   /**

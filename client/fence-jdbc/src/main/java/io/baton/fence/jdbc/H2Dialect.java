@@ -14,9 +14,10 @@ import java.util.Optional;
  *
  * <p>The fence polls with SKIP LOCKED and never waits for a row lock. H2 ignores the lock timeout,
  * and spins, if the lock's holder has had a failed statement or rolled back to a savepoint.
+ * Versions before 2.2 lack SKIP LOCKED, so there the fence has to wait.
  */
 final class H2Dialect implements Dialect {
-  static final String TRY_LOCK = " FOR UPDATE SKIP LOCKED";
+  private static final String TRY_LOCK = " FOR UPDATE SKIP LOCKED";
 
   private static final String TRY_ADVANCE =
       "UPDATE baton_fence SET epoch = ?, holder = ? WHERE resource ="
@@ -24,7 +25,15 @@ final class H2Dialect implements Dialect {
           + TRY_LOCK
           + ")";
 
-  private final MarkerRows markers = new MarkerRows("SESSION_ID()", TRY_LOCK);
+  private final boolean skipsLocked;
+  private final String locking;
+  private final MarkerRows markers;
+
+  H2Dialect(boolean skipsLocked) {
+    this.skipsLocked = skipsLocked;
+    this.locking = skipsLocked ? TRY_LOCK : " FOR UPDATE";
+    this.markers = new MarkerRows("SESSION_ID()", locking);
+  }
 
   @Override
   public String schemaFile() {
@@ -79,6 +88,9 @@ final class H2Dialect implements Dialect {
   public Optional<Observation> lock(Connection connection, FenceToken token, FenceDeadline deadline)
       throws SQLException {
     Sql sql = new Sql(connection);
+    if (!skipsLocked) {
+      return awaitLock(sql, token);
+    }
     long endMillis = deadline.elapsedMillis() + FenceDeadline.LOCK_WAIT_MILLIS;
     do {
       FenceRow locked = markers.lock(sql, token);
@@ -92,12 +104,30 @@ final class H2Dialect implements Dialect {
     return Optional.empty();
   }
 
+  private Optional<Observation> awaitLock(Sql sql, FenceToken token) throws SQLException {
+    try {
+      FenceRow row =
+          withLockTimeout(
+              sql, FenceDeadline.LOCK_WAIT_MILLIS, bounded -> markers.lock(bounded, token));
+      return Optional.of(new Observation(row, false));
+    } catch (SQLException e) {
+      if (SqlErrors.isTimeout(e)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
   @Override
   public boolean claim(Sql sql, FenceToken token, FenceRow from, boolean brief)
       throws SQLException {
     if (from.equals(FenceRow.MISSING)) {
       markers.mark(sql, token);
       return sql.insertRow(token);
+    }
+    if (!skipsLocked) {
+      markers.mark(sql, token);
+      return sql.advanceRow(token);
     }
     Duration limit = Duration.ofMillis(Long.parseLong(sql.text("SELECT LOCK_TIMEOUT()")));
     FenceDeadline deadline = new FenceDeadline(Duration.ZERO, limit);
@@ -119,12 +149,12 @@ final class H2Dialect implements Dialect {
   @Override
   public List<Blocker> blockers(Sql sql, FenceToken token, FenceRow committed, boolean dirtyReads)
       throws SQLException {
-    return H2Blockers.find(sql, token, dirtyReads);
+    return H2Blockers.find(sql, token, dirtyReads, locking);
   }
 
   @Override
   public boolean terminate(Sql sql, FenceToken token, Blocker blocker) throws SQLException {
-    return H2Blockers.find(sql, token, blocker.evidence().isEmpty()).stream()
+    return H2Blockers.find(sql, token, blocker.evidence().isEmpty(), locking).stream()
             .anyMatch(now -> now.session() == blocker.session() && now.isEarlierThan(token))
         && sql.test("SELECT ABORT_SESSION(CAST(? AS INT))", blocker.session());
   }

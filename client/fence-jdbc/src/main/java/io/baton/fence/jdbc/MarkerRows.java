@@ -98,7 +98,7 @@ final class MarkerRows {
    * Returns whether this user has the DELETE privilege that markers need. The privilege may be
    * missing, because release 0.2.0 did not need it. The fence is still safe without markers.
    */
-  private boolean isPermitted(Sql sql) throws SQLException {
+  boolean isPermitted(Sql sql) throws SQLException {
     Boolean known = permitted;
     if (known == null) {
       try {
@@ -110,7 +110,7 @@ final class MarkerRows {
         }
         LOG.log(
             Level.WARNING,
-            "Fence: a successor may be unable to find and terminate this member's transactions."
+            "Fence: a successor cannot reliably tell which of this member's sessions to terminate."
                 + " Run GRANT DELETE ON baton_fence TO <user>, and restart the member");
         known = false;
       }

@@ -23,12 +23,14 @@ final class MysqlBlockers {
   private record Session(long id, String details) {}
 
   private final String sharedLock;
+  private final boolean hasNowait;
 
   /**
    * Creates an instance from the SQL clause for a shared row lock. It must be valid to append
-   * NOWAIT to that clause.
+   * NOWAIT to that clause, if the server has NOWAIT at all.
    */
-  MysqlBlockers(String sharedLock) {
+  MysqlBlockers(String sharedLock, boolean hasNowait) {
+    this.hasNowait = hasNowait;
     this.sharedLock = sharedLock;
   }
 
@@ -48,24 +50,30 @@ final class MysqlBlockers {
     for (Session session : sessions(sql, "")) {
       for (long epoch : epochs) {
         String key = MarkerRows.key(token.resource(), epoch, session.id());
-        if (isLocked(sql, key, sharedLock)) {
+        if (hasNowait && isLocked(sql, key, sharedLock)) {
           blockers.add(new Blocker(session.id(), key, OptionalLong.of(epoch), session.details()));
         }
       }
     }
     if (latest.epoch() < token.epoch()
         && blockers.stream().noneMatch(blocker -> blocker.isEarlierThan(token))
-        && isLocked(sql, token.resource(), " FOR UPDATE")) {
+        && (!hasNowait || isLocked(sql, token.resource(), " FOR UPDATE"))) {
       blockers.addAll(oldWriters(sql, token, committed.epoch()));
+      if (latest.epoch() != committed.epoch()) {
+        blockers.addAll(oldWriters(sql, token, latest.epoch()));
+      }
+    }
+    if (blockers.isEmpty() && latest.epoch() >= token.epoch()) {
+      return oldWriters(sql, token, latest.epoch());
     }
     return blockers;
   }
 
   /**
-   * Finds the writers that run release 0.2.0. That release never releases its user lock, so the
-   * result includes its idle connections. These sessions are considered only if no marked
-   * transaction accounts for the row's lock. A waiting claim of that release holds the same user
-   * lock, and is left alone.
+   * Finds the writers that run release 0.2.0, or cannot use marker rows. They never release their
+   * user lock, so the result includes their idle connections. These sessions are considered only if
+   * no marked transaction accounts for the row's lock. A waiting claim of release 0.2.0 holds the
+   * same user lock, and is left alone.
    */
   private static List<Blocker> oldWriters(Sql sql, FenceToken token, long epoch)
       throws SQLException {

@@ -16,12 +16,14 @@ final class MysqlDialect implements Dialect {
   private static final int TRANSACTION_IN_PROGRESS = 1568;
 
   private final boolean mariadb;
+  private final boolean hasNowait;
   private final MarkerRows markers = new MarkerRows("CONNECTION_ID()", " LOCK IN SHARE MODE");
   private final MysqlBlockers blockers;
 
-  private MysqlDialect(boolean mariadb) {
+  private MysqlDialect(boolean mariadb, boolean hasNowait) {
+    this.hasNowait = hasNowait;
     this.mariadb = mariadb;
-    this.blockers = new MysqlBlockers(mariadb ? " LOCK IN SHARE MODE" : " FOR SHARE");
+    this.blockers = new MysqlBlockers(mariadb ? " LOCK IN SHARE MODE" : " FOR SHARE", hasNowait);
   }
 
   /**
@@ -29,7 +31,10 @@ final class MysqlDialect implements Dialect {
    * connect to either server.
    */
   static MysqlDialect of(Connection connection) throws SQLException {
-    return new MysqlDialect(new Sql(connection).text("SELECT VERSION()").contains("MariaDB"));
+    String version = new Sql(connection).text("SELECT VERSION()");
+    // NOWAIT exists since MySQL 8 and MariaDB 10.3.
+    return new MysqlDialect(
+        version.contains("MariaDB"), !version.matches("(5\\.[67]|10\\.[0-2])\\..*"));
   }
 
   @Override
@@ -99,7 +104,7 @@ final class MysqlDialect implements Dialect {
   @Override
   public boolean isReadOnly(Connection connection) throws SQLException {
     return new Sql(connection)
-        .test(mariadb ? "SELECT @@tx_read_only" : "SELECT @@transaction_read_only");
+        .test(mariadb || !hasNowait ? "SELECT @@tx_read_only" : "SELECT @@transaction_read_only");
   }
 
   @Override
@@ -143,7 +148,7 @@ final class MysqlDialect implements Dialect {
     // Not every driver passes the JDBC flag on, so rely only on the server's response.
     if (!sql.connection().isReadOnly() || !isReadOnly(sql.connection())) {
       try {
-        return new Observation(markers.lock(sql, token), false);
+        return new Observation(lockRow(sql, token), false);
       } catch (SQLException e) {
         if (!SqlErrors.isReadOnlyTransaction(e)) {
           throw e;
@@ -153,10 +158,37 @@ final class MysqlDialect implements Dialect {
     return new Observation(sql.row(token.resource(), ""), true);
   }
 
+  private FenceRow lockRow(Sql sql, FenceToken token) throws SQLException {
+    if (canUseMarkers(sql)) {
+      return markers.lock(sql, token);
+    }
+    markSession(sql, token);
+    return sql.row(token.resource(), " LOCK IN SHARE MODE");
+  }
+
+  private boolean canUseMarkers(Sql sql) throws SQLException {
+    return hasNowait && markers.isPermitted(sql);
+  }
+
+  /**
+   * Marks the session with a user lock, as release 0.2.0 did. The lock outlives the transaction, so
+   * a blocked successor also terminates the idle connections of the earlier epoch.
+   */
+  private static void markSession(Sql sql, FenceToken token) throws SQLException {
+    sql.execute(
+        "DO COALESCE(IS_USED_LOCK(CONCAT(?, CONNECTION_ID())), GET_LOCK(CONCAT(?, CONNECTION_ID()), 0))",
+        legacyLock(token),
+        legacyLock(token));
+  }
+
   @Override
   public boolean claim(Sql sql, FenceToken token, FenceRow from, boolean brief)
       throws SQLException {
-    markers.mark(sql, token);
+    if (canUseMarkers(sql)) {
+      markers.mark(sql, token);
+    } else {
+      markSession(sql, token);
+    }
     return from.equals(FenceRow.MISSING) ? sql.insertRow(token) : sql.advanceRow(token);
   }
 

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * Implements the fence for PostgreSQL. Transactions and claims exclude each other with the advisory
- * locks of {@link PostgresLocks}. Transactions do not lock the row, because shared row locks create
- * multixacts.
+ * locks of {@link PostgresLocks}. Transactions lock the row only if the {@link PostgresTrigger} is
+ * missing, because shared row locks create multixacts.
  */
 final class PostgresDialect implements Dialect {
   private static final long POLL_MILLIS = 10;
@@ -28,12 +28,21 @@ final class PostgresDialect implements Dialect {
           + "CASE WHEN f.epoch = k.epoch AND f.holder = ? "
           + "AND current_setting('transaction_read_only') = 'off' THEN "
           + PostgresLocks.TRY_SHARED
-          + " END FROM "
+          + " END, "
+          + PostgresTrigger.IS_ENABLED
+          + " FROM "
           + PostgresLocks.KEYS
           + " LEFT JOIN baton_fence f ON f.resource = k.resource; "
           + Sql.READ_ROW;
 
   private static final String INSERT = Sql.INSERT_ROW + " ON CONFLICT DO NOTHING";
+
+  private final PostgresTrigger trigger = new PostgresTrigger();
+
+  @Override
+  public void addOptionalParts(Connection connection) throws SQLException {
+    PostgresTrigger.tryInstall(this, connection);
+  }
 
   @Override
   public String schemaFile() {
@@ -88,7 +97,7 @@ final class PostgresDialect implements Dialect {
     return found;
   }
 
-  private static Optional<Observation> tryLock(Sql sql, FenceToken token) throws SQLException {
+  private Optional<Observation> tryLock(Sql sql, FenceToken token) throws SQLException {
     String resource = token.resource();
     boolean readCommitted;
     FenceRow row;
@@ -105,6 +114,9 @@ final class PostgresDialect implements Dialect {
         if (!first.getBoolean(5)) {
           return Optional.empty();
         }
+        if (!first.getBoolean(6)) {
+          return tryLockRow(sql, resource);
+        }
         readCommitted = first.getBoolean(2);
       }
       both.getMoreResults();
@@ -116,6 +128,15 @@ final class PostgresDialect implements Dialect {
       requireUnchangedSinceSnapshot(sql, token);
     }
     return Optional.of(new Observation(row, false));
+  }
+
+  /** Locks the row, which is all that a claim in plain SQL waits for if there is no trigger. */
+  private Optional<Observation> tryLockRow(Sql sql, String resource) throws SQLException {
+    trigger.warnOfAbsence();
+    FenceRow row = sql.row(resource, " FOR SHARE SKIP LOCKED");
+    return row.equals(FenceRow.MISSING)
+        ? Optional.empty()
+        : Optional.of(new Observation(row, false));
   }
 
   /**

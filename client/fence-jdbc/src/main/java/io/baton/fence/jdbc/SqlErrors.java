@@ -57,6 +57,11 @@ final class SqlErrors {
     return state(e).equals(SERIALIZATION_FAILURE);
   }
 
+  /** Only PostgreSQL distinguishes a deadlock from a serialization failure. */
+  static boolean isDeadlock(SQLException e) {
+    return isSerializationFailure(e) || state(e).equals("40P01");
+  }
+
   static boolean isDuplicateKey(SQLException e) {
     return state(e).startsWith("23");
   }

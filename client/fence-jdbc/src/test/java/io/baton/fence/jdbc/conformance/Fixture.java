@@ -63,7 +63,7 @@ final class Fixture implements AutoCloseable {
   Account newSchema() throws SQLException {
     Account account = server.newSchema();
     try (HikariDataSource pool = new HikariDataSource(settings(account, 1))) {
-      Member.released(pool, RESOURCE, "", GRACE_PERIOD).createTable();
+      Member.released("0.2.0", pool, RESOURCE, "", GRACE_PERIOD).createTable();
     }
     execute(account, "CREATE TABLE ledger (epoch BIGINT NOT NULL)");
     return account;

@@ -7,15 +7,16 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 
-/** A member's fence, of this version or of release 0.2.0. */
+/** A member's fence, of this version or of a release. */
 final class Member {
   /** With {@code -Dfence.subject=0.2.0} the whole suite runs against that release. */
-  private static final boolean RELEASE_UNDER_TEST =
-      System.getProperty("fence.subject", "").equals("0.2.0");
+  private static final String SUBJECT = System.getProperty("fence.subject", "");
 
-  private static final ClassLoader RELEASE = new ReleaseLoader();
+  private static final Map<String, ClassLoader> RELEASES = new ConcurrentHashMap<>();
 
   private final Object fence;
   private final DataSource database;
@@ -27,22 +28,23 @@ final class Member {
 
   static Member current(
       DataSource database, String resource, String holder, Duration gracePeriod, Duration timeout) {
-    return RELEASE_UNDER_TEST
-        ? released(database, resource, holder, gracePeriod)
+    return !SUBJECT.isEmpty()
+        ? released(SUBJECT, database, resource, holder, gracePeriod)
         : new Member(new Fence(database, resource, holder, gracePeriod, timeout), database);
   }
 
   static Member released(
-      DataSource database, String resource, String holder, Duration gracePeriod) {
+      String version, DataSource database, String resource, String holder, Duration gracePeriod) {
     try {
       return new Member(
-          RELEASE
+          RELEASES
+              .computeIfAbsent(version, ReleaseLoader::new)
               .loadClass(Fence.class.getName())
               .getConstructor(DataSource.class, String.class, String.class, Duration.class)
               .newInstance(database, resource, holder, gracePeriod),
           database);
     } catch (ReflectiveOperationException e) {
-      throw new LinkageError("cannot load the fence of release 0.2.0", e);
+      throw new LinkageError("cannot load the fence of release " + version, e);
     }
   }
 

@@ -15,17 +15,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
-/** This version and release 0.2.0 share a table, as during a rollout or a rollback. */
+/** This version and a release share a table, as during a rollout or a rollback. */
 interface MixedVersionCases extends EpochCases {
-  private Member released(String holder) {
-    return Member.released(db().pool(10), Fixture.RESOURCE, holder, Fixture.GRACE_PERIOD);
+  List<String> RELEASES = List.of("0.2.0", "0.3.0");
+
+  private Member released(String version, String holder) {
+    return Member.released(version, db().pool(10), Fixture.RESOURCE, holder, Fixture.GRACE_PERIOD);
   }
 
-  @Test
-  default void eachVersionRefusesWhatTheOtherHasSuperseded() throws Exception {
-    Member old = released("old");
+  @ParameterizedTest
+  @FieldSource("RELEASES")
+  default void eachVersionRefusesWhatTheOtherHasSuperseded(String version) throws Exception {
+    Member old = released(version, "old");
     Member current = db().member("new");
 
     old.write(1);
@@ -37,9 +41,10 @@ interface MixedVersionCases extends EpochCases {
     assertThat(db().query("SELECT COUNT(*) FROM ledger")).isEqualTo("3");
   }
 
-  @Test
-  default void aNewClaimTerminatesFrozenOldWriters() throws Exception {
-    Member old = released("old");
+  @ParameterizedTest
+  @FieldSource("RELEASES")
+  default void aNewClaimTerminatesFrozenOldWriters(String version) throws Exception {
+    Member old = released(version, "old");
     List<Connection> frozen = new ArrayList<>();
     for (int i = db().server.hasSharedLocks() ? 3 : 1; i > 0; i--) {
       frozen.add(db().openTransaction(old, 17));
@@ -52,18 +57,20 @@ interface MixedVersionCases extends EpochCases {
     }
   }
 
-  @Test
-  default void aNewClaimLeavesAnOldWriterOfAnotherSchemaAlone() throws Exception {
-    db().openTransaction(released("old"), 17);
+  @ParameterizedTest
+  @FieldSource("RELEASES")
+  default void aNewClaimLeavesAnOldWriterOfAnotherSchemaAlone(String version) throws Exception {
+    db().openTransaction(released(version, "old"), 17);
     DataSource production = db().pool(Fixture.settings(db().newSchema(), 2));
     // An old claim would itself wait for the other schema, so a new one prepares the row.
     db().member(production, "a").claim(17);
     Connection open =
         db().openTransaction(
-                Member.released(production, Fixture.RESOURCE, "a", Fixture.GRACE_PERIOD), 17);
+                Member.released(version, production, Fixture.RESOURCE, "a", Fixture.GRACE_PERIOD),
+                17);
     db().server.allowTermination(db().owner);
 
-    if (db().server instanceof H2Server) {
+    if (db().server instanceof H2Server && version.equals("0.2.0")) {
       // H2 identifies an old writer only while no other session has uncommitted changes.
       assertThatThrownBy(() -> db().hastyMember(db().pool(1), "new").claim(23))
           .isInstanceOf(SQLTimeoutException.class);
@@ -75,9 +82,10 @@ interface MixedVersionCases extends EpochCases {
     assertThat(Fixture.query(open, "SELECT COUNT(*) FROM ledger")).isEqualTo("1");
   }
 
-  @Test
-  default void anOldClaimTerminatesAFrozenNewWriter() throws Exception {
-    Member old = released("old");
+  @ParameterizedTest
+  @FieldSource("RELEASES")
+  default void anOldClaimTerminatesAFrozenNewWriter(String version) throws Exception {
+    Member old = released(version, "old");
 
     assertThatThrownBy(
             () ->
@@ -94,31 +102,40 @@ interface MixedVersionCases extends EpochCases {
     assertThat(db().rows(17)).isZero();
   }
 
-  @Test
-  default void anOldClaimWaitsForANewTransactionThatWasFencedWithCheck() throws Exception {
+  @ParameterizedTest
+  @FieldSource("RELEASES")
+  default void anOldClaimWaitsForANewTransactionThatWasFencedWithCheck(String version)
+      throws Exception {
     Connection open = db().openTransaction(db().member("new"), 17);
-    Member old = Member.released(db().pool(2), Fixture.RESOURCE, "old", Duration.ofMinutes(1));
+    Member old =
+        Member.released(version, db().pool(2), Fixture.RESOURCE, "old", Duration.ofMinutes(1));
 
     Future<?> claim = db().start(() -> old.claim(23));
 
     await()
         .pollInterval(Duration.ofMillis(10))
-        .until(() -> claim.isDone() || db().server.hasWaitingSession());
+        .until(
+            () ->
+                claim.isDone()
+                    || db().server.hasWaitingSession()
+                    || db().log.stream().anyMatch(line -> line.contains("has waited")));
     assertThat(claim).isNotDone();
     open.commit();
     Fixture.finish(claim);
     assertThat(db().rows(17)).isEqualTo(1);
   }
 
-  @Test
-  default void busyOldWritersDoNotStarveANewClaim() throws Exception {
-    assertSuccessorGetsPastBusyWriters(released("old"), db().member("new"));
+  @ParameterizedTest
+  @FieldSource("RELEASES")
+  default void busyOldWritersDoNotStarveANewClaim(String version) throws Exception {
+    assertSuccessorGetsPastBusyWriters(released(version, "old"), db().member("new"));
   }
 
-  @Test
-  default void busyNewWritersDoNotStarveAnOldClaim() throws Exception {
+  @ParameterizedTest
+  @FieldSource("RELEASES")
+  default void busyNewWritersDoNotStarveAnOldClaim(String version) throws Exception {
     assertSuccessorGetsPastBusyWriters(
         db().member(db().pool(8), "new"),
-        Member.released(db().pool(2), Fixture.RESOURCE, "old", Fence.GRACE_PERIOD));
+        Member.released(version, db().pool(2), Fixture.RESOURCE, "old", Fence.GRACE_PERIOD));
   }
 }

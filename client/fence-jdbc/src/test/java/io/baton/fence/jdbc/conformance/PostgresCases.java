@@ -3,21 +3,18 @@ package io.baton.fence.jdbc.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariConfig;
 import io.baton.fence.FencedException;
 import java.sql.Connection;
-import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.util.concurrent.CyclicBarrier;
-import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cases about PostgreSQL's own mechanisms. */
-interface PostgresCases extends Cases {
+interface PostgresCases extends ManualSqlCases {
   String MULTIXACTS = "SELECT mxid_age(relminmxid) FROM pg_class WHERE oid = 'ledger'::regclass";
 
   @ParameterizedTest
@@ -77,30 +74,28 @@ interface PostgresCases extends Cases {
     assertThat(Fixture.query(administrator, "SELECT epoch FROM baton_fence")).isEqualTo("17");
   }
 
-  /** The statements that docs/guides/fencing.md gives for other languages. */
-  @Test
-  default void plainSqlClientsAndTheLibraryExcludeEachOther() throws Exception {
-    Connection open = db().openTransaction(db().member("a"), 17);
-    Connection plain = db().closeLater(db().owner.connect());
-    plain.setAutoCommit(false);
-    String claim =
-        "SELECT pg_advisory_xact_lock(hashtextextended('baton_fence:' || 'jobs', 0));"
-            + " INSERT INTO baton_fence VALUES ('jobs', 23, 'b') ON CONFLICT (resource)"
-            + " DO UPDATE SET epoch = excluded.epoch, holder = excluded.holder"
-            + " WHERE baton_fence.epoch < excluded.epoch";
+  @ParameterizedTest
+  @ValueSource(strings = {"0.2.0", "0.3.0"})
+  default void theOldestManualsClaimAlsoFencesTheReleasedLibraries(String version)
+      throws Exception {
+    Member released =
+        Member.released(version, db().pool(2), Fixture.RESOURCE, "a", Fixture.GRACE_PERIOD);
 
-    Future<?> claimed = db().start(() -> Fixture.execute(plain, claim));
-    await().until(() -> claimed.isDone() || db().server.hasWaitingSession());
-    assertThat(claimed).isNotDone();
-    open.commit();
-    Fixture.finish(claimed);
-    plain.commit();
-    Fixture.query(
-        plain,
-        "SELECT 1 FROM baton_fence WHERE resource = 'jobs' AND epoch = 23 AND holder = 'b' FOR"
-            + " SHARE");
-    db().member("c").claim(29);
+    assertClaimWaitsFor(released, ManualSql.RELEASE_0_2_0, db().closeLater(db().owner.connect()));
+  }
 
-    assertThatThrownBy(plain::commit).isInstanceOf(SQLException.class);
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ALTER TABLE baton_fence DISABLE TRIGGER USER",
+        "DROP FUNCTION IF EXISTS baton_fence_claim CASCADE"
+      })
+  default void aRunningMemberNoticesTheLossOfTheTrigger(String loss) throws Exception {
+    Member member = db().member("a");
+    member.write(5);
+
+    Fixture.execute(db().owner, loss);
+
+    assertClaimWaitsFor(member, ManualSql.RELEASE_0_2_0, db().closeLater(db().owner.connect()));
   }
 }

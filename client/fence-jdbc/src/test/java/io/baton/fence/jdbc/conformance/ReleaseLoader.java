@@ -8,21 +8,17 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 
 /**
- * Loads the JDBC fence from the jar of release 0.2.0. The exception and the work's interface come
- * from this version, so that tests need only one of each.
+ * Loads the JDBC fence from the recorded jar of a release, which has its complete classes. The
+ * exception and the work's interface come from this version, so that tests need only one of each.
  */
 final class ReleaseLoader extends URLClassLoader {
-  /** The default is the recorded API jar, which has the release's complete classes. */
-  private static final Path JAR =
-      Path.of(System.getProperty("fence.released.jar", "src/released/api-0.2.0.jar"));
-
-  ReleaseLoader() {
-    super(new URL[] {url()}, ReleaseLoader.class.getClassLoader());
+  ReleaseLoader(String version) {
+    super(new URL[] {url(version)}, ReleaseLoader.class.getClassLoader());
   }
 
-  private static URL url() {
+  private static URL url(String version) {
     try {
-      return JAR.toRealPath().toUri().toURL();
+      return Path.of("src/released/api-" + version + ".jar").toRealPath().toUri().toURL();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.fence.jdbc.servers.Account;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.concurrent.CyclicBarrier;
 import org.junit.jupiter.api.Test;
 
@@ -58,5 +60,17 @@ interface SetupCases extends Cases {
 
     assertThat(db().query("SELECT COUNT(*) FROM ledger")).isEqualTo("2");
     assertThat(db().query("SELECT COUNT(*) FROM baton_fence")).isEqualTo("1");
+  }
+
+  @Test
+  default void aFrozenTransactionIsTerminatedWithThePrivilegesOfRelease020() throws Exception {
+    Account user = db().server.newUser(db().owner, "SELECT, INSERT, UPDATE");
+    db().server.allowTermination(user);
+    Connection frozen =
+        db().openTransaction(db().member(db().pool(Fixture.settings(user, 2)), "a"), 17);
+
+    db().member(db().pool(Fixture.settings(user, 2)), "b").claim(23);
+
+    assertThatThrownBy(frozen::commit).isInstanceOf(SQLException.class);
   }
 }

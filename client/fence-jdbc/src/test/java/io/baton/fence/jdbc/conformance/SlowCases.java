@@ -94,7 +94,7 @@ interface SlowCases extends PoolCases {
   default void theCostOfAFencedTransactionIsMeasured(int inserts) throws Exception {
     DataSource pool = db().pool(1);
     Member current = db().member(pool, "a");
-    Member old = Member.released(pool, "old", "a", Fixture.GRACE_PERIOD);
+    Member old = Member.released("0.2.0", pool, "old", "a", Fixture.GRACE_PERIOD);
     current.claim(1);
     old.claim(1);
     FencedWork<Boolean, Exception> work =
@@ -124,7 +124,9 @@ interface SlowCases extends PoolCases {
         ratios[2],
         ratios[3]);
     assertThat(db().rows(1)).isEqualTo(4 * inserts * Cost.RUNS);
-    assertThat(db().log).as("an uncontended fence never waits").isEmpty();
+    assertThat(db().log)
+        .as("an uncontended fence never waits")
+        .noneMatch(line -> line.contains("has waited"));
   }
 
   private static void managed(Member member, boolean fenced, FencedWork<Boolean, Exception> work)

@@ -23,18 +23,34 @@ public final class MariadbServer extends Server {
         "--datadir=" + data,
         "--skip-test-db",
         "--auth-root-authentication-method=normal");
+    return server.serve(ServerProcess.program("mariadbd"), data, options);
+  }
+
+  private MariadbServer serve(String program, Path data, String... options) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
-                ServerProcess.program("mariadbd"),
+                program,
                 "--no-defaults",
                 "--datadir=" + data,
-                "--port=" + server.process.port,
+                "--port=" + process.port,
                 "--bind-address=127.0.0.1",
                 "--socket=" + data.resolve("socket")));
     command.addAll(List.of(options));
-    server.process.start(server::answers, command.toArray(String[]::new));
-    return server;
+    process.start(this::answers, command.toArray(String[]::new));
+    return this;
+  }
+
+  /**
+   * Starts the MySQL 5.7 that is installed in the directory. It needs the same statements for
+   * schemas and users.
+   */
+  public static MariadbServer startMysql(Path home) throws IOException, InterruptedException {
+    MariadbServer server = new MariadbServer();
+    String mysqld = home.resolve("bin/mysqld").toString();
+    Path data = server.process.directory.resolve("data");
+    server.process.run(mysqld, "--no-defaults", "--datadir=" + data, "--initialize-insecure");
+    return server.serve(mysqld, data, "--loose-show-compatibility-56");
   }
 
   /** Starts the first node of a Galera cluster. */
@@ -82,6 +98,11 @@ public final class MariadbServer extends Server {
   public String sessionStateQuery() {
     return "SELECT CONCAT_WS(',', @@tx_isolation, @@innodb_lock_wait_timeout,"
         + " @@max_statement_time, RELEASE_ALL_LOCKS())";
+  }
+
+  @Override
+  public boolean identifiesRowLockers() {
+    return false;
   }
 
   @Override

@@ -42,6 +42,11 @@ public abstract class Server implements AutoCloseable {
     return true;
   }
 
+  /** Whether the fence can find a session that has only locked the row. */
+  public boolean identifiesRowLockers() {
+    return true;
+  }
+
   /** Sets the isolation level, such as {@code READ COMMITTED}, for a pool that has not started. */
   public void setIsolation(Account account, HikariConfig pool, String level) throws SQLException {
     pool.setTransactionIsolation("TRANSACTION_" + level.replace(' ', '_'));
