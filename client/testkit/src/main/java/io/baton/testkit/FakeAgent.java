@@ -13,16 +13,15 @@ import io.baton.agent.ProblemCode;
 import io.baton.agent.Readiness;
 import io.baton.agent.Role;
 import io.baton.agent.RoleListener;
+import io.baton.agent.internal.health.ProgressRules;
 import io.baton.agent.lock.Locks;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,27 +38,35 @@ import org.jspecify.annotations.Nullable;
  * reach the test. The agent's {@linkplain #locks locks} work in any role, among the threads that
  * use this agent. Their first use starts daemon threads, which {@link #close} stops.
  *
+ * <p>As with a real agent, {@code onPassive} waits for running tasks after {@link #resign}, {@link
+ * #fail} and {@link #close}, and may then be called on the last task's thread. The stop is forced
+ * at the lease's {@linkplain FakeLease#demoteDeadline(Duration) demote deadline}. The differences
+ * are:
+ *
+ * <ul>
+ *   <li>{@link #activate} and {@link #passivate} take effect at once, even if tasks are running.
+ *   <li>Unless a task of {@code runIfActive} is running, every stop is complete when its call
+ *       returns.
+ *   <li>{@link #close} does not wait for locks and jobs.
+ *   <li>{@link #progress} accepts any loop until the test has called {@link #loops}.
+ *   <li>If a task of {@link #runWhileActive} fails, the cause is {@link Cause#PROMOTION_FAILED}
+ *       instead of {@link Cause#RESIGNED}.
+ *   <li>Jobs have a manual clock.
+ * </ul>
+ *
  * <p>To test several members, slots, or handovers that wait for the holder, use {@link
  * TestCluster}. This class is thread-safe.
  */
 public final class FakeAgent implements Agent {
-  private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
-
   private final String group;
   private final String member;
-  private final List<RoleListener> listeners = new ArrayList<>();
-  private final List<ActiveObserver> observers = new ArrayList<>();
+  private final FakeRole role;
   private final FakeLocks locks = new FakeLocks();
-  private final FakeJobs jobs = new FakeJobs(Instant.now());
-  private @Nullable FakeLease lease;
-  private @Nullable Thread worker;
-  private boolean workerInterrupted;
-  private @Nullable String forcedStop;
-  private long epoch;
+  private final FakeJobs jobs = new FakeJobs(Instant.now(), locks);
+  private volatile @Nullable Set<String> loops;
   private long position;
   private Readiness readiness = Readiness.SYNCING;
   private String readinessReason = "";
-  private boolean closed;
 
   /**
    * Creates a passive agent.
@@ -70,6 +77,7 @@ public final class FakeAgent implements Agent {
   public FakeAgent(String group, String member) {
     this.group = group;
     this.member = member;
+    this.role = new FakeRole(group);
   }
 
   // ------------------------------------------------------------------ methods for the test
@@ -79,8 +87,30 @@ public final class FakeAgent implements Agent {
    *
    * @return this agent
    */
-  public synchronized FakeAgent listener(RoleListener listener) {
-    listeners.add(listener);
+  public FakeAgent listener(RoleListener listener) {
+    role.addListener(listener);
+    return this;
+  }
+
+  /**
+   * Names the loops that the service registers with {@link io.baton.agent.AgentBuilder#progress}.
+   * From then on, {@link #progress} rejects any other name, as a real agent does.
+   *
+   * @return this agent
+   */
+  public FakeAgent loops(String... names) {
+    loops = Set.copyOf(List.of(names));
+    return this;
+  }
+
+  /**
+   * Sets whether the lease stays valid while {@link #resign} or {@link #close} waits for tasks. The
+   * default is true, as for a real agent.
+   *
+   * @return this agent
+   */
+  public FakeAgent activeDuringRelease(boolean active) {
+    role.activeDuringRelease(active);
     return this;
   }
 
@@ -92,41 +122,20 @@ public final class FakeAgent implements Agent {
    * @throws IllegalStateException if the agent is already active or is closed, or if a listener
    *     throws
    */
-  public synchronized FakeLease activate() {
-    if (lease != null || closed) {
-      throw new IllegalStateException(
-          closed ? "the agent is closed" : "the agent is already active");
-    }
-    FakeLease granted = new FakeLease(group, 0, ++epoch);
-    listeners.forEach(listener -> call(() -> listener.onActive(granted)));
-    publishLease(granted);
-    return granted;
+  public FakeLease activate() {
+    return role.activate();
   }
 
   /**
-   * Ends the lease, and calls {@code onPassive} of each listener. A task of {@link #runWhileActive}
-   * is interrupted. Does nothing if the agent holds no lease.
+   * Ends the lease, and calls {@code onPassive} of each listener, without waiting for running
+   * tasks. A task of {@link #runWhileActive} is interrupted. Does nothing if the agent holds no
+   * lease.
    *
    * @param cause the cause to pass to the listeners
    * @throws IllegalStateException if a listener throws anything but a {@link ForcedStopException}
    */
-  public synchronized void passivate(Cause cause) {
-    FakeLease ended = lease;
-    if (ended != null) {
-      ended.end();
-      interruptWorker();
-      publishLease(null);
-      forcedStop = null;
-      listeners.forEach(listener -> call(() -> stop(listener, ended, cause)));
-    }
-  }
-
-  private synchronized void stop(RoleListener listener, Lease ended, Cause cause) throws Exception {
-    try {
-      listener.onPassive(ended, cause);
-    } catch (ForcedStopException e) {
-      forcedStop = e.getMessage();
-    }
+  public void passivate(Cause cause) {
+    role.passivate(cause);
   }
 
   /**
@@ -136,11 +145,8 @@ public final class FakeAgent implements Agent {
    *
    * @throws IllegalStateException if the agent holds no lease
    */
-  public synchronized void requestRelease() {
-    FakeLease held = requireLease();
-    held.releaseRequested(true);
-    interruptWorker();
-    publishLease(held);
+  public void requestRelease() {
+    role.releaseRequested(true);
   }
 
   /**
@@ -148,32 +154,16 @@ public final class FakeAgent implements Agent {
    *
    * @throws IllegalStateException if the agent holds no lease
    */
-  public synchronized void withdrawRelease() {
-    FakeLease held = requireLease();
-    held.releaseRequested(false);
-    publishLease(held);
+  public void withdrawRelease() {
+    role.releaseRequested(false);
   }
 
   /**
    * Returns the message of the {@link ForcedStopException} that the last {@code onPassive} threw,
    * or empty if it threw none.
    */
-  public synchronized Optional<String> forcedStop() {
-    return Optional.ofNullable(forcedStop);
-  }
-
-  private synchronized FakeLease requireLease() {
-    if (lease == null) {
-      throw new IllegalStateException("the agent holds no lease; call activate() first");
-    }
-    return lease;
-  }
-
-  private synchronized void interruptWorker() {
-    if (worker != null && !workerInterrupted && !worker.equals(Thread.currentThread())) {
-      workerInterrupted = true;
-      worker.interrupt();
-    }
+  public Optional<String> forcedStop() {
+    return role.forcedStop();
   }
 
   /** Returns the readiness that the service last reported. It is initially SYNCING. */
@@ -184,24 +174,6 @@ public final class FakeAgent implements Agent {
   /** Returns the position that the service last reported. It is initially 0. */
   public synchronized long position() {
     return position;
-  }
-
-  private void publishLease(@Nullable FakeLease value) {
-    lease = value;
-    notifyAll();
-    observers.forEach(observer -> observer.changed(group, activeMembers(group)));
-  }
-
-  private interface Callback {
-    void run() throws Exception;
-  }
-
-  private static void call(Callback callback) {
-    try {
-      callback.run();
-    } catch (Exception e) {
-      throw new IllegalStateException("a listener threw an exception", e);
-    }
   }
 
   private void requireOwnGroup(String name) {
@@ -223,10 +195,9 @@ public final class FakeAgent implements Agent {
   }
 
   @Override
-  public synchronized Optional<Lease> lease(String name) {
+  public Optional<Lease> lease(String name) {
     requireOwnGroup(name);
-    return Optional.<Lease>ofNullable(lease)
-        .filter(held -> held.isHeld() && !held.isReleaseRequested());
+    return role.lease();
   }
 
   @Override
@@ -245,83 +216,38 @@ public final class FakeAgent implements Agent {
   }
 
   @Override
-  public synchronized Optional<Lease> awaitActive(String name, Duration timeout)
-      throws InterruptedException {
-    long startNanos = System.nanoTime();
-    long remainingNanos = TimeUnit.NANOSECONDS.convert(timeout);
-    while (lease(name).isEmpty() && !closed && remainingNanos > 0) {
-      TimeUnit.NANOSECONDS.timedWait(this, remainingNanos);
-      remainingNanos = TimeUnit.NANOSECONDS.convert(timeout) - (System.nanoTime() - startNanos);
-    }
-    return lease(name);
+  public Optional<Lease> awaitActive(String name, Duration timeout) throws InterruptedException {
+    requireOwnGroup(name);
+    return role.awaitActive(timeout);
   }
 
   @Override
   public void runWhileActive(String name, ActiveTask task) throws InterruptedException {
-    for (Optional<Lease> next = beginWork(name); next.isPresent(); next = beginWork(name)) {
-      Cause cause = Cause.RESIGNED;
-      try {
-        task.run(next.get());
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      } catch (Exception e) {
-        cause = Cause.PROMOTION_FAILED;
-      } finally {
-        endWork(next.get(), cause);
-      }
-    }
-  }
-
-  private synchronized Optional<Lease> beginWork(String name) throws InterruptedException {
-    Optional<Lease> granted = awaitActive(name, FOREVER);
-    worker = granted.isPresent() ? Thread.currentThread() : null;
-    return granted;
-  }
-
-  /**
-   * Finishes a task, and clears the interrupt if this agent sent it. Any other interrupt stays set,
-   * and ends the next wait.
-   */
-  private synchronized void endWork(Lease taskLease, Cause cause) {
-    worker = null;
-    boolean interrupted = workerInterrupted;
-    workerInterrupted = false;
-    if (taskLease.equals(lease) && !interrupted) {
-      passivate(cause);
-    } else {
-      boolean unused = Thread.interrupted();
-    }
+    requireOwnGroup(name);
+    role.runWhileActive(task);
   }
 
   @Override
   public <E extends Exception> boolean runIfActive(String name, LeaseTask<E> task) throws E {
-    return run(lease(name), task);
+    return role.runUnder(lease(name), task);
   }
 
   @Override
   public <E extends Exception> boolean runIfActive(String name, int slot, LeaseTask<E> task)
       throws E {
-    return run(lease(name, slot), task);
-  }
-
-  private static <E extends Exception> boolean run(Optional<Lease> held, LeaseTask<E> task)
-      throws E {
-    if (held.isPresent()) {
-      task.run(held.get());
-    }
-    return held.isPresent();
+    return role.runUnder(lease(name, slot), task);
   }
 
   @Override
   public void resign(String name, String reason) {
     requireOwnGroup(name);
-    passivate(Cause.RESIGNED);
+    role.stop(Cause.RESIGNED);
   }
 
   @Override
   public void fail(String name, String reason) {
     requireOwnGroup(name);
-    passivate(Cause.FAILED);
+    role.stop(Cause.FAILED);
   }
 
   @Override
@@ -334,17 +260,23 @@ public final class FakeAgent implements Agent {
   @Override
   public synchronized void position(String name, long value) {
     requireOwnGroup(name);
+    ProgressRules.checkPosition(value);
     position = value;
   }
 
   @Override
   public void resyncing(String name, double done) {
     requireOwnGroup(name);
+    ProgressRules.checkFraction(done);
   }
 
   @Override
   public void progress(String name, String loop) {
     requireOwnGroup(name);
+    Set<String> known = loops;
+    if (known != null && !known.contains(loop)) {
+      throw ProgressRules.unknownLoop(loop);
+    }
   }
 
   @Override
@@ -373,14 +305,13 @@ public final class FakeAgent implements Agent {
   }
 
   @Override
-  public synchronized void observe(ActiveObserver observer) {
-    observers.add(observer);
-    observer.changed(group, activeMembers(group));
+  public void observe(ActiveObserver observer) {
+    role.observe(() -> observer.changed(group, activeMembers(group)));
   }
 
   @Override
-  public synchronized boolean isConnected() {
-    return !closed;
+  public boolean isConnected() {
+    return !role.isClosed();
   }
 
   @Override
@@ -394,20 +325,24 @@ public final class FakeAgent implements Agent {
         .toList();
   }
 
-  /** Ends the lease at once, and refuses new locks. Held locks stay valid until released. */
+  /**
+   * Refuses new work, waits for running tasks, and ends the lease. Held locks stay valid until
+   * released.
+   */
   @Override
   public void close() {
-    var unused = closeAsync(Duration.ZERO);
+    jobs.close();
+    var unused = locks.close();
+    role.close();
   }
 
-  /** Like {@link #close}. The future completes when every lock has been released. */
+  /**
+   * Like {@link #close}, but does not wait for tasks of {@code runIfActive}. The future completes
+   * when all tasks and jobs have returned, and every lock has been released.
+   */
   @Override
-  public synchronized CompletableFuture<Void> closeAsync(Duration interruptAfter) {
-    closed = true;
+  public CompletableFuture<Void> closeAsync(Duration interruptAfter) {
     jobs.close();
-    CompletableFuture<Void> released = locks.close();
-    passivate(Cause.CLOSING);
-    notifyAll();
-    return released;
+    return CompletableFuture.allOf(locks.close(), role.closeAsync(interruptAfter));
   }
 }

@@ -15,19 +15,27 @@ final class FakeJobStore implements JobStore {
 
   private final Map<String, LocalJobRecord> records = new HashMap<>();
   private final Clock clock;
+  private final FakeLocks locks;
   private long lastEpoch;
   private volatile boolean closed;
 
-  FakeJobStore(Clock clock) {
+  FakeJobStore(Clock clock, FakeLocks locks) {
+    this.locks = locks;
     this.clock = clock;
   }
 
   @Override
   public Response send(String name, JobRequest request) {
     LocalJobRecord record = records.computeIfAbsent(name, any -> new LocalJobRecord());
-    boolean granted = record.apply(request, true, clock.millis());
+    boolean locked = request.action() == JobRequest.Action.CLAIM && locks.tryLockForJob(name);
+    boolean granted = record.apply(request, locked, clock.millis());
+    if (locked && !granted) {
+      locks.unlockForJob(name);
+    }
     return new Response(
-        record.status(clock.millis()), granted ? new FakeClaim(record, ++lastEpoch) : null, null);
+        record.status(clock.millis()),
+        granted ? new FakeClaim(name, record, ++lastEpoch) : null,
+        null);
   }
 
   @Override
@@ -40,11 +48,13 @@ final class FakeJobStore implements JobStore {
   }
 
   private final class FakeClaim implements Claim {
+    private final String name;
     private final LocalJobRecord record;
     private final long epoch;
     private volatile boolean finished;
 
-    FakeClaim(LocalJobRecord record, long epoch) {
+    FakeClaim(String name, LocalJobRecord record, long epoch) {
+      this.name = name;
       this.record = record;
       this.epoch = epoch;
     }
@@ -63,6 +73,7 @@ final class FakeJobStore implements JobStore {
     public void finish(JobResult result) {
       finished = true;
       record.finish(result, clock.millis());
+      locks.unlockForJob(name);
     }
   }
 }

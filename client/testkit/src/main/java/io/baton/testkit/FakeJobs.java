@@ -58,11 +58,15 @@ public final class FakeJobs implements Jobs {
 
   /** Creates a fake whose clock is stopped at the given time. */
   public FakeJobs(Instant now) {
+    this(now, new FakeLocks());
+  }
+
+  FakeJobs(Instant now, FakeLocks locks) {
     AtomicLong millis = new AtomicLong(now.toEpochMilli());
     InstantSource source = () -> Instant.ofEpochMilli(millis.get());
     this.nowMillis = millis;
     this.clock = source.withZone(ZoneOffset.UTC);
-    this.store = new FakeJobStore(clock);
+    this.store = new FakeJobStore(clock, locks);
   }
 
   /** Returns the manual clock, which replaces the clock of every job. */

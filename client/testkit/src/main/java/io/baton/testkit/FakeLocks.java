@@ -7,6 +7,8 @@ import io.baton.agent.lock.LockRequest;
 import io.baton.agent.lock.Locks;
 import io.baton.agent.lock.NamedLock;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class FakeLocks implements Locks {
   private static final String NAME = "fake-agent-locks";
 
+  /** The locks of running jobs by name. They are empty until the agent is started. */
+  private final Map<String, Optional<HeldLock>> jobLocks = new HashMap<>();
+
   private @Nullable Agent agent;
   private boolean closed;
 
@@ -25,6 +30,8 @@ final class FakeLocks implements Locks {
     if (agent == null) {
       agent =
           Agent.builder().local(true).group(NAME).member(NAME).readiness(Readiness.READY).start();
+      Locks started = agent.locks();
+      jobLocks.replaceAll((name, none) -> started.tryLock(name));
       if (closed) {
         agent.close();
       }
@@ -32,8 +39,29 @@ final class FakeLocks implements Locks {
     return agent.locks();
   }
 
+  /** Takes the lock of a job's name if it is free, without starting the agent. */
+  synchronized boolean tryLockForJob(String name) {
+    if (closed || jobLocks.containsKey(name)) {
+      return false;
+    }
+    Optional<HeldLock> held = agent == null ? Optional.empty() : tryLock(name);
+    if (agent != null && held.isEmpty()) {
+      return false;
+    }
+    jobLocks.put(name, held);
+    return true;
+  }
+
+  synchronized void unlockForJob(String name) {
+    jobLocks.getOrDefault(name, Optional.empty()).ifPresent(HeldLock::close);
+    jobLocks.remove(name);
+  }
+
   /** Refuses new locks. The future completes when those that are held have been released. */
   synchronized CompletableFuture<Void> close() {
+    if (!jobLocks.isEmpty()) {
+      Locks unused = locks(); // the agent waits for the jobs
+    }
     closed = true;
     return agent == null
         ? CompletableFuture.completedFuture(null)

@@ -9,6 +9,7 @@ import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.Role;
 import io.baton.agent.RoleListener;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -94,6 +95,46 @@ final class FakeAgentTest {
 
     assertThat(agent.forcedStop()).contains("killed after FAILED");
     assertThat(lease.remainingToStop()).isZero();
+  }
+
+  @Test
+  void theTestChangesTheRoleAtOnceEvenDuringATask() {
+    agent.activate();
+
+    agent.runIfActive(
+        lease -> {
+          agent.resign();
+          FakeLease next = agent.activate();
+          assertThat(lease.isHeld()).isFalse();
+          agent.passivate(Cause.DEADLINE);
+          assertThat(next.isHeld()).isFalse();
+        });
+  }
+
+  @Test
+  void aTaskThatLoopsOnItsLeaseEndsAtTheDemoteDeadline() {
+    agent.activate().demoteDeadline(Duration.ofMillis(1));
+
+    agent.runIfActive(
+        lease -> {
+          agent.resign();
+          while (lease.isActive()) {
+            agent.progress("any loop");
+          }
+        });
+
+    assertThat(agent.role()).isEqualTo(Role.PASSIVE);
+  }
+
+  @Test
+  void aResignationCanEndTheLeaseAtOnce() {
+    agent.activeDuringRelease(false).activate();
+
+    agent.runIfActive(
+        lease -> {
+          agent.resign();
+          assertThat(lease.isActive()).isFalse();
+        });
   }
 
   @Test

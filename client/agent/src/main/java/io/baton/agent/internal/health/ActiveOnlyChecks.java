@@ -139,7 +139,7 @@ final class ActiveOnlyChecks implements HealthChecks {
     if (current != null) {
       current.health.recordHeartbeat(loop);
     } else if (!settings.loopMaxAges().containsKey(loop)) {
-      throw new IllegalArgumentException("progress: no loop named " + loop + " is registered");
+      throw ProgressRules.unknownLoop(loop);
     }
   }
 

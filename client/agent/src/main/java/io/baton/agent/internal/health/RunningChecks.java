@@ -157,7 +157,7 @@ final class RunningChecks implements HealthChecks {
   public void recordHeartbeat(String loop) {
     HeartbeatCheck stallCheck = stallChecks.get(loop);
     if (stallCheck == null) {
-      throw new IllegalArgumentException("progress: no loop named " + loop + " is registered");
+      throw ProgressRules.unknownLoop(loop);
     }
     stallCheck.recordHeartbeat();
   }

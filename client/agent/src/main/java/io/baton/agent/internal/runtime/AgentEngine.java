@@ -6,6 +6,7 @@ import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.SerialExecutor;
 import io.baton.agent.internal.health.MemberHealth;
+import io.baton.agent.internal.health.ProgressRules;
 import io.baton.agent.internal.health.ReadinessEvaluator;
 import io.baton.agent.internal.identity.StateDirectory;
 import io.baton.agent.internal.local.LocalCoordinator;
@@ -610,17 +611,12 @@ public final class AgentEngine {
   }
 
   void position(String group, long position) {
-    if (position < 0) {
-      throw new IllegalArgumentException("position: must not be negative, but is " + position);
-    }
+    ProgressRules.checkPosition(position);
     drive((c, now) -> c.setProgress(now, group, groupRuntimes.get(group).updatePosition(position)));
   }
 
   void resyncing(String group, double done) {
-    if (!(done >= 0 && done <= 1)) {
-      throw new IllegalArgumentException(
-          "the resync progress must be between 0 and 1, but is " + done);
-    }
+    ProgressRules.checkFraction(done);
     int permille = (int) Math.round(done * PERMILLE_SCALE);
     drive(
         (c, now) ->

@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ties tasks to the lease that they run under. A task starts only while its lease is held, and
- * {@code onPassive} waits until the lease's tasks have returned. Thread-safe.
+ * {@code onPassive} waits until the lease's tasks have returned. The test kit's fake uses it too.
+ * Thread-safe.
  */
-final class TaskGate {
+public final class TaskGate {
   /** The innermost task of the current thread, in any group. Tasks may be nested. */
   private static final ThreadLocal<@Nullable Task> INNERMOST = new ThreadLocal<>();
 
@@ -17,7 +18,7 @@ final class TaskGate {
   private boolean reserved;
 
   /** A running task. */
-  static final class Task {
+  public static final class Task {
     private final Lease lease;
     private final boolean endless;
     private final Thread worker = Thread.currentThread();
@@ -31,7 +32,7 @@ final class TaskGate {
   }
 
   /** Reserves the gate for the calling thread's {@code runWhileActive} loop. */
-  synchronized void reserve(String group) {
+  public synchronized void reserve(String group) {
     if (isInTask()) {
       throw new IllegalStateException(
           "runWhileActive cannot be called from within a task of group " + group);
@@ -43,7 +44,7 @@ final class TaskGate {
     reserved = true;
   }
 
-  synchronized void unreserve() {
+  public synchronized void unreserve() {
     reserved = false;
   }
 
@@ -54,7 +55,7 @@ final class TaskGate {
    * @param endless whether the task runs until it is interrupted, and so must be interrupted as
    *     soon as its lease ends
    */
-  synchronized @Nullable Task enter(Lease held, boolean endless) {
+  public synchronized @Nullable Task enter(Lease held, boolean endless) {
     if (!held.isHeld() || held.isReleaseRequested()) {
       return null;
     }
@@ -68,7 +69,7 @@ final class TaskGate {
    * Unregisters a task, on the task's thread, and returns whether this gate interrupted it. That
    * interrupt is cleared, but one that was meant for an enclosing task is kept.
    */
-  synchronized boolean exit(Task task) {
+  public synchronized boolean exit(Task task) {
     tasks.remove(task);
     if (task.outer == null) {
       INNERMOST.remove();
@@ -88,7 +89,7 @@ final class TaskGate {
   }
 
   /** Returns whether a task is running on the calling thread. */
-  synchronized boolean isInTask() {
+  public synchronized boolean isInTask() {
     return tasks.stream().anyMatch(task -> task.worker == Thread.currentThread());
   }
 
@@ -101,7 +102,7 @@ final class TaskGate {
    * Interrupts the endless task of a lease that has ended or is being released, at most once. Does
    * not wait.
    */
-  synchronized void interruptEndless(Lease lease) {
+  public synchronized void interruptEndless(Lease lease) {
     interruptTasks(lease, true);
   }
 
@@ -109,7 +110,7 @@ final class TaskGate {
    * Interrupts every task that runs under the lease, and returns whether there is any. Does not
    * wait.
    */
-  synchronized boolean interruptAll(Lease lease) {
+  public synchronized boolean interruptAll(Lease lease) {
     interruptTasks(lease, false);
     return hasTask(lease);
   }
@@ -129,7 +130,8 @@ final class TaskGate {
     }
   }
 
-  private boolean hasTask(Lease lease) {
+  /** Returns whether a task runs under the lease. */
+  public synchronized boolean hasTask(Lease lease) {
     for (int i = 0; i < tasks.size(); i++) {
       if (tasks.get(i).lease == lease) {
         return true;

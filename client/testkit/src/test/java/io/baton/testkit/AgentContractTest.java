@@ -1,0 +1,374 @@
+package io.baton.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.Agent;
+import io.baton.agent.AgentBuilder;
+import io.baton.agent.Cause;
+import io.baton.agent.Lease;
+import io.baton.agent.NotActiveException;
+import io.baton.agent.Readiness;
+import io.baton.agent.Role;
+import io.baton.agent.RoleListener;
+import io.baton.agent.job.Job;
+import io.baton.agent.job.JobTask;
+import io.baton.agent.job.JobsUnavailableException;
+import io.baton.agent.job.RunResult.Status;
+import io.baton.agent.lock.HeldLock;
+import io.baton.agent.lock.LocksUnavailableException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Runs the same tests of {@link Agent} against a cluster, local mode and the fake. {@link
+ * FakeAgent} lists the differences.
+ */
+@Timeout(120)
+final class AgentContractTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final String GROUP = "reports";
+  private static final String LOOP = "poll";
+  private static final Job JOB = Job.named("report");
+
+  @Nested
+  final class InACluster extends Contract {
+    private final TestCluster cluster = TestCluster.start();
+
+    @Override
+    Agent create() {
+      cluster.createGroup(GROUP, TestGroup.activePassive().ttl(TIMEOUT));
+      return start(cluster.agent(GROUP, "a"));
+    }
+
+    @Override
+    void close() {
+      cluster.close();
+    }
+  }
+
+  @Nested
+  final class InLocalMode extends Contract {
+    @Override
+    Agent create() {
+      return start(Agent.builder().local(true).group(GROUP).member("a"));
+    }
+  }
+
+  @Nested
+  final class Faked extends Contract {
+    @Override
+    Agent create() {
+      return new FakeAgent(GROUP, "a").listener(this).loops(LOOP);
+    }
+
+    @Override
+    void grant() {
+      ((FakeAgent) agent).activate();
+    }
+  }
+
+  abstract static class Contract implements RoleListener {
+    private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final CountDownLatch mayReturn = new CountDownLatch(1);
+    private final Instant dueTime = Instant.now();
+    private volatile Runnable onActive = () -> {};
+    Agent agent;
+
+    /** Returns a passive agent that has this listener and the loop. */
+    abstract Agent create();
+
+    /** Lets the agent become active. */
+    void grant() {
+      agent.ready();
+    }
+
+    void close() {
+      agent.close();
+    }
+
+    final Agent start(AgentBuilder builder) {
+      return builder
+          .listener(this)
+          .readiness(Readiness.SYNCING)
+          .progress(LOOP, Duration.ofHours(1))
+          .start();
+    }
+
+    @Override
+    public void onActive(Lease lease) {
+      onActive.run();
+    }
+
+    @Override
+    public void onPassive(Cause cause) {
+      events.add("passive " + cause);
+    }
+
+    @BeforeEach
+    void createAgent() {
+      agent = create();
+      awaitThat(agent::isConnected);
+    }
+
+    @AfterEach
+    void closeAgent() {
+      mayReturn.countDown();
+      close();
+      threads.shutdownNow();
+    }
+
+    private static void awaitThat(Callable<Boolean> condition) {
+      await().pollInterval(Duration.ofMillis(2)).atMost(TIMEOUT).until(condition);
+    }
+
+    private Lease activate() throws InterruptedException {
+      grant();
+      return agent.awaitActive(TIMEOUT).orElseThrow();
+    }
+
+    private void expect(String... expected) throws InterruptedException {
+      for (String event : expected) {
+        assertThat(events.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isEqualTo(event);
+      }
+    }
+
+    private void work() {
+      events.add("started");
+      try {
+        mayReturn.await();
+        events.add("returned");
+      } catch (InterruptedException e) {
+        events.add("interrupted");
+      }
+    }
+
+    private Lease startTask() throws InterruptedException {
+      Lease lease = activate();
+      threads.execute(() -> agent.runIfActive(held -> work()));
+      expect("started");
+      return lease;
+    }
+
+    private Future<?> runWhileActive(Runnable task) {
+      return threads.submit(
+          () -> {
+            agent.runWhileActive(lease -> task.run());
+            return null;
+          });
+    }
+
+    private Status runJob(JobTask task) throws InterruptedException {
+      return agent.jobs().runOnce(JOB, dueTime, task).status();
+    }
+
+    private void assertReleasing(Lease lease) {
+      awaitThat(() -> lease.isReleaseRequested() && agent.role() == Role.PASSIVE);
+      assertThat(lease.isActive()).isTrue();
+      assertThat(agent.leases()).isEmpty();
+      assertThat(agent.runIfActive(Lease::assertActive)).isFalse();
+      assertThat(events).isEmpty();
+    }
+
+    @Test
+    void tasksRunOnlyUnderALeaseAndTheirExceptionsDoNotEndIt() throws Exception {
+      assertThat(agent.runIfActive(Lease::assertActive)).isFalse();
+      assertThatThrownBy(() -> agent.assertOwns(0)).isInstanceOf(NotActiveException.class);
+
+      Lease lease = activate();
+
+      assertThatThrownBy(
+              () ->
+                  agent.runIfActive(
+                      held -> {
+                        throw new IOException();
+                      }))
+          .isInstanceOf(IOException.class);
+      assertThat(agent.runIfActive(0, outer -> agent.runIfActive(Lease::assertActive))).isTrue();
+      assertThat(agent.runIfActive(1, Lease::assertActive)).isFalse();
+      assertThat(agent.leases()).containsExactly(lease);
+      awaitThat(() -> agent.activeMember().filter(m -> m.epoch() == lease.epoch()).isPresent());
+    }
+
+    @Test
+    void aResignationWaitsForARunningTask() throws Exception {
+      Lease lease = startTask();
+
+      agent.resign();
+
+      assertReleasing(lease);
+      mayReturn.countDown();
+      expect("returned", "passive RESIGNED");
+      assertThat(lease.isHeld()).isFalse();
+    }
+
+    @Test
+    void closeWaitsForARunningTask() throws Exception {
+      Lease lease = startTask();
+
+      Future<?> closed = threads.submit(agent::close);
+
+      assertReleasing(lease);
+      assertThat(closed).isNotDone();
+      mayReturn.countDown();
+      closed.get();
+      assertThat(events).containsExactly("returned", "passive CLOSING");
+    }
+
+    @Test
+    void aFailureEndsTheLeaseAtOnceButOnPassiveWaitsForARunningTask() throws Exception {
+      activate();
+
+      agent.runIfActive(
+          lease -> {
+            agent.fail(GROUP, "crashed");
+            events.add("active " + lease.isActive());
+          });
+
+      expect("active false", "passive FAILED");
+    }
+
+    @Test
+    void closeAsyncInterruptsATaskAtTheGivenTime() throws Exception {
+      startTask();
+
+      agent.closeAsync(Duration.ofMillis(10)).get();
+
+      assertThat(events).containsExactly("interrupted", "passive CLOSING");
+    }
+
+    @Test
+    void aTaskMayCloseItsAgent() throws Exception {
+      activate();
+
+      agent.runIfActive(
+          lease -> {
+            agent.close();
+            events.add("returned");
+          });
+
+      expect("returned", "passive CLOSING");
+    }
+
+    @Test
+    void onActiveMayCloseItsAgent() throws Exception {
+      onActive = agent::close;
+
+      grant();
+
+      expect("passive CLOSING");
+      assertThat(agent.role()).isEqualTo(Role.PASSIVE);
+    }
+
+    @Test
+    void closeInterruptsTheOnlyEndlessTaskBeforeOnPassive() throws Exception {
+      activate();
+      Future<?> loop = runWhileActive(this::work);
+      expect("started");
+      assertThatThrownBy(() -> runWhileActive(() -> {}).get(30, TimeUnit.SECONDS))
+          .hasCauseInstanceOf(IllegalStateException.class);
+
+      agent.close();
+
+      assertThat(events).containsExactly("interrupted", "passive CLOSING");
+      loop.get();
+    }
+
+    @Test
+    void anEndlessTaskThatThrowsEndsTheLease() throws Exception {
+      activate();
+
+      var unused =
+          runWhileActive(
+              () -> {
+                throw new IllegalStateException("broken");
+              });
+
+      expect(agent instanceof FakeAgent ? "passive PROMOTION_FAILED" : "passive RESIGNED");
+    }
+
+    @Test
+    void aNotActiveExceptionOfAnEndlessTaskIsNoFailure() throws Exception {
+      activate();
+
+      var unused = runWhileActive(() -> agent.assertOwns(1));
+
+      expect("passive RESIGNED");
+    }
+
+    @Test
+    void aJobDoesNotRunWhileItsLockIsHeld() throws Exception {
+      Job impatient = JOB.maxLateness(Duration.ofSeconds(1));
+      try (HeldLock lock = agent.locks().tryLock(JOB.name()).orElseThrow()) {
+        Instant due = Instant.now().minusMillis(800);
+        assertThat(agent.jobs().runOnce(impatient, due, run -> {}).status())
+            .isEqualTo(Status.MISSED);
+        assertThat(lock.isHeld()).isTrue();
+      }
+    }
+
+    @Test
+    void aJobRunsOnceAndHoldsItsLockMeanwhile() throws Exception {
+      JobTask task = run -> assertThat(agent.locks().tryLock(JOB.name())).isEmpty();
+
+      assertThat(runJob(task)).isEqualTo(Status.SUCCEEDED);
+      assertThat(runJob(task)).isEqualTo(Status.ALREADY_RUN);
+      agent.locks().tryLock(JOB.name()).orElseThrow().close();
+    }
+
+    @Test
+    void closeAsyncWaitsForARunningJobAndAdmitsNoNewWork() throws Exception {
+      Future<Status> job = threads.submit(() -> runJob(run -> work()));
+      expect("started");
+
+      CompletableFuture<Void> closed = agent.closeAsync(TIMEOUT);
+
+      assertThatThrownBy(() -> agent.locks().tryLock("other"))
+          .isInstanceOf(LocksUnavailableException.class);
+      assertThat(closed).isNotDone();
+      mayReturn.countDown();
+      closed.get();
+      assertThat(job.get()).isEqualTo(Status.SUCCEEDED);
+      assertThatThrownBy(() -> runJob(run -> {})).isInstanceOf(JobsUnavailableException.class);
+      assertThat(agent.awaitActive(Duration.ofDays(1))).isEmpty();
+    }
+
+    @Test
+    void invalidCallsAreRejected() throws Exception {
+      activate();
+      agent.progress(LOOP);
+      agent.position(0);
+      agent.resyncing(1);
+
+      assertThatIllegalArgumentException().isThrownBy(() -> agent.progress("unknown"));
+      assertThatIllegalArgumentException().isThrownBy(() -> agent.position(-1));
+      assertThatIllegalArgumentException().isThrownBy(() -> agent.resyncing(1.1));
+      assertThatIllegalArgumentException().isThrownBy(() -> agent.resyncing(Double.NaN));
+      assertThatIllegalArgumentException().isThrownBy(() -> agent.role("other"));
+      assertThatIllegalArgumentException().isThrownBy(() -> agent.resign("other"));
+      assertThatIllegalArgumentException().isThrownBy(() -> agent.locks("other"));
+      assertThatIllegalArgumentException().isThrownBy(() -> agent.locks().tryLock(""));
+      assertThatIllegalStateException()
+          .isThrownBy(() -> agent.runIfActive(lease -> agent.runWhileActive(inner -> {})));
+    }
+  }
+}
