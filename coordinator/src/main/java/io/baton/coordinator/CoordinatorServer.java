@@ -135,7 +135,8 @@ final class CoordinatorServer {
             config.timing().electionMax().toMillis(),
             DRIFT_PERMILLE,
             InFlightLimit.DEFAULT,
-            mode.createsGroups());
+            mode.createsGroups(),
+            config.timing().delayStandbyRenewals());
     FailoverHooks hooks =
         resources.add(
             new FailoverHooks(

@@ -27,6 +27,7 @@ enum ConfigKey {
   TLS_MODE("tls.mode", "require"),
   TLS_COORDINATOR_NAMES("tls.coordinator-names", "coordinator-*"),
   ELECTION_TIMEOUT(TimingConfig.ELECTION, "300ms..600ms"),
+  DELAY_STANDBY_RENEWALS("timing.delay-standby-renewals", "true"),
   MAX_TTL(LeaseConfig.MAX, "60s"),
   DEFAULT_TTL(LeaseConfig.DEFAULT, "5s"),
   SNAPSHOT_ENTRIES("advanced.snapshot-entries", "50000"),

@@ -146,8 +146,9 @@ public final class ConfigLoader {
         mistakes.parse(name, new Located(matcher.group(1), value.origin()), Quantities::duration);
     Optional<Duration> max =
         mistakes.parse(name, new Located(matcher.group(2), value.origin()), Quantities::duration);
-    return min.isPresent() && max.isPresent()
-        ? buildValidated(() -> new TimingConfig(min.get(), max.get()))
+    Optional<Boolean> delay = values.value(ConfigKey.DELAY_STANDBY_RENEWALS, Quantities::bool);
+    return min.isPresent() && max.isPresent() && delay.isPresent()
+        ? buildValidated(() -> new TimingConfig(min.get(), max.get(), delay.get()))
         : Optional.empty();
   }
 

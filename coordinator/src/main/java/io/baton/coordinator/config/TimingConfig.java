@@ -4,10 +4,13 @@ import io.baton.files.Quantities;
 import java.time.Duration;
 
 /**
- * The range of the election timeout: how long a follower waits for its leader before it starts an
- * election.
+ * The coordinator's timing. The election timeout is the range of how long a follower waits for its
+ * leader before it starts an election.
+ *
+ * @param delayStandbyRenewals whether a standby's renewals wait longer for a batch than a holder's
  */
-public record TimingConfig(Duration electionMin, Duration electionMax) {
+public record TimingConfig(
+    Duration electionMin, Duration electionMax, boolean delayStandbyRenewals) {
   static final String ELECTION = "timing.election-timeout";
   private static final Duration MIN_TIMEOUT = Duration.ofMillis(100);
   private static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);

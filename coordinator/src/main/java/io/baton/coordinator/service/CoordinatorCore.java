@@ -556,7 +556,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       long delay =
           Math.max(
               LeaseTiming.batchDelayNanos(shortestTtl.millis()),
-              LeaseTiming.standbyBatchDelayNanos(state, renewal.session()));
+              settings.delayStandbyRenewals()
+                  ? LeaseTiming.standbyBatchDelayNanos(state, renewal.session())
+                  : 0);
       rounds.renew(renewal, ports.ticker().nanos() + delay);
     }
 

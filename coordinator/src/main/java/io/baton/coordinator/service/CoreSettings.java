@@ -9,6 +9,7 @@ package io.baton.coordinator.service;
  * @param rounds the limit on rounds in flight
  * @param createsGroups whether a join creates its group if the group does not exist; for
  *     development only
+ * @param delayStandbyRenewals whether a standby's renewals wait longer for a batch than a holder's
  */
 public record CoreSettings(
     String clusterName,
@@ -16,7 +17,8 @@ public record CoreSettings(
     long electionMillisMax,
     int driftPermille,
     InFlightLimit rounds,
-    boolean createsGroups) {
+    boolean createsGroups,
+    boolean delayStandbyRenewals) {
   public CoreSettings {
     if (electionMillisMax < 1 || driftPermille < 0 || driftPermille > 200) {
       throw new IllegalArgumentException(
@@ -36,7 +38,7 @@ public record CoreSettings(
       long electionMillisMax,
       int driftPermille,
       InFlightLimit rounds) {
-    this(clusterName, coordinatorId, electionMillisMax, driftPermille, rounds, false);
+    this(clusterName, coordinatorId, electionMillisMax, driftPermille, rounds, false, true);
   }
 
   /** Creates settings for a production cluster with the default limit on rounds in flight. */

@@ -33,6 +33,9 @@ final class MemoryCoordinator {
   /** The number of log entries that the coordinator has applied. */
   int applied;
 
+  /** Takes effect at the next restart. */
+  boolean delayStandbyRenewals = true;
+
   private UUID proposer = UUID.randomUUID();
 
   MemoryCoordinator(String id) {
@@ -49,7 +52,15 @@ final class MemoryCoordinator {
   }
 
   private CoordinatorCore node(ClusterState loaded) {
-    CoreSettings settings = new CoreSettings("test", id, ELECTION_MILLIS_MAX, 10);
+    CoreSettings settings =
+        new CoreSettings(
+            "test",
+            id,
+            ELECTION_MILLIS_MAX,
+            10,
+            InFlightLimit.DEFAULT,
+            false,
+            delayStandbyRenewals);
     return new CoordinatorCore(
         settings,
         new CoordinatorCore.Ports(
