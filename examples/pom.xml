@@ -17,5 +17,6 @@
     <module>scheduler</module>
     <module>spring-billing</module>
     <module>comparison</module>
+    <module>manual</module>
   </modules>
 </project>

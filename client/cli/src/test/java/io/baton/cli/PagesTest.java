@@ -14,6 +14,7 @@ import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.ListGroupsResponse;
 import io.baton.proto.v1.ListLeasesResponse;
 import io.baton.proto.v1.ListMembersResponse;
+import io.baton.testing.Page;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

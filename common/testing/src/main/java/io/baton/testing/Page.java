@@ -1,4 +1,4 @@
-package io.baton.cli;
+package io.baton.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 /**
  * A Markdown page of the manual, with access to its code blocks, inline code, links and anchors.
  */
-record Page(Path path, String text) {
-  // Tests run in the module's directory.
-  static final Path ROOT = Path.of("../..");
+public record Page(Path path, String text) {
+  /** The repository, as seen from a module two levels below it. */
+  public static final Path ROOT = Path.of("../..");
 
   private static final Pattern BLOCK =
       Pattern.compile("^ *```(\\w*)\\n(.*?)^ *```$", Pattern.DOTALL | Pattern.MULTILINE);
@@ -26,7 +26,7 @@ record Page(Path path, String text) {
   private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("^#+ +(.*)$", Pattern.MULTILINE);
 
-  static List<Page> all() throws IOException {
+  public static List<Page> all() throws IOException {
     try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
       return Stream.concat(
               Stream.of(
@@ -42,7 +42,7 @@ record Page(Path path, String text) {
     }
   }
 
-  static Page of(Path path) {
+  public static Page of(Path path) {
     try {
       return new Page(path, Files.readString(path));
     } catch (IOException unreadable) {
@@ -50,18 +50,28 @@ record Page(Path path, String text) {
     }
   }
 
-  /** Returns the contents of the code blocks in the given language. */
-  List<String> blocks(String language) {
+  /** A fenced code block. Its language is empty if the page names none. */
+  public record Block(String language, String code) {}
+
+  /** Returns all code blocks, in order. */
+  public List<Block> blocks() {
     return BLOCK
         .matcher(text)
         .results()
-        .filter(block -> block.group(1).equals(language))
-        .map(block -> block.group(2).stripIndent())
+        .map(block -> new Block(block.group(1), block.group(2).stripIndent()))
+        .toList();
+  }
+
+  /** Returns the contents of the code blocks in the given language. */
+  public List<String> blocks(String language) {
+    return blocks().stream()
+        .filter(block -> block.language().equals(language))
+        .map(Block::code)
         .toList();
   }
 
   /** Returns the commands in the {@code sh} blocks, with continuation lines joined. */
-  List<String> shellCommands() {
+  public List<String> shellCommands() {
     return blocks("sh").stream()
         .flatMap(block -> block.replaceAll("\\\\\\n\\s*", "").lines())
         .map(String::strip)
@@ -70,14 +80,14 @@ record Page(Path path, String text) {
   }
 
   /** Returns the inline code spans outside of code blocks. */
-  List<String> code() {
+  public List<String> code() {
     return CODE.matcher(BLOCK.matcher(text).replaceAll(""))
         .results()
         .map(code -> code.group(1))
         .toList();
   }
 
-  List<String> links() {
+  public List<String> links() {
     return LINK.matcher(BLOCK.matcher(text).replaceAll(""))
         .results()
         .map(link -> link.group(1))
@@ -85,7 +95,7 @@ record Page(Path path, String text) {
   }
 
   /** Returns the anchors of the page's headings, as GitHub generates them. */
-  Set<String> anchors() {
+  public Set<String> anchors() {
     return HEADING
         .matcher(BLOCK.matcher(text).replaceAll(""))
         .results()
@@ -98,7 +108,7 @@ record Page(Path path, String text) {
    * Splits a command line into words as a shell would, up to the first pipe, redirection or command
    * separator.
    */
-  static List<String> words(String line) {
+  public static List<String> words(String line) {
     List<String> words = new ArrayList<>();
     StringBuilder word = new StringBuilder();
     char quote = 0;
