@@ -113,11 +113,11 @@ expect_attached() {
 check_repository() {
   unpack_release
   make_local_repository
-  build_service "$(doc_block operations/deployment "Java libraries" | sed "s,/srv/baton,$release,")"
+  build_service "$(doc_block guides/libraries "Java libraries" | sed "s,/srv/baton,$release,")"
   expect_attached sources 'io/baton/*.java'
   expect_attached javadoc '*io/baton/*.html'
   ok "the service builds against ${core_libraries[*]}, which have sources and Javadoc"
-  run_tools "$(doc_block operations/deployment "Java libraries" | sed "s,/srv/baton,$release,")"
+  run_tools "$(doc_block guides/libraries "Java libraries" | sed "s,/srv/baton,$release,")"
   run_failover
 }
 
@@ -130,8 +130,8 @@ check_clone() {
   unset GIT_DIR
   git clone -q --no-checkout "$history" "$dir/clone"
   git -C "$dir/clone" checkout -q --detach "$commit"
-  read -r -a words < <(doc_block operations/deployment "Java libraries" 2)
-  [[ ${words[0]} == mvn ]] || fail "docs/operations/deployment.md does not have the expected mvn command for installing the libraries."
+  read -r -a words < <(doc_block guides/libraries "Java libraries" 2)
+  [[ ${words[0]} == mvn ]] || fail "docs/guides/libraries.md does not have the expected mvn command for installing the libraries."
   (cd "$dir/clone" && maven "${words[@]:1}")
   build_service
   ok "the service builds against the artifacts from \"mvn install\""

@@ -188,7 +188,8 @@ def names(rules, manual, saved_metrics):
         return {re.sub(r"(?<=_seconds)_(bucket|count|sum|max)$", "", name) for name in names}
 
     def named_in(file):
-        return families(re.findall(r"\bbaton_[a-z_]*[a-z]\b", open(file).read()))
+        # This trial runs no proxy and no Kubernetes router.
+        return families(re.findall(r"\bbaton_(?!proxy_|lb_)[a-z_]*[a-z]\b", open(file).read()))
 
     read = families(name for name in call_api("label/__name__/values") if name.startswith("baton_"))
     read |= families(re.findall(r"^baton_\w+", open(saved_metrics).read(), re.MULTILINE))

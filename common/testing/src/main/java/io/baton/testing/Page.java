@@ -32,6 +32,7 @@ public record Page(Path path, String text) {
               Stream.of(
                       "README.md",
                       "CONTRIBUTING.md",
+                      "deploy/src/main/dist/examples/site-drills.md",
                       "tests-jepsen-style/README.md",
                       "tests-jepsen-style/simulation.md",
                       "tests-jepsen-style/real-processes.md")

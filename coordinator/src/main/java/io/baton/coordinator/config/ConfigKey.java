@@ -12,52 +12,144 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All single-valued configuration keys and their defaults. Each key has one environment variable
- * and one flag. The list of coordinators can be set only in the file.
+ * and one flag. The list of coordinators can be set only in the file. The constants' comments
+ * appear in docs/reference/configuration.md.
  */
 enum ConfigKey {
+  /** The name of the cluster. Coordinators reject a peer that belongs to another cluster. */
   CLUSTER("cluster", null),
+  /** The id of this coordinator's entry in {@code coordinators}. The default is the host name. */
   NODE_ID("node.id", null),
+  /**
+   * The data directory. It must be on a local disk, and no other process may use it. {@code ~} is
+   * the user's home directory. A relative path is resolved against the configuration file's
+   * directory.
+   */
   NODE_DATA_DIR("node.data-dir", null),
+  /** Lets this coordinator rejoin after a lost disk without an operator. */
   NODE_AUTO_REJOIN("node.auto-rejoin", "false"),
+  /** Keeps leadership away from this coordinator. */
   NODE_AVOID_LEADERSHIP("node.avoid-leadership", "false"),
+  /**
+   * Allows listening on non-loopback addresses without TLS. Anyone who can reach the ports then
+   * controls the cluster.
+   */
   INSECURE("insecure", "false"),
+  /** The PEM file with the trusted CAs. It is reloaded when it changes. */
   TLS_CA("tls.ca", ""),
+  /** The PEM file with this coordinator's certificate. It is reloaded when it changes. */
   TLS_CERT("tls.cert", ""),
+  /** The PEM file with the certificate's key. It is reloaded when it changes. */
   TLS_KEY("tls.key", ""),
+  /**
+   * Whether TLS is required. {@code accept} and {@code prefer} are intermediate steps for enabling
+   * TLS on a running cluster.
+   */
   TLS_MODE("tls.mode", "require"),
+  /** Comma-separated patterns for the certificate names that identify coordinators. */
   TLS_COORDINATOR_NAMES("tls.coordinator-names", "coordinator-*"),
+  /**
+   * How long a follower waits for the leader before it starts an election. Increase it if the
+   * coordinators are in different data centers.
+   */
   ELECTION_TIMEOUT(TimingConfig.ELECTION, "300ms..600ms"),
+  /**
+   * Whether the renewals of a standby wait up to 400 ms for a batch, instead of 100 ms. The delay
+   * saves CPU time.
+   */
   DELAY_STANDBY_RENEWALS("timing.delay-standby-renewals", "true"),
+  /** The maximum TTL of any group. It is fixed at bootstrap. */
   MAX_TTL(LeaseConfig.MAX, "60s"),
+  /**
+   * The TTL of a session that has not joined a group. A group without a TTL setting uses 5 s,
+   * regardless of this key.
+   */
   DEFAULT_TTL(LeaseConfig.DEFAULT, "5s"),
+  /** The number of log entries after which a snapshot is taken. */
   SNAPSHOT_ENTRIES("advanced.snapshot-entries", "50000"),
+  /** The time after which a snapshot is taken. */
   SNAPSHOT_INTERVAL("advanced.snapshot-interval", "10m"),
+  /**
+   * The amount of log data after which a snapshot is taken. It is taken earlier if the log exceeds
+   * both 1 MB and the size of the state.
+   */
   SNAPSHOT_LOG_SIZE("advanced.snapshot-log-size", "128MB"),
+  /**
+   * The number of log entries kept after a snapshot, so that a coordinator can catch up from the
+   * log after a short outage. With the default value, fewer are kept if they would exceed about 16
+   * MB, because a restart reads them all.
+   */
   KEPT_ENTRIES("advanced.kept-entries", "20000"),
+  /** The size of one Raft log file. */
   SEGMENT_SIZE(AdvancedConfig.SEGMENT, "8MB"),
+  /** The free disk space below which the cluster rejects changes. */
   DISK_WATERMARK(AdvancedConfig.WATERMARK, "256MB"),
+  /** The free disk space below which the coordinator exits. */
   DISK_FLOOR(AdvancedConfig.FLOOR, "64MB"),
+  /**
+   * The maximum number of queued requests. Further requests are rejected with an overload error.
+   */
   CORE_QUEUE("advanced.core-queue", "20000"),
+  /** The directory for scheduled backups. Without one, none are written. */
   BACKUP_DIR("backup.dir", ""),
+  /** The time between scheduled backups. */
   BACKUP_INTERVAL("backup.interval", "1h"),
+  /** The number of scheduled backups to keep. */
   BACKUP_KEEP("backup.keep", "48"),
+  /** The log levels by component, such as {@code info,raft=debug}. */
   LOG_LEVEL("log.level", ""),
+  /** The log format: {@code text} or {@code json}. */
   LOG_FORMAT("log.format", "text"),
+  /**
+   * A command line for {@code /bin/sh}, which runs as the coordinator's user. Write its variables
+   * without braces, because variables with braces are expanded when the configuration is loaded.
+   */
   HOOK_COMMAND(HookConfig.COMMAND, ""),
+  /**
+   * The webhook URL. It must respond with a 2xx status. The request uses the JVM's trust store and
+   * proxy settings.
+   */
   HOOK_URL(HookConfig.URL, ""),
+  /**
+   * The value of the request's {@code Authorization} header. Neither this value nor the URL is
+   * logged.
+   */
   HOOK_AUTHORIZATION(HookConfig.AUTHORIZATION, ""),
+  /**
+   * The timeout of one attempt, at most {@code 1m}. A command that times out is killed, along with
+   * its child processes.
+   */
   HOOK_TIMEOUT(HookConfig.TIMEOUT, "10s"),
+  /**
+   * Also call the hooks after planned handovers: a switchover, a drain, or a member that leaves.
+   */
   HOOK_PLANNED("on-failover.planned", "false"),
+  /**
+   * The maximum number of connections from one address to one coordinator. Another 16 are accepted
+   * only to return the error, and any more are closed.
+   */
   MOST_CONNECTIONS("limits.connections", Integer.toString(ClientLimits.DEFAULT.connections())),
+  /** The maximum number of open calls and streams per client. */
   MOST_STREAMS("limits.streams", Integer.toString(ClientLimits.DEFAULT.streams())),
+  /**
+   * The maximum number of new calls per second per client. Rejected calls are counted by address.
+   */
   MOST_RATE("limits.rate", Integer.toString(ClientLimits.DEFAULT.rate())),
+  /** The maximum number of sessions in the cluster. */
   MOST_SESSIONS("limits.sessions", Integer.toString(ClientLimits.DEFAULT.sessions())),
+  /** The maximum number of groups in the cluster. */
   MOST_GROUPS("limits.groups", Integer.toString(ClientLimits.DEFAULT.groups())),
+  /** The maximum number of members per group. */
   MOST_MEMBERS("limits.members", Integer.toString(ClientLimits.DEFAULT.members())),
+  /** The maximum number of sessions of one account. */
   SESSIONS_PER_ACCOUNT(
       "limits.sessions-per-account", Integer.toString(ClientLimits.PerAccount.DEFAULT.sessions())),
+  /**
+   * The maximum number of lock claims of one account, including those in their minimum hold time.
+   */
   LOCKS_PER_ACCOUNT(
       "limits.locks-per-account", Integer.toString(ClientLimits.PerAccount.DEFAULT.locks())),
+  /** The maximum number of run records that one account has created. */
   JOBS_PER_ACCOUNT(
       "limits.jobs-per-account", Integer.toString(ClientLimits.PerAccount.DEFAULT.jobs()));
 

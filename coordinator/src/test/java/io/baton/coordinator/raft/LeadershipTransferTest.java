@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
 class LeadershipTransferTest {
-  private static final RaftConfig.Preferences WITNESS = new RaftConfig.Preferences(false, true);
+  private static final RaftConfig.Preferences TIEBREAKER = new RaftConfig.Preferences(false, true);
 
   @TempDir Path root;
   private TestCluster cluster;
@@ -50,7 +50,7 @@ class LeadershipTransferTest {
 
   @Test
   void refusesATargetThatIsUnknownOrUnwillingOrDown() throws Exception {
-    cluster.preferences.put("n3", WITNESS);
+    cluster.preferences.put("n3", TIEBREAKER);
     cluster.bootstrap("n1", "n2", "n3");
 
     awaitRefusal("n9", "n9 is not a voter");
@@ -60,8 +60,8 @@ class LeadershipTransferTest {
   }
 
   @Test
-  void aWitnessLeadsOnlyUntilAnotherCoordinatorHasCaughtUp() throws Exception {
-    cluster.preferences.putAll(Map.of("n2", WITNESS, "n3", WITNESS));
+  void aTiebreakerLeadsOnlyUntilAnotherCoordinatorHasCaughtUp() throws Exception {
+    cluster.preferences.putAll(Map.of("n2", TIEBREAKER, "n3", TIEBREAKER));
     cluster.bootstrapAndRegister(FeatureLevel.LATEST, "n1", "n2", "n3");
     cluster.stop("n1");
     cluster.createGroups("g-", 10);

@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that docs/concepts/failover.md lists every failover rule, and that every rule appears in a
- * scenario transcript.
+ * Checks that docs/reference/failover-rules.md lists every failover rule, and that every rule
+ * appears in a scenario transcript.
  */
 final class FailoverDocTest {
-  private static final Path PAGE = Path.of("../docs/concepts/failover.md");
+  private static final Path PAGE = Path.of("../docs/reference/failover-rules.md");
   private static final Path SCENARIOS = Path.of("src/test/resources/scenarios");
   private static final Pattern ROW = Pattern.compile("\\| `([A-Z_]+)` \\| (.*) \\|");
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Generates {@code cli.md} from picocli's model and the server's usage text and keys. */
+/** Generates {@code cli.md} from picocli's model and the server's usage text. */
 final class CliPage {
   private static final String INTRODUCTION =
       """
@@ -24,9 +24,7 @@ final class CliPage {
 
   private static final String SERVER_KEYS =
       """
-      Set each key in the configuration file, with an [environment variable](environment.md#coordinator), or with the
-      flag `--KEY=VALUE`. The list `coordinators` can be set only in the file, and `node.id` defaults to the host name. The
-      [deployment guide](../operations/deployment.md) explains the keys.
+      The [configuration reference](configuration.md) lists the keys.
       """;
 
   private static final int SYNOPSIS_WIDTH = 100;
@@ -35,11 +33,7 @@ final class CliPage {
 
   static String render() {
     CommandSpec root = BatonCommand.commandLine(ProcessStreams.ofThisProcess()).getCommandSpec();
-    Markdown page =
-        Markdown.page(
-            "CLI reference",
-            INTRODUCTION,
-            "the CLI's help texts and the coordinator's `ConfigKey`");
+    Markdown page = Markdown.page("CLI reference", INTRODUCTION, "the CLI's help texts");
     page.heading(2, "Subcommands");
     subcommands(page, root);
     page.heading(2, "Global options")
@@ -67,14 +61,7 @@ final class CliPage {
   /** Describes the server, which parses its own arguments without picocli. */
   private static void server(Markdown page) {
     Class<?> arguments = Internals.type("io.baton.coordinator.ServerArguments");
-    page.codeBlock((String) Internals.constant(arguments, "USAGE"))
-        .heading(3, "Configuration keys")
-        .paragraph(SERVER_KEYS)
-        .table(
-            List.of("Key", "Default"),
-            ServerKey.all().stream()
-                .map(key -> List.of(code(key.path()), code(key.defaultValue())))
-                .toList());
+    page.codeBlock((String) Internals.constant(arguments, "USAGE")).paragraph(SERVER_KEYS);
   }
 
   private static void subcommands(Markdown page, CommandSpec parent) {

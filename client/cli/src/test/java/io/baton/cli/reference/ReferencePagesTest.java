@@ -40,6 +40,23 @@ final class ReferencePagesTest {
         "environment.md", EnvironmentPage.render(Repository.read(PAGES.resolve("environment.md"))));
   }
 
+  @Test
+  void performancePageIsCurrent() throws IOException {
+    String name = "../operations/performance.md";
+    verify(name, PerformancePage.render(Repository.read(PAGES.resolve(name))));
+  }
+
+  @Test
+  void configurationPageIsCurrent() throws IOException {
+    String name = "configuration.md";
+    verify(name, ConfigurationPage.render(Repository.read(PAGES.resolve(name))));
+  }
+
+  @Test
+  void metricsPageIsCurrent() throws IOException {
+    verify("metrics.md", MetricsPage.render(Repository.read(PAGES.resolve("metrics.md"))));
+  }
+
   private static void verify(String name, String generated) throws IOException {
     Path page = PAGES.resolve(name);
     if (Boolean.getBoolean("baton.reference.update")) {

@@ -10,18 +10,21 @@ import java.util.Optional;
  * @param variable the environment variable that sets the key
  * @param defaultValue the default value, or an empty string if there is none
  */
-record ServerKey(String path, String variable, String defaultValue) {
+record ServerKey(String path, String variable, String defaultValue, String description) {
   /** Returns the constants of the coordinator's {@code ConfigKey}, in declaration order. */
   static List<ServerKey> all() {
-    return Arrays.stream(Internals.type("io.baton.coordinator.config.ConfigKey").getEnumConstants())
-        .map(ServerKey::of)
+    Class<?> type = Internals.type("io.baton.coordinator.config.ConfigKey");
+    JavaSource source = JavaSource.parse(Repository.source("coordinator", type));
+    return Arrays.stream(type.getEnumConstants())
+        .map(key -> of(key, source.summary((Enum<?>) key)))
         .toList();
   }
 
-  private static ServerKey of(Object key) {
+  private static ServerKey of(Object key, String description) {
     return new ServerKey(
         (String) Internals.call(key, "path"),
         (String) Internals.call(key, "environmentVariable"),
-        ((Optional<?>) Internals.call(key, "defaultValue")).map(Object::toString).orElse(""));
+        ((Optional<?>) Internals.call(key, "defaultValue")).map(Object::toString).orElse(""),
+        description);
   }
 }

@@ -105,7 +105,9 @@ final class KubernetesRouterTest extends NamespaceFixture {
     eventually(
         () ->
             assertThat(metricNames(get("/metrics").body().replaceAll("(?m)^#.*", "")))
-                .isEqualTo(metricNames(Files.readString(GUIDE))));
+                .isEqualTo(
+                    metricNames(
+                        Files.readString(GUIDE.resolveSibling("../reference/metrics.md")))));
   }
 
   private static Set<String> metricNames(String text) {

@@ -81,7 +81,7 @@ public final class TrialsMain {
               entry("addresses", RoutingTrial::new),
               entry("drills", () -> new DrillTrial(Layout.values())),
               entry("drill-three-sites", () -> new DrillTrial(Layout.THREE_SITES)),
-              entry("drill-witness", () -> new DrillTrial(Layout.WITNESS)),
+              entry("drill-tiebreaker", () -> new DrillTrial(Layout.TIEBREAKER)),
               entry("drill-two-machines", () -> new DrillTrial(Layout.TWO_MACHINES)),
               entry("drill-two-sites", () -> new DrillTrial(Layout.TWO_SITES)),
               entry("secured", SecurityRolloutTrial::new),

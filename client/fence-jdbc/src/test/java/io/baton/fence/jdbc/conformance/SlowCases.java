@@ -88,7 +88,7 @@ interface SlowCases extends PoolCases {
                         .isEmpty()));
   }
 
-  /** Prints the ratios that docs/guides/fencing.md quotes. */
+  /** Prints the ratios that docs/operations/performance.md quotes. */
   @ParameterizedTest
   @ValueSource(ints = {1, 10})
   default void theCostOfAFencedTransactionIsMeasured(int inserts) throws Exception {

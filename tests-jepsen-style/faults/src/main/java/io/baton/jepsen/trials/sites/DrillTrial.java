@@ -17,14 +17,13 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Runs the drills of {@code docs/operations/sites.md} word for word, with a delay between the
- * sites.
+ * Runs the drills of {@code examples/site-drills.md} word for word, with a delay between the sites.
  */
 public final class DrillTrial implements Experiment {
   /** The layouts that the guide describes. */
   public enum Layout {
     THREE_SITES("Three sites"),
-    WITNESS("Two sites and a witness"),
+    TIEBREAKER("Two sites and a tiebreaker"),
     TWO_MACHINES("Two machines and a small third"),
     TWO_SITES("Two sites only");
 
@@ -64,7 +63,7 @@ public final class DrillTrial implements Experiment {
 
   private void runDrills(OperatorShell tools, TrialLog log)
       throws IOException, InterruptedException {
-    String page = Files.readString(tools.home().resolve("../../../docs/operations/sites.md"));
+    String page = Files.readString(tools.home().resolve("examples/site-drills.md"));
     List<String> hosts =
         layouts.stream()
             .flatMap(layout -> Drill.parse(page, layout.heading).hosts().stream())

@@ -13,12 +13,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the trial understands the whole site guide, and that it detects overlaps. */
 final class DrillTest {
+  private static final Path DRILLS = Path.of("../../deploy/src/main/dist/examples/site-drills.md");
+
   @ParameterizedTest
   @EnumSource(DrillTrial.Layout.class)
   void everyLayoutHasADrillWithAnEvacuationAndAFailback(DrillTrial.Layout layout)
       throws IOException {
-    Drill drill =
-        Drill.parse(Files.readString(Path.of("../../docs/operations/sites.md")), layout.heading);
+    Drill drill = Drill.parse(Files.readString(DRILLS), layout.heading);
 
     assertThat(drill.coordinators()).hasSize(3).isSubsetOf(drill.hosts());
     assertThat(drill.steps())
@@ -32,6 +33,16 @@ final class DrillTest {
     String page = "\n## Common setup\n\n## Layout\n```sh\n" + lines + "\n```\n";
 
     assertThatThrownBy(() -> Drill.parse(page, "Layout")).hasMessageContaining(lines);
+  }
+
+  @Test
+  void theRunbookInTheManualIsPartOfItsDrill() throws IOException {
+    String heading = DrillTrial.Layout.TWO_SITES.heading;
+    Drill runbook =
+        Drill.parse(Files.readString(Path.of("../../docs/operations/sites.md")), heading);
+
+    assertThat(Drill.parse(Files.readString(DRILLS), heading).steps())
+        .containsSequence(runbook.steps());
   }
 
   @Test
