@@ -79,6 +79,12 @@ struct control {
   word space_answers;
   word waits;
   word uptime_reads;
+  word trapped;
+
+  /* The trap, which the harness writes. It catches one kind of operation on some files. */
+  word trap_operation; /* an enum operation, or 0 if no trap is set */
+  word trap_errno;     /* 0 means that the operation stalls */
+  char trap_path[64];  /* a part of the files' paths */
 };
 
 static struct control *control;
@@ -511,6 +517,27 @@ static int is_ours(int fd) {
   return name_of(fd, name, sizeof name) && is_below(name);
 }
 
+/* The values must match FileOperation.java. */
+enum operation { WRITE = 1, SYNC, TRUNCATE, RENAME, DELETE };
+
+static int has_trap(enum operation operation) {
+  return control && atomic_load(&control->trap_operation) == operation;
+}
+
+/* Stalls while the trap applies, or returns the errno that the operation should fail with, or 0. */
+static int trap_path(enum operation operation, const char *path) {
+  if (!has_trap(operation) || !is_below(path) || !strstr(path + disk_length, control->trap_path)) return 0;
+  COUNT(trapped);
+  int failure = GET(trap_errno);
+  while (!failure && has_trap(operation)) really_sleep(10000000);
+  return failure;
+}
+
+static int trap_file(enum operation operation, int fd) {
+  char name[PATH_MAX];
+  return has_trap(operation) && name_of(fd, name, sizeof name) ? trap_path(operation, name) : 0;
+}
+
 /* Consumes one of the remaining failures, and returns whether there was one. */
 static int take(word *left) {
   int64_t now = atomic_load(left);
@@ -534,18 +561,23 @@ static int sync_fault(int fd) {
   if (!control || !disk_length || !is_ours(fd)) return 0;
   COUNT(fsyncs);
   delay_fsync();
-  if (!take(&control->fsync_errors)) return 0;
+  if (!take(&control->fsync_errors)) return trap_file(SYNC, fd);
   COUNT(fsyncs_failed);
   return GET(fsync_errno);
 }
 
-/* Returns the errno that a write should fail with, or 0. */
-static int write_fault(int fd) {
-  if (!control || !disk_length || !GET(write_errors) || !is_ours(fd)) return 0;
-  if (!take(&control->write_errors)) return 0;
+/* Returns the errno that a change of a file's content or length should fail with, or 0. */
+static int change_fault(enum operation operation, int fd) {
+  if (!control || !GET(write_errors) || !is_ours(fd) || !take(&control->write_errors)) {
+    return trap_file(operation, fd);
+  }
   COUNT(writes_failed);
   return GET(write_errno);
 }
+
+static int write_fault(int fd) { return change_fault(WRITE, fd); }
+
+static int truncate_fault(int fd) { return change_fault(TRUNCATE, fd); }
 
 /* Returns how many bytes a write may transfer. */
 static size_t cut(int fd, size_t size) {
@@ -582,8 +614,8 @@ FAULTY(ssize_t, pwrite, write_fault, (int fd, const void *bytes, size_t size, of
        cut(fd, size), at)
 FAULTY(ssize_t, pwrite64, write_fault, (int fd, const void *bytes, size_t size, off64_t at), fd,
        bytes, cut(fd, size), at)
-FAULTY(int, ftruncate, write_fault, (int fd, off_t length), fd, length)
-FAULTY(int, ftruncate64, write_fault, (int fd, off64_t length), fd, length)
+FAULTY(int, ftruncate, truncate_fault, (int fd, off_t length), fd, length)
+FAULTY(int, ftruncate64, truncate_fault, (int fd, off64_t length), fd, length)
 FAULTY(int, fallocate, write_fault, (int fd, int mode, off_t at, off_t length), fd, mode, at,
        length)
 FAULTY(int, fallocate64, write_fault, (int fd, int mode, off64_t at, off64_t length), fd, mode, at,
@@ -592,6 +624,18 @@ FAULTY(ssize_t, sendfile, write_fault, (int fd, int from, off_t *at, size_t size
        cut(fd, size))
 FAULTY(ssize_t, sendfile64, write_fault, (int fd, int from, off64_t *at, size_t size), fd, from, at,
        cut(fd, size))
+
+#define TRAPPED(name, operation, parameters, ...)                               \
+  int name parameters {                                                         \
+    REAL(name);                                                                 \
+    FAIL_IF(trap_path(operation, path));                                        \
+    return real_##name(__VA_ARGS__);                                            \
+  }
+
+/* Only absolute paths are matched. */
+TRAPPED(rename, RENAME, (const char *path, const char *to), path, to)
+TRAPPED(unlink, DELETE, (const char *path), path)
+TRAPPED(rmdir, DELETE, (const char *path), path)
 
 /* A shortened writev writes from the first buffer only. */
 ssize_t writev(int fd, const struct iovec *parts, int count) {

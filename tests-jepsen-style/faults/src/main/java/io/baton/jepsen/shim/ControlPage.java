@@ -7,8 +7,10 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 
 /**
  * The memory page that this process shares with {@code shim.c}, where it is {@code struct control}.
@@ -40,6 +42,12 @@ final class ControlPage {
   static final int SPACE_ANSWERS = 176;
   static final int WAITS = 184;
   static final int UPTIME_READS = 192;
+  static final int TRAPPED = 200;
+
+  static final int TRAP_OPERATION = 208;
+  static final int TRAP_ERRNO = 216;
+  private static final int TRAP_PATH = 224;
+  private static final int TRAP_PATH_BYTES = 64;
 
   private static final int MAGIC = 0;
   private static final int BYTES = 4096;
@@ -69,6 +77,15 @@ final class ControlPage {
   /** Writes the magic value {@code BATSHIM1}, after which a process may load the page. */
   void markInitialized() {
     set(MAGIC, 0x314d494853544142L);
+  }
+
+  /** Writes the trap's path, which the next write of {@link #TRAP_OPERATION} publishes. */
+  void setTrapPath(String path) {
+    byte[] bytes = path.getBytes(StandardCharsets.UTF_8);
+    if (bytes.length >= TRAP_PATH_BYTES) {
+      throw new IllegalArgumentException("the path is too long for the control page: " + path);
+    }
+    page.put(TRAP_PATH, Arrays.copyOf(bytes, TRAP_PATH_BYTES));
   }
 
   long get(int offset) {

@@ -175,6 +175,34 @@ public final class ShimControl {
   }
 
   /**
+   * Makes one kind of operation block before it takes effect, until {@link #reset}. Replaces any
+   * earlier trap.
+   *
+   * @param path a part of the paths of the affected files
+   */
+  public void stall(FileOperation operation, String path) {
+    setTrap(operation, path, 0);
+  }
+
+  /** Like {@link #stall}, but the operation fails with EIO and has no effect. */
+  public void fail(FileOperation operation, String path) {
+    setTrap(operation, path, DiskError.EIO.errno());
+  }
+
+  /** Returns whether an operation has run into the latest {@link #stall} or {@link #fail}. */
+  public boolean hasTrapped() {
+    return page.get(ControlPage.TRAPPED) > 0;
+  }
+
+  private synchronized void setTrap(FileOperation operation, String path, int errno) {
+    page.set(ControlPage.TRAP_OPERATION, 0);
+    page.setTrapPath(path);
+    page.set(ControlPage.TRAP_ERRNO, errno);
+    page.set(ControlPage.TRAPPED, 0);
+    page.set(ControlPage.TRAP_OPERATION, operation.code());
+  }
+
+  /**
    * Limits the number of bytes that each call writes, as POSIX allows. A value of 0 removes the
    * limit.
    */
@@ -212,6 +240,7 @@ public final class ShimControl {
     failFsyncs(0);
     failWrites(DiskError.EIO, 0);
     shortWrites(0);
+    page.set(ControlPage.TRAP_OPERATION, 0);
     resetFreeSpace();
   }
 
