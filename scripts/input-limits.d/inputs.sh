@@ -179,7 +179,7 @@ inputs_data() {
   cli group create data >/dev/null
   await 60 "a snapshot" has_snapshot
   stop_all
-  for file in baton.marker baton.restored raft-meta raft-meta.copy CURRENT; do
+  for file in baton.marker baton.restored raft-meta raft-meta.copy raft-meta.conf raft-meta.conf.copy CURRENT; do
     limit "$file" "$MB" "$ANY" "$TOO_LARGE" start_on_extended "$file"
   done
   for file in 'log_*' 'MANIFEST-*'; do
@@ -187,7 +187,7 @@ inputs_data() {
   done
   limit "log_* in baton recover" "$half" "$OK" "$OK" recover_extended 'log_*'
   # These files have no limit, because they are never read into the heap as a whole.
-  for file in committed raft-meta.conf '*.sst'; do
+  for file in committed '*.sst'; do
     size=$((200 * MB)) try "$file" "$ANY" start_on_extended "$file"
   done
 }

@@ -69,6 +69,16 @@ final class LauncherTest {
   }
 
   @Test
+  void aServerMayReplaceFinalFieldsOnEveryJavaThatKnowsTheOption() throws Exception {
+    String option = "--enable-final-field-mutation=ALL-UNNAMED";
+
+    Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
+    assertThat(start(Map.of(), "server")).doesNotContain(option);
+    Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"26\"\n");
+    assertThat(start(Map.of(), "server")).contains(option);
+  }
+
+  @Test
   void printsTheVersionWithoutStartingJava() throws IOException, InterruptedException {
     Files.createFile(home.resolve("lib/baton-cli-1.2.3-SNAPSHOT.jar"));
     Files.delete(directory.resolve("jdk/bin/java"));

@@ -1,7 +1,6 @@
 package io.baton.coordinator.raft;
 
 import io.baton.coordinator.raft.RaftConfig.Elections;
-import io.baton.coordinator.raft.tuning.RatisFields;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.server.DivisionInfo;
@@ -33,6 +32,7 @@ final class AdaptiveTimeouts implements DivisionProperties {
   /** While this flag is set, Ratis uses its shorter timeout for the first election instead. */
   private final AtomicBoolean firstElection;
 
+  private volatile boolean installed;
   private boolean shortageLogged;
 
   private AdaptiveTimeouts(Elections configured, RaftServer.Division division) {
@@ -40,14 +40,20 @@ final class AdaptiveTimeouts implements DivisionProperties {
     this.policy = new ElectionTimeoutPolicy(configured);
     this.info = division.getInfo();
     this.original = division.properties();
-    this.firstElection =
-        RatisFields.get(division, "firstElectionSinceStartup", AtomicBoolean.class);
+    this.firstElection = RatisField.FIRST_ELECTION.get(division, AtomicBoolean.class);
   }
 
   /** Replaces the timeouts of a division that has not been started yet. */
   static AdaptiveTimeouts install(Elections configured, RaftServer.Division division) {
     AdaptiveTimeouts timeouts = new AdaptiveTimeouts(configured, division);
-    RatisFields.set(division, "divisionProperties", timeouts);
+    try {
+      RatisField.TIMEOUTS.set(division, timeouts);
+      timeouts.installed = true;
+    } catch (IllegalAccessException e) {
+      LOGGER.warn(
+          "the election timeout cannot adapt to a shortage of CPU time; {}",
+          RatisField.MUTATION_ADVICE);
+    }
     return timeouts;
   }
 
@@ -69,7 +75,7 @@ final class AdaptiveTimeouts implements DivisionProperties {
 
   /** Returns whether the timeout is extended because this process is short of CPU time. */
   synchronized boolean isStarved() {
-    return !policy.forLoad().equals(configured);
+    return installed && !policy.forLoad().equals(configured);
   }
 
   synchronized boolean isCpuContended() {
@@ -77,6 +83,9 @@ final class AdaptiveTimeouts implements DivisionProperties {
   }
 
   synchronized Elections current() {
+    if (!installed) {
+      return configured;
+    }
     long term = info.getCurrentTerm();
     return policy.current(
         RaftStatusReader.role(info.getCurrentRole()),

@@ -7,89 +7,103 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.CRC32C;
-import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves the Raft commit index in a file for the next start. A coordinator that restarts without a
- * quorum can then apply and serve the entries that it knew were committed, although no leader sends
- * it the commit index.
+ * Saves the term and index of the last committed entry in a file for the next start. A coordinator
+ * that restarts without a quorum can then apply and serve the entries that it knew were committed,
+ * although no leader sends it the commit index.
  *
  * <p>Committed entries stay committed, so a stale value is safe and the file is written without an
- * fsync. A corrupt value could be too high, so the file has a checksum. Thread-safe.
+ * fsync. A corrupt value could be too high, so the file has a checksum. The value counts only if
+ * the log has an entry with that term and index, which proves that all entries up to it are the
+ * committed ones. Files of releases up to 0.3.0 have no term, and are ignored. Thread-safe.
  */
 final class CommitIndexFile implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CommitIndexFile.class);
-  private static final int BYTES = 3 * Long.BYTES + Integer.BYTES;
+  private static final int BYTES = 4 * Long.BYTES + Integer.BYTES;
 
   private final FileChannel file;
   private final UUID group;
+  private final Optional<TermIndex> atStartup;
   private long savedIndex = -1;
 
-  private CommitIndexFile(FileChannel file, UUID group) {
+  private CommitIndexFile(FileChannel file, UUID group, Optional<TermIndex> atStartup) {
+    this.atStartup = atStartup;
     this.file = file;
     this.group = group;
   }
 
   static CommitIndexFile open(RaftConfig config, UUID group) throws IOException {
     return new CommitIndexFile(
-        FileChannel.open(config.directory().resolve("committed"), CREATE, READ, WRITE), group);
+        FileChannel.open(path(config), CREATE, WRITE), group, read(config, group));
   }
 
-  /**
-   * Sets the log's commit index to the saved value, so that those entries are applied immediately.
-   */
-  void restore(RaftServer.Division division) throws IOException {
-    ByteBuffer content = ByteBuffer.allocate(BYTES);
-    boolean complete = file.read(content, 0) == BYTES;
-    OptionalLong committed = complete ? decode(group, content.array()) : OptionalLong.empty();
-    if (committed.isPresent()) {
-      boolean unused =
-          division
-              .getRaftLog()
-              .updateCommitIndex(committed.getAsLong(), division.getInfo().getCurrentTerm(), false);
+  private static Path path(RaftConfig config) {
+    return config.directory().resolve("committed");
+  }
+
+  /** Returns the saved entry, or empty if there is no valid file. */
+  static Optional<TermIndex> read(RaftConfig config, UUID group) throws IOException {
+    try (FileChannel file = FileChannel.open(path(config), READ)) {
+      ByteBuffer content = ByteBuffer.allocate(BYTES);
+      return file.read(content, 0) == BYTES ? decode(group, content.array()) : Optional.empty();
+    } catch (NoSuchFileException firstStart) {
+      return Optional.empty();
     }
   }
 
-  static byte[] encode(UUID group, long committed) {
+  /** Commits the log up to the saved entry, if the log has that entry. */
+  void restore(RaftLog log) {
+    atStartup
+        .filter(log::contains)
+        .ifPresent(entry -> log.updateCommitIndex(entry.getIndex(), entry.getTerm(), false));
+  }
+
+  static byte[] encode(UUID group, TermIndex committed) {
     ByteBuffer content =
         ByteBuffer.allocate(BYTES)
             .putLong(group.getMostSignificantBits())
             .putLong(group.getLeastSignificantBits())
-            .putLong(committed);
+            .putLong(committed.getIndex())
+            .putLong(committed.getTerm());
     CRC32C checksum = new CRC32C();
     checksum.update(content.array(), 0, content.position());
     return content.putInt((int) checksum.getValue()).array();
   }
 
-  /**
-   * Returns the saved commit index, or empty if the bytes are corrupt or belong to another Raft
-   * group.
-   */
-  static OptionalLong decode(UUID group, byte[] content) {
+  /** Returns the saved entry, or empty if the bytes are corrupt or belong to another Raft group. */
+  static Optional<TermIndex> decode(UUID group, byte[] content) {
     if (content.length != BYTES) {
-      return OptionalLong.empty();
+      return Optional.empty();
     }
-    long committed = ByteBuffer.wrap(content).getLong(2 * Long.BYTES);
+    ByteBuffer fields = ByteBuffer.wrap(content);
+    TermIndex committed =
+        TermIndex.valueOf(fields.getLong(3 * Long.BYTES), fields.getLong(2 * Long.BYTES));
     return Arrays.equals(content, encode(group, committed))
-        ? OptionalLong.of(committed)
-        : OptionalLong.empty();
+        ? Optional.of(committed)
+        : Optional.empty();
   }
 
   /** Writes the current commit index if it has advanced. Write errors are logged and ignored. */
-  synchronized void write(RaftServer.Division division) {
-    long committed = division.getRaftLog().getLastCommittedIndex();
-    if (committed <= savedIndex) {
+  synchronized void write(RaftLog log) {
+    long index = log.getLastCommittedIndex();
+    TermIndex committed = index > savedIndex && log.isOpened() ? log.getTermIndex(index) : null;
+    if (committed == null) {
       return;
     }
     try {
       if (file.write(ByteBuffer.wrap(encode(group, committed)), 0) == BYTES) {
-        savedIndex = committed;
+        savedIndex = index;
       }
     } catch (IOException e) {
       LOG.debug("failed to save the commit index", e);

@@ -41,6 +41,7 @@ final class PeerTransport implements RpcType {
   private static final int EVENT_LOOPS = 16;
 
   private static final String CREDENTIALS = "baton.credentials";
+  private static final String GUARD = "baton.guard";
 
   private static final Executor FALLBACK_EXECUTOR =
       Executors.newCachedThreadPool(DaemonThreads.named("raft-call"));
@@ -54,6 +55,11 @@ final class PeerTransport implements RpcType {
   /** Sets the credentials for the server's outgoing connections. */
   static void setClientCredentials(Parameters parameters, Credentials credentials) {
     parameters.put(CREDENTIALS, credentials, Credentials.class);
+  }
+
+  /** Sets the guard through which the server's incoming requests pass. */
+  static void setGuard(Parameters parameters, DurabilityGuard guard) {
+    parameters.put(GUARD, guard, DurabilityGuard.class);
   }
 
   /**
@@ -84,9 +90,8 @@ final class PeerTransport implements RpcType {
 
       @Override
       public GrpcServices newRaftServerRpc(RaftServer server) {
-        Credentials credentials =
-            parameters == null ? null : parameters.get(CREDENTIALS, Credentials.class);
-        RaftServer filtered = DuplicateEntryFilter.wrap(server);
+        Credentials credentials = parameters.get(CREDENTIALS, Credentials.class);
+        RaftServer filtered = parameters.getNonNull(GUARD, DurabilityGuard.class).wrap(server);
         return credentials == null || !credentials.isSecure()
             ? super.newRaftServerRpc(filtered)
             : GrpcServicesImpl.newBuilder()

@@ -1,6 +1,5 @@
 package io.baton.coordinator.raft;
 
-import io.baton.coordinator.raft.tuning.RatisFields;
 import java.io.IOException;
 import java.util.Map;
 import org.apache.ratis.protocol.RaftPeer;
@@ -22,16 +21,25 @@ final class RaftAddressOverrides {
 
   /** Applies the addresses, by coordinator name, to a server that has not been started. */
   @SuppressWarnings("unchecked") // The type of the field, without its type variable.
-  static void install(RaftServer server, Map<String, String> addresses) {
+  static void install(RaftServer server, Map<String, String> addresses) throws IOException {
     if (addresses.isEmpty()) {
       return;
     }
     PeerProxyMap<?> proxies = ((RaftServerRpcWithProxy<?, ?>) server.getServerRpc()).getProxies();
     CheckedFunction<RaftPeer, Object, IOException> original =
-        RatisFields.get(proxies, "createProxy", CheckedFunction.class);
+        RatisField.CONNECTION_FACTORY.get(proxies, CheckedFunction.class);
     CheckedFunction<RaftPeer, Object, IOException> redirecting =
         peer -> original.apply(redirect(peer, addresses));
-    RatisFields.set(proxies, "createProxy", redirecting);
+    try {
+      RatisField.CONNECTION_FACTORY.set(proxies, redirecting);
+    } catch (IllegalAccessException e) {
+      throw new IOException(
+          "cannot override the Raft addresses of "
+              + addresses.keySet()
+              + "; "
+              + RatisField.MUTATION_ADVICE,
+          e);
+    }
   }
 
   private static RaftPeer redirect(RaftPeer peer, Map<String, String> addresses) {

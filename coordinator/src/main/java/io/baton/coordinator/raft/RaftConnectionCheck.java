@@ -1,6 +1,5 @@
 package io.baton.coordinator.raft;
 
-import io.baton.coordinator.raft.tuning.RatisFields;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +30,8 @@ final class RaftConnectionCheck {
   private static final Logger LOG = LoggerFactory.getLogger(RaftConnectionCheck.class);
 
   /** Ratis has one connection for entries and votes, and one for heartbeats. */
-  private static final List<String> CHANNEL_FIELDS = List.of("channel", "hbChannel");
+  private static final List<RatisField> CHANNEL_FIELDS =
+      List.of(RatisField.ENTRY_CHANNEL, RatisField.HEARTBEAT_CHANNEL);
 
   /** The time that a connection may take to open, in maximum election timeouts. */
   private static final int CONNECT_TIMEOUTS = 5;
@@ -65,9 +65,7 @@ final class RaftConnectionCheck {
 
   List<ManagedChannel> channels(RaftPeerId peer) throws IOException {
     Object proxy = proxies.getProxy(peer);
-    return CHANNEL_FIELDS.stream()
-        .map(name -> RatisFields.get(proxy, name, ManagedChannel.class))
-        .toList();
+    return CHANNEL_FIELDS.stream().map(field -> field.get(proxy, ManagedChannel.class)).toList();
   }
 
   private boolean works(ManagedChannel channel) {

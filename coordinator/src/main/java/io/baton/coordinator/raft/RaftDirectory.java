@@ -4,14 +4,18 @@ import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.disk.UnusableDirectoryException;
+import io.baton.coordinator.raft.segment.LogAlignment;
+import io.baton.coordinator.raft.segment.Segment;
 import io.baton.coordinator.raft.segment.SegmentCheck;
 import io.baton.coordinator.service.SnapshotStore.Position;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.UUID;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.server.storage.StorageImplUtils;
 
@@ -21,6 +25,8 @@ import org.apache.ratis.server.storage.StorageImplUtils;
  * log or vote file means data loss, and is never treated as a first start.
  */
 final class RaftDirectory {
+  private static final Position NO_SNAPSHOT = new Position(0, -1);
+
   private RaftDirectory() {}
 
   static void prepare(
@@ -37,6 +43,7 @@ final class RaftDirectory {
       case DECIDED -> {
         DurableFiles.deleteTree(config.raftDirectory());
         format(config, marker.group(), properties);
+        new VoteFile(config, marker).check(0);
         directory.markFormatted();
       }
       case MEMBER -> {
@@ -46,29 +53,25 @@ final class RaftDirectory {
           throw new UnusableDirectoryException(
               "the Raft log directory " + group + " is missing. " + DataDirectory.rejoinAdvice());
         }
-        new VoteFile(config, marker).check();
-        long snapshotIndex = snapshot.map(Position::index).orElse(-1L);
-        requireNoGap(current, snapshotIndex);
-        SegmentCheck.run(current, snapshotIndex);
+        check(config, marker, current, snapshot.orElse(NO_SNAPSHOT));
       }
     }
   }
 
-  /**
-   * Checks that no entries are missing between the snapshot and the log. Ratis would not report
-   * such a gap.
-   */
-  private static void requireNoGap(Path current, long snapshotIndex) throws IOException {
-    OptionalLong first = SegmentCheck.firstIndex(current);
-    if (first.isPresent() && first.getAsLong() > snapshotIndex + 1) {
-      throw new UnusableDirectoryException(
-          "%s: entries are missing between the Raft log (first index: %d) and the newest snapshot (last index: %s). %s"
-              .formatted(
-                  current,
-                  first.getAsLong(),
-                  snapshotIndex < 0 ? "none" : snapshotIndex,
-                  DataDirectory.rejoinAdvice()));
-    }
+  /** Checks the log, and then everything that is stored beside it against the log. */
+  private static void check(
+      RaftConfig config, DirectoryMarker marker, Path current, Position snapshot)
+      throws IOException {
+    long committedIndex =
+        CommitIndexFile.read(config, UUID.fromString(marker.group()))
+            .map(TermIndex::getIndex)
+            .filter(index -> index > snapshot.index())
+            .orElse(-1L);
+    List<Segment> log =
+        LogAlignment.run(current, SegmentCheck.run(current, committedIndex), snapshot);
+    new VoteFile(config, marker).check(log.stream().mapToLong(Segment::term).max().orElse(0));
+    new VotersFile(config, marker)
+        .check(snapshot.equals(NO_SNAPSHOT) || log.stream().anyMatch(Segment::beginsWithVoters));
   }
 
   private static void format(RaftConfig config, String group, RaftProperties properties)

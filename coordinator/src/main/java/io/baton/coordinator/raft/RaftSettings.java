@@ -82,10 +82,8 @@ final class RaftSettings {
     Log.Appender.setWaitTimeMin(p, millis(0));
     // Ratis pitfall 19: retry an unreachable follower every 250 ms instead of every 5 s.
     Log.Appender.setRetryPolicy(p, "1ms,10,250ms,1000000");
-    // Ratis pitfall 18: a dead follower must not prevent log purging. It receives a snapshot when
-    // it returns.
-    Log.setPurgeUptoSnapshotIndex(p, true);
-    Log.setPurgePreservationLogNum(p, config.retention().keptEntries());
+    // SnapshotScheduler decides how far the log is purged (Ratis pitfalls 18 and 38).
+    Log.setPurgePreservationLogNum(p, 0);
     Log.setPurgeGap(p, (int) Math.min(128, config.retention().snapshotEntries()));
   }
 
@@ -96,7 +94,6 @@ final class RaftSettings {
     // Ratis would take snapshots on the apply thread. SnapshotScheduler takes them in the
     // background instead.
     Snapshot.setAutoTriggerEnabled(p, false);
-    Snapshot.setCreationGap(p, 1);
     // Keep shutdown fast. The next start replays the log.
     Snapshot.setTriggerWhenStopEnabled(p, false);
     Snapshot.setTriggerWhenRemoveEnabled(p, false);

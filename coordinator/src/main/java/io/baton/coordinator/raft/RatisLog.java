@@ -1,7 +1,6 @@
 package io.baton.coordinator.raft;
 
 import io.baton.coordinator.disk.DataDirectory;
-import io.baton.coordinator.raft.tuning.StickySignal;
 import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.service.LogListener;
 import io.baton.coordinator.service.LogStatus;
@@ -26,6 +25,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -34,7 +34,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
-import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
@@ -50,7 +49,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RatisLog.class);
-  private static final long SNAPSHOT_TIMEOUT_MILLIS = 60_000;
 
   private final RaftConfig config;
   private final DataDirectory directory;
@@ -150,28 +148,29 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     RaftGroupId group = RaftGroupId.valueOf(UUID.fromString(groupName));
     RaftPeerId self = RaftPeerId.valueOf(VoterId.of(directory.marker()).toString());
     RatisTimers.onSync(self, group, syncListener);
-    SnapshotFetcher fetcher = new SnapshotFetcher(groupName, snapshots, peers);
+    DurabilityGuard guard = new DurabilityGuard(config, directory.marker(), this::division);
+    SnapshotFetcher fetcher =
+        new SnapshotFetcher(groupName, snapshots, peers, guard, this::division);
     RatisStateMachine machine =
         new RatisStateMachine(
             listener,
             snapshots,
             fetcher,
             new SnapshotOfferFilter(this::division)::accepts,
+            guard,
             core,
             faults);
+    Parameters parameters =
+        RaftPortFilter.parameters(
+            self, peers.trust(), maxConnections, this::isFollower, this::onAppendStreamClosed);
+    PeerTransport.setGuard(parameters, guard);
     RaftServer server =
         RaftServer.newBuilder()
             .setServerId(self)
             .setGroup(RaftGroup.valueOf(group, RaftPeers.founders(config, directory.marker())))
             .setOption(StartupOption.RECOVER)
             .setProperties(properties)
-            .setParameters(
-                RaftPortFilter.parameters(
-                    self,
-                    peers.trust(),
-                    maxConnections,
-                    this::isFollower,
-                    this::onAppendStreamClosed))
+            .setParameters(parameters)
             .setStateMachine(machine)
             .build();
     RaftAddressOverrides.install(server, config.raftAddressOverrides());
@@ -182,7 +181,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             division, round -> core.execute(() -> listener.proposalFailed(round)), faults);
     SnapshotScheduler snapshotScheduler =
         new SnapshotScheduler(
-            this,
+            division,
             config,
             machine::appliedBytes,
             snapshots,
@@ -191,8 +190,6 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     RatisMonitor monitor =
         new RatisMonitor(
             this,
-            config,
-            directory.marker(),
             server,
             division,
             timeouts,
@@ -223,8 +220,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     } catch (ExitUtils.ExitException e) {
       throw toBindException(e);
     }
-    commitIndexFile.restore(division);
-    StickySignal.installInUpdater(division);
+    commitIndexFile.restore(division.getRaftLog());
     proposer.start();
     monitor.start();
     removalDetector.start();
@@ -349,23 +345,6 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
                     callIds.incrementAndGet(),
                     next,
                     config.elections().maxMillis())));
-  }
-
-  /**
-   * Lets Ratis purge the log entries that the newest snapshot covers. May be called from any
-   * thread.
-   */
-  CompletableFuture<RaftClientReply> purgeUpToSnapshot() {
-    return callRatis(
-        (server, group) ->
-            server.snapshotManagementAsync(
-                SnapshotManagementRequest.newCreate(
-                    client,
-                    server.getId(),
-                    group,
-                    callIds.incrementAndGet(),
-                    SNAPSHOT_TIMEOUT_MILLIS,
-                    1)));
   }
 
   /**

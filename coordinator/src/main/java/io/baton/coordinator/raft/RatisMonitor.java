@@ -1,6 +1,5 @@
 package io.baton.coordinator.raft;
 
-import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.service.LogListener;
 import java.io.IOException;
@@ -22,7 +21,7 @@ import org.apache.ratis.util.LifeCycle;
  *   <li>It keeps the peer connections ready for an election (Ratis pitfall 8).
  *   <li>It measures the scheduling delay, on which the election timeout depends.
  *   <li>It takes a snapshot when one is due (Ratis pitfall 18).
- *   <li>It copies the vote file when it changes (Ratis pitfall 7), and saves the commit index.
+ *   <li>It checks that the term was stored (Ratis pitfall 39), and saves the commit index.
  *   <li>It makes the leader step down if the core thread is stuck.
  * </ul>
  *
@@ -31,6 +30,7 @@ import org.apache.ratis.util.LifeCycle;
  */
 final class RatisMonitor implements AutoCloseable {
   private static final long TICK_MILLIS = 100;
+  private static final long MAX_TICKS_WITH_UNSTORED_TERM = 30_000 / TICK_MILLIS;
   private static final long LEADERLESS_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long FOLLOWER_CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -41,7 +41,6 @@ final class RatisMonitor implements AutoCloseable {
   private final FaultHandler faults;
   private final CoreThreadWatchdog coreWatchdog;
   private final CommitIndexFile commitIndexFile;
-  private final ChangeDrivenTask voteCopy;
   private final ChangeDrivenTask commitIndexWrite;
   private final ChangeDrivenTask snapshotCheck;
   private final PeerReconnector reconnector;
@@ -56,11 +55,10 @@ final class RatisMonitor implements AutoCloseable {
   private long lastCheckNanos;
   private long checkedConfiguration = Long.MIN_VALUE;
   private long lastTickNanos;
+  private int ticksWithUnstoredTerm;
 
   RatisMonitor(
       RatisLog log,
-      RaftConfig config,
-      DirectoryMarker marker,
       RaftServer server,
       RaftServer.Division division,
       AdaptiveTimeouts timeouts,
@@ -84,10 +82,9 @@ final class RatisMonitor implements AutoCloseable {
             () -> timeouts.current().maxMillis() / TICK_MILLIS,
             () -> onCoreThreadStuck(log));
     this.commitIndexFile = commitIndexFile;
-    this.voteCopy =
-        new ChangeDrivenTask(fileExecutor, haltOnFailure(new VoteFile(config, marker)::copy));
     this.commitIndexWrite =
-        new ChangeDrivenTask(fileExecutor, haltOnFailure(() -> commitIndexFile.write(division)));
+        new ChangeDrivenTask(
+            fileExecutor, haltOnFailure(() -> commitIndexFile.write(division.getRaftLog())));
     this.snapshotCheck =
         new ChangeDrivenTask(snapshotExecutor, haltOnFailure(snapshotScheduler::tick));
   }
@@ -117,7 +114,7 @@ final class RatisMonitor implements AutoCloseable {
     };
   }
 
-  private void checkRatis() {
+  private void checkRatis() throws IOException {
     long now = System.nanoTime();
     timeouts.recordSchedulingDelay(
         TimeUnit.NANOSECONDS.toMillis(now - lastTickNanos) - TICK_MILLIS);
@@ -126,7 +123,7 @@ final class RatisMonitor implements AutoCloseable {
     checkLeader();
     checkConnections(now);
     coreWatchdog.tick();
-    voteCopy.tick(division.getInfo().getCurrentTerm());
+    requireStoredTerm();
     commitIndexWrite.tick(division.getRaftLog().getLastCommittedIndex());
     snapshotCheck.tick(division.getInfo().getLastAppliedIndex());
   }
@@ -147,6 +144,19 @@ final class RatisMonitor implements AutoCloseable {
               + "). If no error is logged above, this coordinator was removed, or its data"
               + " directory has been replaced by a newer one",
           null);
+    }
+  }
+
+  /** Halts a candidate that has failed to store its term, because it would never campaign again. */
+  private void requireStoredTerm() throws IOException {
+    long term = division.getInfo().getCurrentTerm();
+    boolean unstored =
+        division.getInfo().isCandidate()
+            && division.getRaftStorage().getMetadataFile().getMetadata().getTerm() < term;
+    ticksWithUnstoredTerm = unstored ? ticksWithUnstoredTerm + 1 : 0;
+    if (ticksWithUnstoredTerm > MAX_TICKS_WITH_UNSTORED_TERM) {
+      throw faults.fatal(
+          "raft: cannot write term " + term + " to the vote file; check the disk", null);
     }
   }
 
@@ -196,7 +206,7 @@ final class RatisMonitor implements AutoCloseable {
     fileExecutor.shutdown();
     snapshotExecutor.shutdown();
     reconnector.close();
-    commitIndexFile.write(division);
+    commitIndexFile.write(division.getRaftLog());
     commitIndexFile.close();
   }
 }

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
@@ -77,6 +78,7 @@ final class RatisStateMachine extends BaseStateMachine {
   private final SnapshotStore snapshots;
   private final SnapshotSource fetcher;
   private final Predicate<TermIndex> acceptsOffer;
+  private final StorageListener storageListener;
   private final Executor core;
   private final FaultHandler faults;
   private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
@@ -95,17 +97,28 @@ final class RatisStateMachine extends BaseStateMachine {
     CompletableFuture<Position> fetch(RaftPeerProto leader, long minIndex);
   }
 
+  /** Is called where Ratis is about to rely on its files, and may block on the disk. */
+  interface StorageListener {
+    /** Called after this coordinator has won an election, and before it acts as the leader. */
+    default void elected(long term) {}
+
+    /** Called after Ratis has tried to store a configuration entry. */
+    default void votersChanged(LogEntryProto entry) {}
+  }
+
   RatisStateMachine(
       LogListener listener,
       SnapshotStore snapshots,
       SnapshotSource fetcher,
       Predicate<TermIndex> acceptsOffer,
+      StorageListener storageListener,
       Executor core,
       FaultHandler faults) {
     this.listener = listener;
     this.snapshots = snapshots;
     this.fetcher = fetcher;
     this.acceptsOffer = acceptsOffer;
+    this.storageListener = storageListener;
     this.core = core;
     this.faults = faults;
   }
@@ -174,6 +187,16 @@ final class RatisStateMachine extends BaseStateMachine {
     var unused = applyOnCore(term, index, () -> listener.appliedInternalEntry(term, index));
   }
 
+  @Override
+  public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto voters) {
+    storageListener.votersChanged(
+        LogEntryProto.newBuilder()
+            .setTerm(term)
+            .setIndex(index)
+            .setConfigurationEntry(voters)
+            .build());
+  }
+
   private Round decode(LogEntryProto entry) {
     try {
       return LogCodec.decode(entry.getStateMachineLogEntry().getLogData().toByteArray());
@@ -221,10 +244,13 @@ final class RatisStateMachine extends BaseStateMachine {
     core.execute(listener::notLeader);
   }
 
-  /** Called while Ratis holds its lock, so it must not block. */
+  /** Called while Ratis holds its lock, so it must not wait for the core thread. */
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
     long term = division().getInfo().getCurrentTerm();
+    if (leader.equals(member.getPeerId())) {
+      storageListener.elected(term);
+    }
     core.execute(() -> listener.leaderChanged(term, RaftPeers.name(leader)));
   }
 
@@ -248,18 +274,6 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   // ------------------------------------------------------------------ snapshots
-
-  /**
-   * Returns the index of the newest existing snapshot, up to which Ratis may purge the log. This
-   * runs on the updater thread, where slow work would delay every response, so {@link
-   * SnapshotTaker} takes the snapshot beforehand.
-   */
-  @Override
-  public long takeSnapshot() {
-    long applied = getLastAppliedTermIndex().getIndex();
-    // A snapshot that was fetched but not loaded yet is ahead of the applied index.
-    return snapshots.newest().map(Position::index).filter(i -> i <= applied).orElse(-1L);
-  }
 
   /**
    * Fetches a snapshot because the leader's log no longer has the entries that this coordinator
@@ -359,17 +373,22 @@ final class RatisStateMachine extends BaseStateMachine {
 
   /**
    * Reports the position of the newest snapshot to Ratis, which never accesses the snapshot files.
+   * A snapshot that is fetched but not loaded does not count, because Ratis would take the local
+   * entries up to its index as committed.
    */
   private final class CheckpointStorage implements StateMachineStorage {
+    private @Nullable SnapshotInfo latest;
+
     @Override
     public void init(RaftStorage raftStorage) {}
 
     @Override
-    public @Nullable SnapshotInfo getLatestSnapshot() {
-      return snapshots
+    public synchronized @Nullable SnapshotInfo getLatestSnapshot() {
+      snapshots
           .newest()
-          .map(p -> (SnapshotInfo) new SnapshotPosition(termIndex(p)))
-          .orElse(null);
+          .filter(position -> position.index() <= getLastAppliedTermIndex().getIndex())
+          .ifPresent(position -> latest = new SnapshotPosition(termIndex(position)));
+      return latest;
     }
 
     @Override

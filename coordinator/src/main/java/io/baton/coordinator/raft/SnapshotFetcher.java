@@ -7,7 +7,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,13 +25,22 @@ final class SnapshotFetcher implements RatisStateMachine.SnapshotSource, AutoClo
   private final String group;
   private final SnapshotStore snapshots;
   private final PeerClients peers;
+  private final DurabilityGuard guard;
+  private final Supplier<RaftServer.Division> division;
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(DaemonThreads.named("raft-fetch"));
 
-  SnapshotFetcher(String group, SnapshotStore snapshots, PeerClients peers) {
+  SnapshotFetcher(
+      String group,
+      SnapshotStore snapshots,
+      PeerClients peers,
+      DurabilityGuard guard,
+      Supplier<RaftServer.Division> division) {
     this.group = group;
     this.snapshots = snapshots;
     this.peers = peers;
+    this.guard = guard;
+    this.division = division;
   }
 
   @Override
@@ -45,6 +58,7 @@ final class SnapshotFetcher implements RatisStateMachine.SnapshotSource, AutoClo
   }
 
   private Position fetchNow(RaftPeerProto leader, long minIndex) throws IOException {
+    guard.awaitWritesBeforeSnapshot();
     String id = VoterId.parse(leader.getId().toStringUtf8()).name();
     Position position = peers.at(id, leader.getClientAddress()).fetchSnapshot(group, snapshots);
     if (position.index() < minIndex) {
@@ -57,7 +71,22 @@ final class SnapshotFetcher implements RatisStateMachine.SnapshotSource, AutoClo
               + minIndex);
     }
     LOG.info("snapshot={}/{} from={}", position.term(), position.index(), id);
-    return position;
+    // The store loads its newest snapshot, which an earlier attempt may have fetched.
+    Position newest = snapshots.newest().orElseThrow();
+    removeContradictingEntries(newest);
+    return newest;
+  }
+
+  /**
+   * Makes a log that contradicts the snapshot end before it, so that Ratis discards all of that log
+   * (Ratis pitfall 41). Ratis accepts no entries while a snapshot is being fetched.
+   */
+  private void removeContradictingEntries(Position snapshot) {
+    RaftLog log = division.get().getRaftLog();
+    TermIndex entry = log.getTermIndex(snapshot.index());
+    if (entry != null && entry.getTerm() != snapshot.term()) {
+      guard.truncate(snapshot.index());
+    }
   }
 
   @Override

@@ -1,22 +1,23 @@
 package io.baton.coordinator.raft;
 
-import io.baton.coordinator.raft.tuning.RatisFields;
 import io.baton.coordinator.service.SnapshotStore;
 import io.baton.coordinator.service.SnapshotStore.Position;
 import java.util.function.LongSupplier;
-import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Takes a snapshot when one is due, and then lets Ratis purge the log up to it. Runs on a single
- * thread, which blocks on disk I/O.
+ * Takes a snapshot when one is due, and then purges the log up to it. Runs on a single thread,
+ * which blocks on disk I/O.
  */
 final class SnapshotScheduler {
-  private final RatisLog log;
+  private final RaftServer.Division division;
   private final LongSupplier appliedBytes;
   private final SnapshotStore snapshots;
   private final SnapshotTaker taker;
   private final SnapshotPolicy policy;
-  private volatile long purgedIndex = -1;
+  private long purgedIndex = -1;
+  private long keptEntries;
 
   /**
    * Creates a scheduler.
@@ -24,20 +25,21 @@ final class SnapshotScheduler {
    * @param appliedBytes the total size of the log entries that this process has applied
    */
   SnapshotScheduler(
-      RatisLog log,
+      RaftServer.Division division,
       RaftConfig config,
       LongSupplier appliedBytes,
       SnapshotStore snapshots,
       SnapshotTaker taker) {
-    this.log = log;
+    this.division = division;
     this.appliedBytes = appliedBytes;
     this.snapshots = snapshots;
     this.taker = taker;
     this.policy = new SnapshotPolicy(config, System.nanoTime());
+    this.keptEntries = config.retention().keptEntries();
   }
 
   void tick() {
-    long applied = log.division().getInfo().getLastAppliedIndex();
+    long applied = division.getInfo().getLastAppliedIndex();
     long newest = snapshots.newest().map(Position::index).orElse(-1L);
     if (applied <= newest) {
       return;
@@ -50,24 +52,17 @@ final class SnapshotScheduler {
       return;
     }
     if (taker.take().isPresent()) {
-      RatisFields.set(
-          log.division().getRaftLog(),
-          "purgePreservation",
-          policy.keptEntries(applied - newest, bytes));
+      keptEntries = policy.keptEntries(applied - newest, bytes);
       policy.recordSnapshot(bytes, System.nanoTime());
     } else {
       policy.recordFailure(System.nanoTime());
     }
   }
 
-  /**
-   * Requests a log purge. Ratis rejects the request while it is loading a snapshot, in which case
-   * the next tick retries.
-   */
-  private void purgeLog(long upTo) {
-    var unused =
-        log.purgeUpToSnapshot()
-            .thenApply(RaftClientReply::isSuccess)
-            .thenAccept(done -> purgedIndex = done ? Math.max(purgedIndex, upTo) : purgedIndex);
+  /** Purges the entries that the snapshot covers, except for those kept for slow followers. */
+  private void purgeLog(long snapshotIndex) {
+    RaftLog log = division.getRaftLog();
+    var unused = log.purge(Math.min(snapshotIndex, log.getNextIndex() - 1 - keptEntries));
+    purgedIndex = snapshotIndex;
   }
 }

@@ -5,32 +5,30 @@ import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.disk.UnusableDirectoryException;
 import io.baton.files.InputLimit;
-import io.baton.tls.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a backup copy of Ratis's {@code raft-meta} file, which stores the term and vote. A full
- * disk can leave the original empty (Ratis pitfall 7). The copy is stored outside Ratis's
- * directory.
+ * Protects Ratis's {@code raft-meta} file, which stores the term and vote. Ratis does not sync the
+ * file's directory (Ratis pitfall 39). A full disk can also leave the file empty (Ratis pitfall 7),
+ * so a copy is kept outside Ratis's directory.
  *
- * <p>The copy may be slightly older than the lost original, so it is not restored as is. The
- * restored file has a much higher term and a vote for this coordinator. Any vote that the copy
- * missed was cast in a term just above the copy's, so the coordinator cannot vote twice in one
- * term.
+ * <p>The copy is a bound: the coordinator never acts in a term that is {@link #TERMS_SKIPPED} or
+ * more above the copy's. A restored file skips all those terms, so the coordinator cannot vote
+ * twice in one of them. Thread-safe.
  */
 final class VoteFile {
   private static final Logger LOG = LoggerFactory.getLogger(VoteFile.class);
 
-  /** More elections than can take place between two copies. */
   private static final long TERMS_SKIPPED = 1_000;
 
   private static final Pattern TERM = Pattern.compile("(?m)^term=(\\d{1,18})\\R");
@@ -38,7 +36,7 @@ final class VoteFile {
   private final Path original;
   private final Path copy;
   private final String self;
-  private byte[] lastCopied = {};
+  private volatile @Nullable RaftStorageMetadata secured;
 
   VoteFile(RaftConfig config, DirectoryMarker marker) {
     this.original = config.groupDirectory(marker.group()).resolve("current").resolve("raft-meta");
@@ -47,63 +45,65 @@ final class VoteFile {
   }
 
   /**
-   * Copies the original if it has changed. Must be called from a single thread. Does nothing on
-   * Windows, where Ratis could not replace the file while it is being read, and would then stop
-   * holding elections.
+   * Makes the stored term and vote survive a power failure and the loss of the original. Must be
+   * called before the coordinator acts in a term. Blocks only after a change.
+   *
+   * @param stored what Ratis has last written successfully
    */
-  void copy() throws IOException {
-    if (Directories.isOnWindows(original)) {
-      return;
+  void secure(RaftStorageMetadata stored) throws IOException {
+    if (!stored.equals(secured)) {
+      sync(stored.getTerm());
+      secured = stored;
     }
-    if (!Files.exists(original)) {
-      return; // Ratis is replacing the file.
-    }
-    byte[] content = InputLimit.SMALL_FILE.read(original);
-    if (content.length > 0 && !Arrays.equals(content, lastCopied)) {
-      DurableFiles.write(copy, content);
-      lastCopied = content;
+  }
+
+  private synchronized void sync(long term) throws IOException {
+    DurableFiles.sync(original.resolveSibling("."));
+    OptionalLong copied = readTerm(copy);
+    if (copied.isEmpty() || term >= copied.getAsLong() + TERMS_SKIPPED) {
+      write(copy, term);
     }
   }
 
   /**
-   * Checks the original, and restores it if it is empty. Must be called before Ratis starts.
+   * Checks the original, and repairs it if it is empty or behind the log. Must be called before
+   * Ratis starts.
    *
+   * @param logTerm the term of the last log entry
    * @throws UnusableDirectoryException if the original is missing, or if it is empty and there is
    *     no usable copy
    */
-  void check() throws IOException {
+  void check(long logTerm) throws IOException {
     if (!Files.exists(original)) {
-      throw new UnusableDirectoryException(
-          "the Raft vote file " + original + " is missing. " + DataDirectory.rejoinAdvice());
+      throw unusable("is missing");
     }
-    InputLimit.SMALL_FILE.check(original);
     if (Files.size(original) == 0) {
-      restore();
+      long copied =
+          readTerm(copy).orElseThrow(() -> unusable("is empty and has no usable backup copy"));
+      write(original, Math.max(copied, logTerm) + TERMS_SKIPPED);
+      LOG.warn("restored the empty Raft vote file {} with an unused term", original);
     }
-    DurableFiles.sync(original.resolveSibling("."));
+    long term = readTerm(original).orElseThrow(() -> unusable("is corrupt"));
+    if (term < logTerm) {
+      write(original, logTerm);
+      LOG.warn("raised the term in the Raft vote file {} to the log's term {}", original, logTerm);
+    }
+    sync(Math.max(term, logTerm));
   }
 
-  private void restore() throws IOException {
-    if (!Files.exists(copy)) {
-      throw new UnusableDirectoryException(
-          "the Raft vote file "
-              + original
-              + " is empty and has no backup copy. "
-              + DataDirectory.rejoinAdvice());
-    }
-    long term =
-        TERMS_SKIPPED
-            + parseTerm(InputLimit.SMALL_FILE.read(copy))
-                .orElseThrow(
-                    () ->
-                        new UnusableDirectoryException(
-                            "the Raft vote file "
-                                + original
-                                + " is empty and its backup copy is corrupt. "
-                                + DataDirectory.rejoinAdvice()));
-    String restored = "term=" + term + "\nvotedFor=" + self + "\n";
-    DurableFiles.write(original, restored.getBytes(StandardCharsets.UTF_8));
-    LOG.warn("restored the empty Raft vote file {} with term {}", original, term);
+  /** Writes a vote for this coordinator, which keeps it from voting for another in that term. */
+  private void write(Path file, long term) throws IOException {
+    String content = "term=" + term + "\nvotedFor=" + self + "\n";
+    DurableFiles.write(file, content.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static OptionalLong readTerm(Path file) throws IOException {
+    return Files.exists(file) ? parseTerm(InputLimit.SMALL_FILE.read(file)) : OptionalLong.empty();
+  }
+
+  private UnusableDirectoryException unusable(String problem) {
+    return new UnusableDirectoryException(
+        "the Raft vote file " + original + " " + problem + ". " + DataDirectory.rejoinAdvice());
   }
 
   /**

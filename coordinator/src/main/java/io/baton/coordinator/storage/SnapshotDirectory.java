@@ -35,6 +35,8 @@ final class SnapshotDirectory {
     this.links = links;
     DurableFiles.createDirectory(directory);
     deleteDrafts();
+    // The last run may have been killed between a rename and its sync.
+    DurableFiles.sync(directory);
   }
 
   /** Returns the hard link implementation that is used to share SST files. */

@@ -7,24 +7,33 @@ import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.disk.UnusableDirectoryException;
+import io.baton.coordinator.raft.segment.Segment;
 import io.baton.coordinator.raft.segment.SegmentCheck;
+import io.baton.coordinator.service.SnapshotStore.Position;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Corrupts the Raft directory of a real coordinator in various ways, and checks that startup
@@ -39,6 +48,7 @@ class RaftDirectoryTest {
   private Path group;
   private Path current;
   private Path pristine;
+  private Path pristineCopies;
 
   @BeforeAll
   void runOnce(@TempDir Path root) throws Exception {
@@ -54,6 +64,8 @@ class RaftDirectoryTest {
     current = group.resolve("current");
     pristine = Files.createDirectory(root.resolve("pristine"));
     copy(current, pristine);
+    pristineCopies = Files.createDirectory(root.resolve("copies"));
+    copy(config.directory(), pristineCopies);
   }
 
   @BeforeEach
@@ -61,14 +73,16 @@ class RaftDirectoryTest {
     DurableFiles.deleteTree(current);
     Files.createDirectories(current);
     copy(pristine, current);
-    // The coordinator copies the vote file in the background, and may have stopped before it did.
-    new VoteFile(config, marker).copy();
+    copy(pristineCopies, config.directory());
   }
 
   private static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.list(from)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(String.valueOf(file.getFileName())));
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Files.copy(
+            file,
+            to.resolve(String.valueOf(file.getFileName())),
+            StandardCopyOption.REPLACE_EXISTING);
       }
     }
   }
@@ -161,16 +175,18 @@ class RaftDirectoryTest {
   }
 
   @Test
-  void rejectsAnEmptySegment() throws IOException {
+  void rejectsAnEmptySegmentThatHadCommittedEntries() throws IOException {
     Files.write(openSegment(), new byte[0]);
 
     assertRejected(openSegment());
   }
 
-  @Test
-  void deletesAPreallocatedSegmentThatWasNeverWritten() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 4096})
+  void deletesASegmentThatWasNeverWritten(int preallocatedBytes) throws IOException {
+    setCommitted(1);
     Path last = openSegment();
-    Files.write(last, new byte[4096]);
+    Files.write(last, new byte[preallocatedBytes]);
 
     prepare();
 
@@ -222,16 +238,99 @@ class RaftDirectoryTest {
     assertThat(Files.readString(vote())).contains("votedFor=n1");
   }
 
-  @Test
-  void restoresAnUnusedTermEvenIfTheCopyMissedTheLastElection() throws IOException {
-    long term = term(Files.readString(vote()));
-    Files.writeString(vote(), "term=" + (term - 1) + "\nvotedFor=\n");
-    new VoteFile(config, marker).copy();
+  /** Terms jump if another coordinator has restored its vote file. */
+  @ParameterizedTest
+  @ValueSource(longs = {2, 999, 1_000, 1_001, 5_000})
+  void restoresATermAboveAnyInWhichTheCoordinatorHasVoted(long term) throws IOException {
+    new VoteFile(config, marker).secure(RaftStorageMetadata.valueOf(term, null));
     Files.write(vote(), new byte[0]);
 
     prepare();
 
     assertThat(term(Files.readString(vote()))).isGreaterThan(term);
+  }
+
+  @Test
+  void raisesATermThatIsBehindTheLog() throws IOException {
+    Files.writeString(vote(), "term=0\nvotedFor=\n");
+
+    prepare();
+
+    assertThat(term(Files.readString(vote()))).isEqualTo(lastSegment().term());
+  }
+
+  @Test
+  void restoresTheVotersThatAFailedWriteHasErased() throws IOException {
+    Path voters = Files.write(current.resolve("raft-meta.conf"), new byte[0]);
+
+    prepare();
+
+    assertThat(
+            LogEntryProto.parseFrom(Files.readAllBytes(voters))
+                .getConfigurationEntry()
+                .getPeersList())
+        .extracting(peer -> peer.getId().toStringUtf8())
+        .containsExactly("n1");
+  }
+
+  @Test
+  void rejectsADirectoryThatHasLostItsVoters() throws IOException {
+    Path voters = Files.write(current.resolve("raft-meta.conf"), new byte[0]);
+    Files.delete(config.directory().resolve("raft-meta.conf.copy"));
+
+    assertThatThrownBy(() -> prepare(Optional.of(new Position(9, 9_999))))
+        .hasMessageContainingAll(voters.toString(), "To rejoin");
+  }
+
+  @Test
+  void completesAnInterruptedTruncationUnlessItRemovedCommittedEntries() throws IOException {
+    Files.delete(openSegment());
+    Segment last = lastSegment();
+    byte[] bytes = Files.readAllBytes(last.file());
+    Files.write(last.file(), Arrays.copyOf(bytes, lastRecord(bytes)));
+    setCommitted(last.lastIndex());
+    assertRejected(last.file());
+
+    setCommitted(last.lastIndex() - 1);
+    prepare();
+
+    assertThat(current.resolve("log_" + last.firstIndex() + "-" + (last.lastIndex() - 1))).exists();
+  }
+
+  @Test
+  void keepsALogThatContainsTheSnapshotsLastEntry() throws IOException {
+    List<Path> before = segments("log_");
+
+    prepare(Optional.of(new Position(lastSegment().term(), lastSegment().firstIndex())));
+
+    assertThat(segments("log_")).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {5, 9_999})
+  void discardsALogThatContradictsTheSnapshotOrEndsBeforeIt(long index) throws IOException {
+    prepare(Optional.of(new Position(99, index)));
+
+    assertThat(segments("log_")).isEmpty();
+  }
+
+  @Test
+  void keepsTheEntriesThatWereAppendedToASnapshot() throws IOException {
+    Segment last = lastSegment();
+
+    prepare(Optional.of(new Position(0, last.firstIndex() - 1)));
+
+    assertThat(segments("log_")).containsExactly(last.file());
+  }
+
+  @Test
+  void deletesASegmentThatAFailedPurgeHasLeftBehind() throws IOException {
+    List<Segment> all = SegmentCheck.run(current, -1);
+    Files.delete(all.get(1).file());
+
+    prepare(Optional.of(new Position(lastSegment().term(), lastSegment().lastIndex())));
+
+    assertThat(SegmentCheck.run(current, -1)).isNotEmpty().isEqualTo(all.subList(2, all.size()));
   }
 
   @Test
@@ -241,9 +340,24 @@ class RaftDirectoryTest {
     assertRejected(group);
   }
 
+  private Segment lastSegment() throws IOException {
+    List<Segment> all = SegmentCheck.run(current, -1);
+    return all.get(all.size() - 1);
+  }
+
+  private void setCommitted(long index) throws IOException {
+    Files.write(
+        config.directory().resolve("committed"),
+        CommitIndexFile.encode(UUID.fromString(marker.group()), TermIndex.valueOf(1, index)));
+  }
+
   private void prepare() throws IOException {
+    prepare(Optional.empty());
+  }
+
+  private void prepare(Optional<Position> snapshot) throws IOException {
     try (DataDirectory directory = DataDirectory.open(config.directory(), "test", "n1")) {
-      RaftDirectory.prepare(config, directory, RaftSettings.of(config), Optional.empty());
+      RaftDirectory.prepare(config, directory, RaftSettings.of(config), snapshot);
     }
   }
 

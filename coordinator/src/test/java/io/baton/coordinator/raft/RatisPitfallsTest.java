@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.coordinator.security.TrustSettings;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -18,11 +17,11 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,25 +61,43 @@ class RatisPitfallsTest {
     }
   }
 
-  /**
-   * Ratis pitfall 7: a full disk can leave the vote file empty, so Baton keeps a copy to restore it
-   * from.
-   */
   @Test
-  void theVoteFileIsCopiedOutsideTheRatisDirectory() throws Exception {
-    cluster.bootstrap("n1");
-    RaftConfig config = cluster.leader().config;
-    String group = cluster.leader().directory.marker().group();
-    Path vote = config.groupDirectory(group).resolve("current/raft-meta");
+  void thesePrivateFieldsOfRatisAreTheOnlyOnesInUse() {
+    assertThat(RatisField.values())
+        .extracting(field -> field.field().getName())
+        .containsExactly(
+            "divisionProperties",
+            "firstElectionSinceStartup",
+            "createProxy",
+            "channel",
+            "hbChannel");
+  }
 
-    await()
-        .atMost(TestCluster.TIMEOUT)
-        .ignoreExceptions()
-        .untilAsserted(
-            () ->
-                assertThat(Files.readString(config.directory().resolve("raft-meta.copy")))
-                    .contains("votedFor=n1")
-                    .isEqualTo(Files.readString(vote)));
+  /** Ratis pitfall 42: the leader has no entry to name as the predecessor of its first one. */
+  @Test
+  void aFollowerWhoseSnapshotEndsJustBeforeTheLeadersLogCatchesUp() throws Exception {
+    // Only the test takes snapshots and purges. Every entry has a segment of its own.
+    cluster =
+        new TestCluster(
+            root,
+            new RaftConfig.Retention(1_000_000, Duration.ofHours(1), 1L << 40, 1_000_000, 16));
+    cluster.bootstrap("n1", "n2", "n3");
+    cluster.createGroups("before-", 130);
+    cluster.awaitEqualStates();
+    TestNode follower = cluster.follower();
+    long end = follower.takeSnapshot().index();
+    cluster.stop(follower.config.self());
+    cluster.createGroups("after-", 3);
+    cluster.awaitEqualStates();
+    for (TestNode node : cluster.nodes.values()) {
+      node.takeSnapshot();
+      node.log.division().getRaftLog().purge(end).join();
+      assertThat(node.log.division().getRaftLog().getStartIndex()).isEqualTo(end + 1);
+    }
+
+    cluster.start(follower.config.self());
+
+    cluster.awaitEqualStates();
   }
 
   /**
@@ -152,8 +169,9 @@ class RatisPitfallsTest {
         new RatisStateMachine(
             node.replica,
             node.store,
-            new SnapshotFetcher("", node.store, new PeerClients(node.config, TrustSettings.NONE)),
+            (leader, minIndex) -> new CompletableFuture<>(),
             firstInLog -> true,
+            new RatisStateMachine.StorageListener() {},
             Runnable::run,
             (message, cause) -> {
               faults.add(message);

@@ -47,6 +47,7 @@ class RatisStateMachineTest {
               return CompletableFuture.completedFuture(SNAPSHOT);
             },
             firstInLog -> true,
+            new RatisStateMachine.StorageListener() {},
             Runnable::run,
             IllegalStateException::new);
     machine.getLifeCycle().startAndTransition(() -> {});
@@ -74,6 +75,16 @@ class RatisStateMachineTest {
     machine.reinitialize();
     second.get(30, TimeUnit.SECONDS);
     assertThat(fetched).containsExactly(7L, 29L);
+  }
+
+  @Test
+  void reportsAFetchedSnapshotOnlyAfterItIsLoaded() throws IOException {
+    assertThat(machine.getLatestSnapshot()).isNull();
+
+    machine.pause();
+    machine.reinitialize();
+
+    assertThat(machine.getLatestSnapshot().getIndex()).isEqualTo(SNAPSHOT.index());
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.UUID;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a corrupt commit index file or vote file is never parsed as a valid number. */
@@ -12,8 +13,8 @@ final class SmallFilesTest {
   @Test
   void detectsEveryFlippedBitInTheCommitIndexFile() {
     UUID group = new UUID(1, 2);
-    byte[] content = CommitIndexFile.encode(group, 17);
-    assertThat(CommitIndexFile.decode(group, content)).hasValue(17);
+    byte[] content = CommitIndexFile.encode(group, TermIndex.valueOf(3, 17));
+    assertThat(CommitIndexFile.decode(group, content)).hasValue(TermIndex.valueOf(3, 17));
     assertThat(CommitIndexFile.decode(new UUID(1, 3), content)).isEmpty();
 
     for (int bit = 0; bit < content.length * Byte.SIZE; bit++) {

@@ -5,6 +5,7 @@ import io.baton.coordinator.disk.Disks;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.service.FaultHandler;
+import io.baton.coordinator.service.SnapshotStore;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
@@ -148,6 +149,12 @@ final class TestNode {
       Thread.currentThread().interrupt();
       throw new AssertionError(e);
     }
+  }
+
+  SnapshotStore.Position takeSnapshot() {
+    return new SnapshotTaker(store, () -> replica.state.unorderedEntities(), core)
+        .take()
+        .orElseThrow();
   }
 
   boolean isReadyLeader() {

@@ -7,41 +7,45 @@ import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.disk.UnusableDirectoryException;
 import io.baton.files.InputLimit;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Validates the log segments before Ratis reads them, because Ratis cannot distinguish a torn write
- * from corruption (Ratis pitfall 10). Two cases are repaired:
+ * from corruption (Ratis pitfall 10). What a crash can leave is repaired:
  *
  * <ul>
  *   <li>The last record of the open segment is truncated if part of it never reached the disk and
  *       nothing follows it. Such a record was never acknowledged.
- *   <li>The last segment is deleted if it contains only zeros. Ratis preallocated it and never
- *       wrote to it.
+ *   <li>An open segment that is empty or has only zeros was created, but never written.
+ *   <li>A last closed segment that ends early, but after a whole record, is renamed. Ratis had
+ *       truncated it, and was about to rename it.
  * </ul>
  *
- * <p>Any other damage, including an empty file, fails startup, because acknowledged entries may be
- * lost.
+ * <p>The last two cases count as damage if the missing entries are known to be committed. Any
+ * damage fails startup, because acknowledged entries may be lost.
  *
  * <p>A segment consists of a header, {@link SegmentRecords}, and zero padding.
  */
 public final class SegmentCheck {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentCheck.class);
   private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.UTF_8);
-  private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
-  private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)");
+  private static final Pattern CLOSED = Pattern.compile("log_(\\d{1,18})-(\\d{1,18})");
+  private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d{1,18})");
   private static final int SECTOR_BYTES = 512;
 
   private final Path file;
@@ -55,86 +59,107 @@ public final class SegmentCheck {
   }
 
   /**
-   * Checks every segment in Ratis's directory.
+   * Checks every segment in Ratis's directory, and returns them, oldest first.
    *
-   * @param snapshotIndex the last index of the newest snapshot, or -1 if there is none
+   * @param committedIndex an index that the log is known to have reached, or -1
    * @throws UnusableDirectoryException if a segment is corrupt; the message names the file
    */
-  public static void run(Path current, long snapshotIndex) throws IOException {
-    List<Path> files = files(current);
-    long next = nextAfterClosed(files).orElse(snapshotIndex + 1);
-    for (Path file : files) {
-      String name = String.valueOf(file.getFileName());
-      Matcher closed = CLOSED.matcher(name);
-      Matcher open = OPEN.matcher(name);
-      if (closed.matches()) {
-        long entries = Long.parseLong(closed.group(2)) - Long.parseLong(closed.group(1)) + 1;
-        new SegmentCheck(file).closed(entries);
-      } else if (open.matches()) {
-        SegmentCheck segment = new SegmentCheck(file);
-        if (segment.isUnwritten() && Long.parseLong(open.group(1)) == next) {
-          Files.delete(file);
-          DurableFiles.sync(current);
-          LOG.warn("deleted log segment {}, which was preallocated but never written", file);
-        } else {
-          segment.open();
-        }
+  public static List<Segment> run(Path current, long committedIndex) throws IOException {
+    List<Matcher> names = segmentNames(current);
+    List<Segment> segments = new ArrayList<>();
+    for (Matcher name : names) {
+      SegmentCheck check = new SegmentCheck(current.resolve(name.group()));
+      segments.add(
+          name.groupCount() == 1
+              ? check.open(firstIndex(name), committedIndex)
+              : check.closed(firstIndex(name)));
+    }
+    for (int i = 0; i < segments.size(); i++) {
+      Segment segment = segments.get(i);
+      Matcher name = names.get(i);
+      if (name.groupCount() == 2 && Long.parseLong(name.group(2)) != segment.lastIndex()) {
+        boolean isLast = segments.stream().skip(i + 1L).allMatch(Segment::isEmpty);
+        segments.set(
+            i,
+            new SegmentCheck(segment.file())
+                .finishTruncation(
+                    segment,
+                    Long.parseLong(name.group(2)),
+                    isLast && segment.lastIndex() >= committedIndex));
       }
     }
+    return segments;
   }
 
-  /**
-   * Returns the index of the first entry according to the segment file names, or empty if there are
-   * no segments.
-   */
-  public static OptionalLong firstIndex(Path current) throws IOException {
-    return files(current).stream()
-        .map(file -> String.valueOf(file.getFileName()))
-        .flatMap(name -> Stream.of(CLOSED.matcher(name), OPEN.matcher(name)))
-        .filter(Matcher::matches)
-        .mapToLong(segment -> Long.parseLong(segment.group(1)))
-        .min();
-  }
-
-  private static OptionalLong nextAfterClosed(List<Path> files) {
-    return files.stream()
-        .map(file -> CLOSED.matcher(String.valueOf(file.getFileName())))
-        .filter(Matcher::matches)
-        .mapToLong(segment -> Long.parseLong(segment.group(2)) + 1)
-        .max();
-  }
-
-  private static List<Path> files(Path current) throws IOException {
-    try (Stream<Path> listed = Files.list(current)) {
-      return listed.sorted().toList();
+  private static List<Matcher> segmentNames(Path current) throws IOException {
+    try (Stream<Path> files = Files.list(current)) {
+      return files
+          .map(file -> String.valueOf(file.getFileName()))
+          .flatMap(name -> Stream.of(CLOSED.matcher(name), OPEN.matcher(name)))
+          .filter(Matcher::matches)
+          .sorted(Comparator.comparingLong(SegmentCheck::firstIndex))
+          .toList();
     }
   }
 
-  private boolean isUnwritten() {
-    return bytes.length > 0 && records.isAllZeros(0, bytes.length);
+  private static long firstIndex(Matcher name) {
+    return Long.parseLong(name.group(1));
   }
 
-  private void closed(long entries) throws IOException {
+  private Segment closed(long firstIndex) throws IOException {
     Scan scan = scan();
     if (!scan.clean()) {
       throw corruptSegment("the record at byte " + scan.end() + " is corrupt");
     }
-    if (scan.records() != entries) {
-      throw corruptSegment("expected " + entries + " entries but found " + scan.records());
-    }
+    return describe(file, firstIndex, scan.records());
   }
 
-  private void open() throws IOException {
+  private Segment finishTruncation(Segment found, long namedLastIndex, boolean mayEndEarly)
+      throws IOException {
     Scan scan = scan();
-    if (scan.clean()) {
-      return;
+    boolean truncated =
+        !found.isEmpty() && found.lastIndex() < namedLastIndex && scan.end() == bytes.length;
+    if (!truncated || !mayEndEarly) {
+      throw corruptSegment(
+          "expected %d entries but found %d"
+              .formatted(namedLastIndex - found.firstIndex() + 1, scan.records()));
     }
+    Path renamed = file.resolveSibling("log_" + found.firstIndex() + "-" + found.lastIndex());
+    DurableFiles.sync(file);
+    DurableFiles.move(file, renamed);
+    LOG.warn("completed the interrupted truncation of log segment {}", file);
+    return describe(renamed, found.firstIndex(), scan.records());
+  }
+
+  private Segment open(long firstIndex, long committedIndex) throws IOException {
+    if (firstIndex > committedIndex && records.isAllZeros(0, bytes.length)) {
+      return describe(file, firstIndex, 0);
+    }
+    Scan scan = scan();
+    if (!scan.clean()) {
+      removeTornRecord(scan);
+    }
+    // A killed process can leave entries that are not synced, but Ratis takes them to be.
+    DurableFiles.sync(file);
+    return describe(file, firstIndex, scan.records());
+  }
+
+  private Segment describe(Path path, long firstIndex, long entries) throws IOException {
+    LogEntryProto first =
+        entries == 0
+            ? LogEntryProto.getDefaultInstance()
+            : LogEntryProto.parseDelimitedFrom(
+                new ByteArrayInputStream(bytes, HEADER.length, bytes.length - HEADER.length));
+    return new Segment(
+        path, firstIndex, firstIndex + entries - 1, first.getTerm(), first.hasConfigurationEntry());
+  }
+
+  private void removeTornRecord(Scan scan) throws IOException {
     if (!isTorn(scan.end())) {
       throw corruptSegment("the record at byte " + scan.end() + " is corrupt");
     }
     try (FileChannel channel = FileChannel.open(file, READ, WRITE)) {
       channel.truncate(scan.end());
-      channel.force(true);
     }
     LOG.warn(
         "truncated log segment {} at byte {} to remove a torn record, which was never acknowledged",

@@ -24,8 +24,7 @@ public final class EagerCommitAppender extends GrpcLogAppender {
 
   private static final long SILENT_LEARNER_MILLIS = 1_000;
 
-  private final StickySignal wakeup = new StickySignal(0);
-  private final PolledTimeouts timeouts = new PolledTimeouts(System::nanoTime);
+  private final StickySignal wakeup = new StickySignal();
 
   /** Whether the appender will check for a new commit by itself, and so needs no signal for it. */
   private volatile boolean checksCommitSoon;
@@ -36,7 +35,21 @@ public final class EagerCommitAppender extends GrpcLogAppender {
   public EagerCommitAppender(
       RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
     super(server, leader, follower);
-    RatisFields.set(this, "scheduler", timeouts);
+  }
+
+  /**
+   * Offers no snapshot to a follower whose own snapshot ends just before this log begins. Ratis
+   * would repeat that offer forever, and never send an entry (Ratis pitfall 42).
+   */
+  @Override
+  public boolean shouldInstallSnapshot(boolean hasSnapshot) {
+    FollowerInfo follower = getFollower();
+    long next = follower.getNextIndex();
+    boolean connects =
+        follower.hasAttemptedToInstallSnapshot()
+            && next == follower.getSnapshotIndex() + 1
+            && next == getRaftLog().getStartIndex();
+    return !connects && super.shouldInstallSnapshot(hasSnapshot);
   }
 
   @Override
@@ -77,7 +90,6 @@ public final class EagerCommitAppender extends GrpcLogAppender {
   /** Called by the appender's thread before each wait, so at least once per heartbeat. */
   @Override
   public long getWaitTimeMs() {
-    timeouts.runDue();
     long piggybackMillis = remainingPiggybackMillis();
     // The flag is written before the commit index is read, so that no commit goes unnoticed.
     checksCommitSoon = piggybackMillis > 0 && sentCommitIndex < getFollower().getNextIndex() - 1;

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 final class StickySignalTest {
   @Test
   void signalsBeforeAWaitEndOnlyThatWait() throws InterruptedException {
-    StickySignal signal = new StickySignal(0);
+    StickySignal signal = new StickySignal();
     signal.signal();
     signal.signal();
 

@@ -16,6 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.UUID;
 import java.util.zip.CRC32C;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /** Provides fuzz targets for the decoders of Raft log files and snapshot chunks. */
 public final class RaftTargets {
@@ -37,7 +38,7 @@ public final class RaftTargets {
             bytes -> VoteFile.parseTerm(bytes).isPresent()),
         FuzzTarget.of(
             "CommitIndexFile",
-            m -> m.bytes(CommitIndexFile.encode(group, 17)),
+            m -> m.bytes(CommitIndexFile.encode(group, TermIndex.valueOf(3, 17))),
             bytes -> CommitIndexFile.decode(group, bytes).isPresent()),
         FuzzTarget.ofMessage(
                 "received snapshot", SnapshotChunk.getDefaultInstance(), RaftTargets::receive)

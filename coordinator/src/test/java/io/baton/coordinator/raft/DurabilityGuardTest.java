@@ -1,11 +1,15 @@
 package io.baton.coordinator.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -19,6 +23,7 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,28 +31,37 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs one follower and acts as its leader by sending it AppendEntries requests. */
-class DuplicateEntryFilterTest {
+class DurabilityGuardTest {
   private static final RaftPeerId LEADER = RaftPeerId.valueOf("n9");
   private static final long CONFIGURATION_INDEX = 3;
 
   @TempDir Path root;
   private TestCluster cluster;
   private RaftServer.Division division;
+  private TestNode node;
   private RaftServer server;
+  private volatile CompletableFuture<?> disk = CompletableFuture.completedFuture(null);
   private long lastCallId;
 
   @BeforeEach
   void start() throws Exception {
     cluster = new TestCluster(root, TestCluster.tiny());
     cluster.configure("n1");
-    TestNode node = cluster.startWithoutElectionTimeout("n1");
+    startFollower();
+  }
+
+  private void startFollower() throws IOException {
+    node = cluster.startWithoutElectionTimeout("n1");
     await().atMost(TestCluster.TIMEOUT).until(node::isStarted);
     division = node.log.division();
-    server = DuplicateEntryFilter.wrap(division.getRaftServer());
+    DurabilityGuard guard =
+        new DurabilityGuard(node.config, node.directory.marker(), () -> division);
+    server = guard.wrap(division.getRaftServer());
   }
 
   @AfterEach
   void stop() throws Exception {
+    disk.complete(null);
     cluster.close();
   }
 
@@ -87,6 +101,95 @@ class DuplicateEntryFilterTest {
     assertThat(voters()).containsExactly("n1");
   }
 
+  @Test
+  void neitherAcknowledgesNorCommitsEntriesThatWaitBehindATruncation() throws Exception {
+    send(entries(1, 0, 6));
+    stallDisk();
+    var first = server.appendEntriesAsync(request(entries(2, 5, 5)).build());
+    var resent = server.appendEntriesAsync(request(entries(2, 5, 5)).build());
+
+    commit(2, 5);
+
+    assertThat(division.getRaftLog().getLastCommittedIndex()).isEqualTo(4);
+    assertThat(resent).isNotDone();
+    disk.complete(null);
+    assertThat(first.get(30, TimeUnit.SECONDS).getMatchIndex()).isEqualTo(5);
+    assertThat(resent.get(30, TimeUnit.SECONDS).getMatchIndex()).isEqualTo(5);
+  }
+
+  @Test
+  void aHeartbeatThatNamesNoEntryCommitsNothing() throws Exception {
+    send(entries(1, 0, 0));
+
+    server
+        .appendEntriesAsync(request(entries(2, 0, 0)).clearEntries().setLeaderCommit(9).build())
+        .join();
+
+    assertThat(division.getRaftLog().getLastCommittedIndex()).isEqualTo(-1);
+  }
+
+  @Test
+  void haltsInsteadOfAcknowledgingEntriesOfATermThatItFailedToStore() throws Exception {
+    send(entries(1, 0, 4));
+    Files.createDirectory(
+        division
+            .getRaftStorage()
+            .getStorageDir()
+            .getCurrentDir()
+            .toPath()
+            .resolve("raft-meta.tmp"));
+    assertThatThrownBy(() -> commit(2, 4)).hasRootCauseInstanceOf(IOException.class);
+
+    assertThatThrownBy(() -> send(entries(2, 5, 5))).hasStackTraceContaining("raft-meta.tmp");
+    assertThat(node.faults).isNotEmpty();
+  }
+
+  @Test
+  void aRestartCommitsNothingIfTheLogHasAnotherEntryAtTheSavedIndex() throws Exception {
+    send(entries(1, 0, 4));
+    cluster.stop("n1");
+    Files.write(
+        cluster.directory("n1").resolve("committed"),
+        CommitIndexFile.encode(
+            division.getGroup().getGroupId().getUuid(), TermIndex.valueOf(2, 4)));
+
+    startFollower();
+
+    assertThat(division.getRaftLog().getLastCommittedIndex()).isLessThan(1);
+  }
+
+  /** Blocks Ratis's log writer, by running on its thread when a write completes. */
+  private void stallDisk() {
+    disk = new CompletableFuture<>();
+    Thread test = Thread.currentThread();
+    RaftLog log = division.getRaftLog();
+    CompletableFuture<Boolean> stalled;
+    do {
+      CompletableFuture<Boolean> onWriter = stalled = new CompletableFuture<>();
+      var unused =
+          log.appendEntry(entries(1, log.getNextIndex(), log.getNextIndex()).get(0))
+              .thenRun(
+                  () -> {
+                    onWriter.complete(!Thread.currentThread().equals(test));
+                    if (onWriter.join()) {
+                      disk.join();
+                    }
+                  });
+    } while (!stalled.join());
+  }
+
+  /** Sends a heartbeat that commits the given entry. */
+  private void commit(long term, long index) throws Exception {
+    server
+        .appendEntriesAsync(
+            request(entries(term, index, index))
+                .clearEntries()
+                .setPreviousLog(TermIndex.valueOf(term, index).toProto())
+                .setLeaderCommit(index)
+                .build())
+        .get(30, TimeUnit.SECONDS);
+  }
+
   private List<String> voters() {
     return division.getRaftConf().getCurrentPeers().stream()
         .map(peer -> peer.getId().toString())
@@ -121,6 +224,10 @@ class DuplicateEntryFilterTest {
   }
 
   private AppendEntriesReplyProto send(List<LogEntryProto> entries) throws Exception {
+    return server.appendEntriesAsync(request(entries).build()).get(30, TimeUnit.SECONDS);
+  }
+
+  private AppendEntriesRequestProto.Builder request(List<LogEntryProto> entries) {
     AppendEntriesRequestProto.Builder request =
         AppendEntriesRequestProto.newBuilder()
             .setServerRequest(
@@ -131,10 +238,11 @@ class DuplicateEntryFilterTest {
                         ProtoUtils.toRaftGroupIdProtoBuilder(division.getGroup().getGroupId()))
                     .setCallId(++lastCallId))
             .setLeaderTerm(entries.get(entries.size() - 1).getTerm())
+            .setLeaderCommit(-1)
             .addAllEntries(entries);
     if (entries.get(0).getIndex() > 0) {
       request.setPreviousLog(TermIndex.valueOf(1, entries.get(0).getIndex() - 1).toProto());
     }
-    return server.appendEntriesAsync(request.build()).get(30, TimeUnit.SECONDS);
+    return request;
   }
 }
