@@ -185,7 +185,8 @@ public interface Agent extends AutoCloseable {
    * <p>A planned handover, {@link #resign} and {@link #close} wait for the task before they call
    * {@code onPassive}. The lease stays valid and is renewed meanwhile. A long task can poll {@link
    * Lease#isReleaseRequested} to finish early. The thread is interrupted if the stop is forced (by
-   * default at the group's {@code demote-deadline}), or if the lease expires.
+   * default at the group's {@code demote-deadline}), or if the lease expires. {@link
+   * Lease#isActive} becomes false a grace period earlier.
    *
    * @param <E> the checked exception that the task may throw
    * @param group the group's name

@@ -62,6 +62,7 @@ public final class AgentBuilder {
   private EmergencyHook emergencyHook = lease -> {};
   private boolean haltWhenStuck;
   private boolean expectRestart;
+  private @Nullable Boolean activeDuringRelease;
   private boolean shutdownHook;
   private String peerBind = "";
   private String peerAddress = "";
@@ -529,6 +530,19 @@ public final class AgentBuilder {
   }
 
   /**
+   * Sets whether a lease stays valid while a planned handover, a resignation or a shutdown waits
+   * for its tasks. If not, {@link Lease#isActive} and {@link Lease#isHeld} are false as soon as the
+   * release is requested, as in Baton 0.2.0. The successor waits for the tasks either way.
+   *
+   * <p>The default is the system property {@code baton.active-during-release}, or else the
+   * environment variable {@code BATON_ACTIVE_DURING_RELEASE}, or else true.
+   */
+  public AgentBuilder activeDuringRelease(boolean active) {
+    activeDuringRelease = active;
+    return this;
+  }
+
+  /**
    * Sets whether the process is expected to restart soon after the agent is closed, as in a rolling
    * restart. The cluster then reserves the member's slots in a sharded group: no other member gets
    * them until the group's {@code return-grace} has passed. Off by default. Requires feature level
@@ -587,6 +601,10 @@ public final class AgentBuilder {
             local ? Duration.ZERO : margin,
             closeTimeout,
             expectRestart,
+            activeDuringRelease != null
+                ? activeDuringRelease
+                : SettingRules.externalSwitch(
+                    "activeDuringRelease", "baton.active-during-release", true),
             emergencyHook,
             haltWhenStuck,
             shutdownHook,

@@ -37,7 +37,12 @@ public interface Lease {
    */
   void assertHeld();
 
-  /** Returns whether the lease is currently valid. */
+  /**
+   * Returns whether the lease is currently valid. {@linkplain AgentBuilder#activeDuringRelease By
+   * default} it stays valid while a release waits for the tasks of {@code runIfActive}. It becomes
+   * invalid a grace period before such a task is interrupted: up to 1 s if a stop is forced, and
+   * two fifths of the margin if the lease expires or is lost.
+   */
   boolean isActive();
 
   /**

@@ -11,7 +11,7 @@ public interface LeaseTask<E extends Exception> {
   /**
    * Performs the work. A planned handover waits for the task and keeps the lease valid meanwhile;
    * see {@link Lease#isReleaseRequested}. The thread is interrupted if the task delays the handover
-   * for too long, or if the lease expires.
+   * for too long, or if the lease expires. {@link Lease#isActive} becomes false shortly before.
    *
    * @param lease the lease that the task runs under
    * @throws E if the task fails. The exception propagates to the caller of {@code runIfActive}

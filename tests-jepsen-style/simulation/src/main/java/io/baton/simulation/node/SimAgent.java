@@ -196,7 +196,8 @@ public final class SimAgent implements SimMachine {
             0,
             false,
             closeTimeout,
-            cluster.upgrades().announcesReturn(id)),
+            cluster.upgrades().announcesReturn(id),
+            true),
         random,
         new SimEffects());
   }

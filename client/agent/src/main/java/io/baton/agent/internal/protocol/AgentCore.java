@@ -47,7 +47,8 @@ public final class AgentCore {
             new LeaseDurations(config.marginNanos()),
             random,
             config.haltWhenStuck(),
-            config.expectsRestart());
+            config.expectsRestart(),
+            config.activeDuringRelease());
     session = new SessionState(config.agentId(), gate);
     stream = new StreamState(context, session, new LeaderSelector(config.endpoints(), random));
     shutdown = new ShutdownTiming(config.closeNanos());

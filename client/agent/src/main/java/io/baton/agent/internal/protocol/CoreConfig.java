@@ -16,6 +16,7 @@ import java.util.Set;
  *     overruns its lease
  * @param closeNanos the close timeout, or {@link #DEFAULT_CLOSE_TIMEOUT}
  * @param expectsRestart whether the process is expected to restart after the agent is closed
+ * @param activeDuringRelease whether a lease stays valid while its release waits for tasks
  */
 public record CoreConfig(
     String agentId,
@@ -24,7 +25,8 @@ public record CoreConfig(
     long marginNanos,
     boolean haltWhenStuck,
     long closeNanos,
-    boolean expectsRestart) {
+    boolean expectsRestart,
+    boolean activeDuringRelease) {
   /** The minimum margin. Thread scheduling delays reach tens of milliseconds under load. */
   public static final long MIN_MARGIN_NANOS = 50 * NanoTimes.MILLI;
 
@@ -39,7 +41,7 @@ public record CoreConfig(
       long marginNanos,
       boolean haltWhenStuck,
       long closeNanos) {
-    this(agentId, endpoints, members, marginNanos, haltWhenStuck, closeNanos, false);
+    this(agentId, endpoints, members, marginNanos, haltWhenStuck, closeNanos, false, true);
   }
 
   public CoreConfig {

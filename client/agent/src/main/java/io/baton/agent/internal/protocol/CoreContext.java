@@ -8,4 +8,5 @@ record CoreContext(
     LeaseDurations durations,
     RandomGenerator random,
     boolean haltWhenStuck,
-    boolean expectsRestart) {}
+    boolean expectsRestart,
+    boolean activeDuringRelease) {}

@@ -39,7 +39,7 @@ final class GroupMemberState {
     this.context = context;
     this.joinAttempts = new JoinAttempts(config, context);
     this.callbacks = new CallbackQueue(context.effects(), config.batched());
-    this.releases = new ReleaseDriver(context.effects(), callbacks);
+    this.releases = new ReleaseDriver(context, callbacks);
     this.promises = new GivenPromises(context.durations());
     this.reportedState = new ReportedState(config.readiness());
     this.claims = new LockClaims(config.group());
@@ -381,7 +381,7 @@ final class GroupMemberState {
   void close(long now, long interruptAt, boolean alwaysGraceful) {
     closing = true;
     claims.close();
-    releases.close(interruptAt);
+    releases.close(now, interruptAt);
     for (GroupMembership membership : memberships.all()) {
       for (LeaseLifecycle lease : membership.leases()) {
         membership.relinquish(lease, Cause.CLOSING, "", now, alwaysGraceful);

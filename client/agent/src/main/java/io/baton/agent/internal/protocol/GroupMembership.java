@@ -344,10 +344,13 @@ final class GroupMembership {
 
   /**
    * Ends a revoked lease. If the lease was being released, the revocation means that its time is
-   * up, so its work is interrupted.
+   * up, so its work is interrupted after a grace period.
    */
   private void revoke(LeaseLifecycle lease, Cause cause, boolean requested, long now) {
     if (requested || lease.isReleaseRequested()) {
+      if (lease.isStartingOrActive()) {
+        lease.grace().begin(now + GracePeriod.MAX_NANOS, false);
+      }
       lease.requestInterrupt("the lease was revoked before the work had stopped");
     }
     end(lease, cause, "", now);

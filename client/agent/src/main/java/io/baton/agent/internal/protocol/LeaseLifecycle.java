@@ -54,6 +54,7 @@ public final class LeaseLifecycle {
   private final String group;
   private final int slot;
   private final long epoch;
+  private final GracePeriod grace = new GracePeriod();
   private volatile long validUntil = NanoTimes.DISTANT_PAST;
   private volatile long stopBy = NanoTimes.DISTANT_PAST;
   private volatile boolean renewed;
@@ -217,6 +218,10 @@ public final class LeaseLifecycle {
     return withdrawn && renewed;
   }
 
+  GracePeriod grace() {
+    return grace;
+  }
+
   boolean isInterruptDue() {
     return interruptDue;
   }
@@ -332,6 +337,7 @@ public final class LeaseLifecycle {
     lapse = Lapse.isLapseCause(endCause) ? endCause : null;
     detail = endDetail;
     escalation = overrun;
+    grace.limitTo(overrun.halfway());
   }
 
   /** Ends a lease for which {@code onActive} was never called. */
@@ -377,6 +383,7 @@ public final class LeaseLifecycle {
     renewed = false;
     stopBy = NanoTimes.DISTANT_PAST;
     escalation = null;
+    grace.clearInterrupt();
   }
 
   private void transitionTo(Phase to) {

@@ -8,6 +8,7 @@ import java.util.List;
  * flight have returned, and interrupts work that has run out of time. The coordinator enforces the
  * timeout of a release that it requested. The agent enforces the timeout of a release that it
  * started itself: the demote deadline after a resignation, or the close timeout during shutdown.
+ * The {@link GracePeriod} precedes these two timeouts, and follows a revocation.
  */
 final class ReleaseDriver {
   private static final String RESIGN_TIMED_OUT = "the work did not stop within demote-deadline";
@@ -19,11 +20,15 @@ final class ReleaseDriver {
 
   private final CoreEffects effects;
   private final CallbackQueue callbacks;
+  private final boolean activeDuringRelease;
   private boolean closing;
+  private long closeGraceFrom;
+  private long closeGraceNanos;
   private long closeInterruptAt = NanoTimes.NEVER;
 
-  ReleaseDriver(CoreEffects effects, CallbackQueue callbacks) {
-    this.effects = effects;
+  ReleaseDriver(CoreContext context, CallbackQueue callbacks) {
+    this.effects = context.effects();
+    this.activeDuringRelease = context.activeDuringRelease();
     this.callbacks = callbacks;
   }
 
@@ -31,10 +36,12 @@ final class ReleaseDriver {
    * Records that the agent is closing, so that its releases are interrupted at the given time
    * instead of at the demote deadline. Idempotent.
    */
-  void close(long interruptAt) {
+  void close(long now, long interruptAt) {
     if (!closing) {
       closing = true;
       closeInterruptAt = interruptAt;
+      closeGraceNanos = GracePeriod.within(interruptAt - now);
+      closeGraceFrom = interruptAt - closeGraceNanos;
     }
   }
 
@@ -47,7 +54,7 @@ final class ReleaseDriver {
     for (GroupMembership membership : memberships) {
       for (LeaseLifecycle lease : membership.leases()) {
         advance(membership, lease, now);
-        deliverInterrupt(lease);
+        deliverInterrupt(lease, now);
         if (now >= unblockAt(lease)) {
           callbacks.interrupted(BLOCKED_OTHER_CALLBACK);
           effects.interrupt(lease);
@@ -61,12 +68,18 @@ final class ReleaseDriver {
     if (release == null) {
       return;
     }
+    if (lease.isStartingOrActive()) {
+      boolean outOfTime = now >= graceFrom(lease) || lease.isInterruptDue();
+      if (!effects.hasTasksInFlight(lease)) {
+        membership.stopGracefully(lease);
+      } else if (outOfTime || !activeDuringRelease) {
+        lease.grace().begin(now + graceNanos(lease), outOfTime);
+        membership.stopGracefully(lease);
+      }
+    }
     if (now >= resignBy(lease)) {
       lease.requestInterrupt(RESIGN_TIMED_OUT);
       membership.end(lease, Cause.RESIGNED, release.detail(), now);
-    } else if (lease.isStartingOrActive()
-        && (lease.isInterruptDue() || !effects.hasTasksInFlight(lease))) {
-      membership.stopGracefully(lease);
     }
   }
 
@@ -74,16 +87,34 @@ final class ReleaseDriver {
    * Delivers a pending interrupt. An {@code onPassive} that has not begun is not interrupted,
    * because it has to clean up after the interrupted tasks.
    */
-  private void deliverInterrupt(LeaseLifecycle lease) {
+  private void deliverInterrupt(LeaseLifecycle lease, long now) {
     if (lease.isInterruptDue()) {
-      if (callbacks.isRunning(lease)) {
+      boolean deferred = lease.grace().deferInterrupt(effects.hasTasksInFlight(lease));
+      if (deferred ? callbacks.isStarting(lease) : callbacks.isRunning(lease)) {
         callbacks.markStopsForced(SHARED_CALLBACK);
         effects.interrupt(lease);
-      } else {
+      } else if (!deferred) {
         effects.interruptTasks(lease);
       }
       lease.interruptDelivered();
     }
+    if (now >= lease.grace().interruptAt()) {
+      effects.interruptTasks(lease);
+      lease.grace().clearInterrupt();
+    }
+  }
+
+  private long graceNanos(LeaseLifecycle lease) {
+    return closing ? closeGraceNanos : GracePeriod.within(lease.demoteNanos());
+  }
+
+  /** Returns when a lease that the agent itself releases becomes invalid despite its tasks. */
+  private long graceFrom(LeaseLifecycle lease) {
+    LeaseRelease release = lease.release();
+    if (release == null || !release.byHolder() || !lease.isStartingOrActive()) {
+      return NanoTimes.NEVER;
+    }
+    return closing ? closeGraceFrom : resignBy(lease) - graceNanos(lease);
   }
 
   private long resignBy(LeaseLifecycle lease) {
@@ -108,6 +139,8 @@ final class ReleaseDriver {
 
   /** Returns when the next step for the lease is due. */
   long nextWake(LeaseLifecycle lease) {
-    return Math.min(closeInterruptAt, Math.min(resignBy(lease), unblockAt(lease)));
+    long timeout = Math.min(closeInterruptAt, resignBy(lease));
+    long grace = Math.min(graceFrom(lease), lease.grace().interruptAt());
+    return Math.min(unblockAt(lease), Math.min(timeout, grace));
   }
 }

@@ -139,7 +139,8 @@ public final class AgentEngine {
                 settings.margin().toNanos(),
                 settings.haltWhenStuck(),
                 settings.closeNanos(),
-                settings.expectsRestart()),
+                settings.expectsRestart(),
+                settings.activeDuringRelease()),
             new SplittableRandom(),
             effects);
     this.alarm = runtime.watchdog().alarm(this::wake);

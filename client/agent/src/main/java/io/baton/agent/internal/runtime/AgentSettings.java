@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param margin the safety margin, or zero for the default
  * @param closeTimeout the close timeout, or null for the default
  * @param expectsRestart whether the process is expected to restart after the agent is closed
+ * @param activeDuringRelease whether a lease stays valid while its release waits for tasks
  * @param peers the peer port's settings, or null if there is no peer port
  * @param http the host:port of the HTTP role endpoints, or an empty string if they are disabled
  * @param runtime a shared runtime, or null if the agent creates its own
@@ -38,6 +39,7 @@ public record AgentSettings(
     Duration margin,
     @Nullable Duration closeTimeout,
     boolean expectsRestart,
+    boolean activeDuringRelease,
     EmergencyHook emergencyHook,
     boolean haltWhenStuck,
     boolean shutdownHook,
@@ -100,6 +102,7 @@ public record AgentSettings(
         Duration.ZERO,
         closeTimeout,
         false,
+        true,
         lease -> {},
         false,
         false,

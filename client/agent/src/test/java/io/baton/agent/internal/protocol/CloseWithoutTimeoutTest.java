@@ -34,14 +34,14 @@ class CloseWithoutTimeoutTest {
     script.tasks.add(30L);
     close();
 
-    script.advanceRenewing(INTERRUPT_AFTER - 1);
+    script.advanceRenewing(INTERRUPT_AFTER - 1_001);
     assertThat(script.isValid(lease)).isTrue();
     assertThat(script.takeEffects()).allMatch(line -> line.startsWith("send"));
 
     script.advanceRenewing(TEN_MINUTES);
     assertThat(script.takeEffects())
         .filteredOn(line -> !line.equals("send KeepAlive") && !line.equals("send Report"))
-        .containsExactly("interrupt tasks 30", "onPassive 30 CLOSING");
+        .containsExactly("onPassive 30 CLOSING", "interrupt tasks 30");
     assertThat(lease.remainingToStopAt(script.now().nanos())).isPositive();
     assertThat(script.sent(OutboundMessage.Report.class))
         .allMatch(report -> report.lapsed().isEmpty() && report.stopped().isEmpty());
@@ -49,6 +49,22 @@ class CloseWithoutTimeoutTest {
     script.onPassiveReturns(30);
     assertThat(script.lastReport().stopped()).containsExactly(new SlotEpoch(0, 30));
     assertThat(script.takeEffects()).contains("send CloseSession");
+  }
+
+  @Test
+  void theOnPassiveAfterATaskThatEndsInItsGracePeriodIsNotInterrupted() {
+    LeaseLifecycle lease = script.joined().activate(30);
+    script.tasks.add(30L);
+    close();
+    script.advanceRenewing(INTERRUPT_AFTER - 1_000);
+    assertThat(script.isValid(lease)).isFalse();
+
+    script.tasks.clear();
+    script.advanceRenewing(2_000);
+
+    assertThat(script.takeEffects())
+        .contains("onPassive 30 CLOSING")
+        .doesNotContain("interrupt 30");
   }
 
   @Test

@@ -117,13 +117,17 @@ class OwnReleaseTest {
     script.tasks.add(30L);
     script.core.close(script.now());
 
-    script.advanceRenewing(CLOSE_TIMEOUT - 2_001);
+    script.advanceRenewing(CLOSE_TIMEOUT - 3_001);
     assertThat(script.isValid(lease)).isTrue();
     assertThat(script.takeEffects()).allMatch(line -> line.startsWith("send"));
     script.advanceRenewing(1);
     assertThat(script.isValid(lease)).isFalse();
+    script.advanceRenewing(999);
     assertThat(script.takeEffects())
-        .containsSubsequence("interrupt tasks 30", "onPassive 30 CLOSING");
+        .contains("onPassive 30 CLOSING")
+        .doesNotContain("interrupt tasks 30");
+    script.advanceRenewing(1);
+    assertThat(script.takeEffects()).contains("interrupt tasks 30");
 
     script.onPassiveReturns(30);
     assertThat(script.lastReport().forced()).hasSize(1);

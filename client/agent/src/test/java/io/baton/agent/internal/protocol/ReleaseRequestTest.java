@@ -172,15 +172,36 @@ class ReleaseRequestTest {
   }
 
   @Test
-  void forceInterruptsTheTasksAndSparesTheOnPassiveThatFollows() {
+  void forceInterruptsTheTasksAfterAGracePeriodAndSparesTheOnPassiveThatFollows() {
     LeaseLifecycle lease = requestedWhileATaskRuns();
 
     script.receive(script.assignment(forced(30)));
 
     assertThat(script.isValid(lease)).isFalse();
+    script.advance(999);
     assertThat(script.takeEffects())
-        .containsSubsequence("interrupt tasks 30", "onPassive 30 SWITCHOVER")
-        .doesNotContain("interrupt 30");
+        .contains("onPassive 30 SWITCHOVER")
+        .doesNotContain("interrupt tasks 30", "interrupt 30");
+    script.advance(1);
+    assertThat(script.takeEffects()).contains("interrupt tasks 30").doesNotContain("interrupt 30");
+  }
+
+  @Test
+  void theGracePeriodTakesAtMostHalfOfTheTimeToStop() {
+    script.ttlMillis = 1_000;
+    LeaseLifecycle lease = requestedWhileATaskRuns();
+    for (int i = 0; i < 200; i++) {
+      script.advance(100);
+      script.ackLatest();
+    }
+
+    script.receive(script.assignment(forced(30)));
+    assertThat(millisToStop(lease)).isBetween(100L, 1_000L);
+    script.advance(millisToStop(lease) / 2 - 1);
+
+    assertThat(script.takeEffects()).doesNotContain("interrupt tasks 30");
+    script.advance(2);
+    assertThat(script.takeEffects()).contains("interrupt tasks 30");
   }
 
   @Test
@@ -189,6 +210,7 @@ class ReleaseRequestTest {
     script.tasks.add(30L);
 
     script.receive(script.assignment(forced(30)));
+    script.advance(1_000);
 
     assertThat(script.takeEffects()).contains("interrupt tasks 30");
   }

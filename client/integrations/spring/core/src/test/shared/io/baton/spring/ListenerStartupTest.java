@@ -6,19 +6,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.baton.agent.Cause;
 import io.baton.testkit.FakeAgent;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
 import jakarta.jms.Session;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.amqp.core.AcknowledgeMode;
 import org.springframework.amqp.core.Queue;
 import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.jms.annotation.EnableJms;
 import org.springframework.jms.annotation.JmsListener;
@@ -291,5 +297,46 @@ final class ListenerStartupTest {
   void aJmsTopicNeedsADurableSubscription() {
     assertFails(jms(container -> container.setPubSubDomain(true)), "is not durable");
     assertStarts(jms(container -> container.setSubscriptionDurable(true)));
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void anApplicationThatAcceptsLosingMessagesStartsWithAWarning(CapturedOutput output) {
+    String allow = "baton.listeners.allow-message-loss=true";
+    assertFails(rabbit(AcknowledgeMode.NONE), allow);
+
+    assertStarts(rabbit(AcknowledgeMode.NONE).withPropertyValues(allow));
+
+    assertThat(output.getAll())
+        .contains("Listener \"orders\" can lose messages: its acknowledge mode");
+  }
+
+  @Test
+  void aListenerThatRunsOnEveryInstanceSkipsGuardedMethodsWhilePassive() {
+    Diary diary = new Diary();
+    AtomicReference<PauseTest.GuardedJob> job = new AtomicReference<>();
+    MessageListener listener =
+        message -> {
+          job.get().run(() -> diary.add("writes"));
+          diary.add("updates its cache");
+        };
+    DefaultMessageListenerContainer container = new DefaultMessageListenerContainer();
+    container.setConnectionFactory(unusable(ConnectionFactory.class));
+    container.setDestinationName("prices-of-a");
+    container.setAutoStartup(false);
+    container.setMessageListener(listener);
+
+    application
+        .withBean("prices", SmartLifecycle.class, () -> container)
+        .withBean(PauseTest.GuardedJob.class)
+        .withPropertyValues("baton.listeners.on-every-instance=prices")
+        .run(
+            context -> {
+              job.set(context.getBean(PauseTest.GuardedJob.class));
+              ((MessageListener) Objects.requireNonNull(container.getMessageListener()))
+                  .onMessage(unusable(Message.class));
+            });
+
+    assertThat(diary.lines()).containsExactly("updates its cache");
   }
 }

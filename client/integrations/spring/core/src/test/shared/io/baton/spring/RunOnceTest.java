@@ -151,6 +151,18 @@ final class RunOnceTest {
     assertThat(diary.lines()).hasSize(2);
   }
 
+  @Test
+  void codeThatUsesSpringsSchedulingProcessorCanStillListAndCancelPlainTasks() {
+    try (var context = start(Mixed.class, "baton.local=true")) {
+      var processor = context.getBean(ScheduledAnnotationBeanPostProcessor.class);
+      assertThat(processor.getScheduledTasks()).singleElement().asString().endsWith("plain");
+
+      processor.postProcessBeforeDestruction(context.getBean(Mixed.class), "mixed");
+
+      assertThat(processor.getScheduledTasks()).isEmpty();
+    }
+  }
+
   static class Unscheduled {
     @RunOnce
     void run() {}

@@ -19,6 +19,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     set, a tenth of the group's TTL, and at least 250 ms.
  * @param expectRestart Whether the process is restarted soon after it stops. A sharded group then
  *     keeps its slots for it.
+ * @param activeDuringRelease Whether the lease stays valid while a planned handover waits for
+ *     guarded methods. If false, it ends when the handover begins, as in Baton 0.2.0.
  * @param detectDeadPredecessors Whether the state directory may prove that the previous process is
  *     dead. Turn it off if child processes can outlive the application.
  * @param crashWitness Whether to start a small process that reports a crash of this instance, so
@@ -32,6 +34,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param callbackThreads The maximum number of threads that run role callbacks.
  * @param peers How other members reach this one, for the policy hold-if-peers-agree.
  * @param fence Fencing of database transactions.
+ * @param listeners Exceptions to the protection of message listeners.
  * @param groups More groups to join, by name.
  */
 @ConfigurationProperties("baton")
@@ -40,6 +43,7 @@ public record ExtendedProperties(
     @DefaultValue("1") int weight,
     @Nullable Duration margin,
     boolean expectRestart,
+    @DefaultValue("true") boolean activeDuringRelease,
     @DefaultValue("true") boolean detectDeadPredecessors,
     boolean crashWitness,
     boolean checksWhileActive,
@@ -49,6 +53,7 @@ public record ExtendedProperties(
     @DefaultValue("32") int callbackThreads,
     @DefaultValue Peers peers,
     @DefaultValue Fencing fence,
+    @DefaultValue Listeners listeners,
     @DefaultValue Map<String, Group> groups) {
 
   /**
@@ -74,6 +79,17 @@ public record ExtendedProperties(
       boolean enabled,
       @DefaultValue("true") boolean createTable,
       @DefaultValue List<String> dataSources) {}
+
+  /**
+   * Exceptions to the protection of message listeners.
+   *
+   * @param allowMessageLoss Whether a guarded listener that could lose messages gets a warning,
+   *     instead of failing startup.
+   * @param onEveryInstance The ids of unguarded listeners that get their own copy of each message
+   *     on every instance, or "*" for all. A passive instance skips the guarded void methods that
+   *     they call.
+   */
+  public record Listeners(boolean allowMessageLoss, @DefaultValue List<String> onEveryInstance) {}
 
   /** One more group. Its settings mean the same as those directly under {@code baton}. */
   public record Group(

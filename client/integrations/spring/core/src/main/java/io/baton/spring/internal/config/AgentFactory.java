@@ -68,6 +68,7 @@ public final class AgentFactory {
     builder
         .zone(properties.zone())
         .haltWhenStuck(properties.haltWhenStuck())
+        .activeDuringRelease(extended.activeDuringRelease())
         .expectRestart(extended.expectRestart());
     Optional.ofNullable(extended.margin()).ifPresent(builder::margin);
     // The agent computes these defaults itself, so they cannot be declared as constant defaults of

@@ -46,14 +46,17 @@ final class ContainerRun {
   /**
    * Ends this thread's delivery, and clears an interrupt that was meant for it.
    *
-   * @return whether the lease was held until the delivery ended
+   * @param activeDuringRelease false if a handover invalidates the lease as it begins. The lease
+   *     then covers the delivery for as long as the successor has to wait
+   * @return whether the lease covered the delivery until it ended
    */
-  synchronized boolean exit() {
+  synchronized boolean exit(boolean activeDuringRelease) {
     if (Boolean.TRUE.equals(deliveries.remove(Thread.currentThread()))) {
       Thread.interrupted();
       return false;
     }
-    return isLeaseHeld();
+    return isLeaseHeld()
+        || (!activeDuringRelease && lease != null && !lease.remainingToStop().isZero());
   }
 
   void markProcessed() {

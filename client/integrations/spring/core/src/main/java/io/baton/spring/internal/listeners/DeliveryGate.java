@@ -35,13 +35,18 @@ final class DeliveryGate {
   private final ManagedListener listener;
   private final LeaseGuard guard;
   private final Function<String, GroupListeners> groups;
+  private final boolean activeDuringRelease;
   private final AtomicBoolean reportedHazard = new AtomicBoolean();
 
   DeliveryGate(
-      ManagedListener listener, LeaseGuard guard, Function<String, GroupListeners> groups) {
+      ManagedListener listener,
+      LeaseGuard guard,
+      Function<String, GroupListeners> groups,
+      boolean activeDuringRelease) {
     this.listener = listener;
     this.guard = guard;
     this.groups = groups;
+    this.activeDuringRelease = activeDuringRelease;
   }
 
   /**
@@ -89,7 +94,7 @@ final class DeliveryGate {
     try {
       guard.runUnder(lease, any -> invocation.proceed());
     } finally {
-      covered = run.exit();
+      covered = run.exit(activeDuringRelease);
     }
     run.markProcessed();
     return covered;
@@ -125,7 +130,8 @@ final class DeliveryGate {
       LOG.warn(
           "Listener \"{}\" called an @OnlyWhileActive method while this instance was not active."
               + " From now on it runs only while the instance is active in group {}."
-              + " Add @OnlyWhileActive to the listener method.",
+              + " Add @OnlyWhileActive to the listener method, or name the listener in"
+              + " baton.listeners.on-every-instance if each instance gets its own messages.",
           listener.id(),
           groupName);
       listener.assign(group);

@@ -1,7 +1,6 @@
 package io.baton.spring.internal.listeners;
 
 import io.baton.spring.OnlyWhileActive;
-import io.baton.spring.internal.ConfigurationException;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +30,12 @@ final class GuardedListenerMethods implements BeanPostProcessor {
           "org.springframework.pulsar.annotation.PulsarListener");
 
   private final Set<Method> methods = ConcurrentHashMap.newKeySet();
+  private final MessageLossPolicy messageLoss;
   private volatile boolean verified;
+
+  GuardedListenerMethods(MessageLossPolicy messageLoss) {
+    this.messageLoss = messageLoss;
+  }
 
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
@@ -42,7 +46,7 @@ final class GuardedListenerMethods implements BeanPostProcessor {
     ReflectionUtils.MethodFilter filter = GuardedListenerMethods::isGuardedListener;
     for (Method method : MethodIntrospector.selectMethods(type, filter)) {
       if (verified) {
-        throw new ConfigurationException(
+        messageLoss.report(
             "Listener method " + describe(method),
             "its bean \"" + name + "\" is created after the application has started",
             "Make the bean an eager singleton, for example with @Lazy(false).");
@@ -78,7 +82,7 @@ final class GuardedListenerMethods implements BeanPostProcessor {
     boolean followsRole = unsupported.stream().anyMatch(each -> each.group() != null);
     for (Method method : methods) {
       if (!unsupported.isEmpty() && (!followsRole || isSkippable(method))) {
-        throw new ConfigurationException(
+        messageLoss.report(
             "Listener method " + describe(method),
             "Baton cannot guard the deliveries of its kind of container",
             "Use a standard Kafka, RabbitMQ or JMS container. Otherwise name the listener in"

@@ -3,6 +3,7 @@ package io.baton.spring.internal.listeners;
 import io.baton.spring.OnlyWhileActive;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
+import io.baton.spring.internal.ExtendedProperties;
 import io.baton.spring.internal.LeaseGuard;
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
@@ -28,6 +29,7 @@ final class ListenerCatalog {
   private final LeaseGuard guard;
   private final ListableBeanFactory beans;
   private final GuardedListenerMethods guardedMethods;
+  private final ExtendedProperties settings;
   private final Map<String, GroupListeners> byGroup = new LinkedHashMap<>();
   private boolean assigned;
 
@@ -35,7 +37,9 @@ final class ListenerCatalog {
       ConfiguredGroups groups,
       LeaseGuard guard,
       ListableBeanFactory beans,
-      GuardedListenerMethods guardedMethods) {
+      GuardedListenerMethods guardedMethods,
+      ExtendedProperties settings) {
+    this.settings = settings;
     this.groups = groups;
     this.guard = guard;
     this.beans = beans;
@@ -74,15 +78,25 @@ final class ListenerCatalog {
           named.containsKey(listener) || listener.container().lifecycle().isAutoStartup();
       manage(listener, group(Objects.requireNonNull(group)), starts);
     }
+    interceptDeliveries(discovery);
+    guardedMethods.verify(discovery.registered());
+  }
+
+  private void interceptDeliveries(ListenerDiscovery discovery) {
+    Set<ManagedListener> onEveryInstance = new LinkedHashSet<>();
+    for (String name : settings.listeners().onEveryInstance()) {
+      onEveryInstance.addAll(discovery.named(name, "baton.listeners.on-every-instance"));
+    }
     for (ManagedListener listener : discovery.all()) {
       ListenerContainer container = listener.container();
       if (listener.isIntercepted()
           && !container.lifecycle().isRunning()
-          && (listener.group() != null || !container.isBroadcast())) {
-        container.intercept(new DeliveryGate(listener, guard, this::group));
+          && (listener.group() != null
+              || !(onEveryInstance.contains(listener) || container.isBroadcast()))) {
+        container.intercept(
+            new DeliveryGate(listener, guard, this::group, settings.activeDuringRelease()));
       }
     }
-    guardedMethods.verify(discovery.registered());
   }
 
   private Optional<String> annotatedGroup(Method method) {
@@ -116,46 +130,43 @@ final class ListenerCatalog {
       Map<ManagedListener, String> groupOf, ManagedListener listener, String group) {
     String other = groupOf.putIfAbsent(listener, group);
     if (other != null && !other.equals(group)) {
-      throw configurationError(
-          listener,
+      throw new ConfigurationException(
+          describe(listener),
           "it is assigned to two groups, " + other + " and " + group,
           "Use the same group in its @OnlyWhileActive annotations and in the properties.");
     }
   }
 
-  private static void manage(ManagedListener listener, GroupListeners group, boolean starts) {
+  private void manage(ManagedListener listener, GroupListeners group, boolean starts) {
     SmartLifecycle lifecycle = listener.container().lifecycle();
     BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(lifecycle);
     if (properties.isWritableProperty(AUTO_STARTUP)) {
       properties.setPropertyValue(AUTO_STARTUP, false);
     }
     if (lifecycle.isAutoStartup() || lifecycle.isRunning()) {
-      throw configurationError(
-          listener,
+      throw new ConfigurationException(
+          describe(listener),
           "it starts by itself, so it would also run on a passive instance",
           "Make its isAutoStartup() return false, and do not start it during initialization.");
     }
     listener.assign(group);
     Optional<ListenerContainer.Hazard> hazard = listener.hazard();
     if (hazard.isPresent()) {
-      throw configurationError(listener, hazard.get().problem(), hazard.get().fix());
+      new MessageLossPolicy(settings.listeners().allowMessageLoss())
+          .report(describe(listener), hazard.get().problem(), hazard.get().fix());
     }
     if (starts) {
       group.add(listener);
     }
   }
 
-  /**
-   * Creates a configuration error for the listener. The message also names the listener method,
-   * because generated ids are not descriptive.
-   */
-  private static ConfigurationException configurationError(
-      ManagedListener listener, String problem, String fix) {
+  /** Names the listener, and also its method, because generated ids are not descriptive. */
+  private static String describe(ManagedListener listener) {
     String method =
         listener.container().handlerMethods().stream()
             .findFirst()
             .map(it -> " (" + it.getDeclaringClass().getSimpleName() + "." + it.getName() + ")")
             .orElse("");
-    return new ConfigurationException("Listener \"" + listener.id() + "\"" + method, problem, fix);
+    return "Listener \"" + listener.id() + "\"" + method;
   }
 }

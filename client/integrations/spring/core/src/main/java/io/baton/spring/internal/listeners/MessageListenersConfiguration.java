@@ -1,12 +1,15 @@
 package io.baton.spring.internal.listeners;
 
 import io.baton.spring.internal.ConfiguredGroups;
+import io.baton.spring.internal.ExtendedProperties;
 import io.baton.spring.internal.LeaseGuard;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
+import org.springframework.core.env.Environment;
 
 /** Defines the beans that start and stop message listeners when the instance's role changes. */
 @Configuration(proxyBeanMethods = false)
@@ -15,8 +18,11 @@ public final class MessageListenersConfiguration {
 
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static GuardedListenerMethods batonGuardedListenerMethods() {
-    return new GuardedListenerMethods();
+  static GuardedListenerMethods batonGuardedListenerMethods(Environment environment) {
+    // A post-processor is created before the properties' beans can be.
+    boolean allowed =
+        Binder.get(environment).bind(MessageLossPolicy.PROPERTY, Boolean.class).orElse(false);
+    return new GuardedListenerMethods(new MessageLossPolicy(allowed));
   }
 
   @Bean
@@ -24,7 +30,8 @@ public final class MessageListenersConfiguration {
       ConfiguredGroups groups,
       LeaseGuard guard,
       ListableBeanFactory beans,
-      GuardedListenerMethods methods) {
-    return new ListenerCatalog(groups, guard, beans, methods);
+      GuardedListenerMethods methods,
+      ExtendedProperties settings) {
+    return new ListenerCatalog(groups, guard, beans, methods, settings);
   }
 }

@@ -35,7 +35,7 @@ final class DeliveryGateTest {
   private final GroupListeners group = new GroupListeners(guard);
   private final Container container = new Container();
   private final ManagedListener listener = new ManagedListener("orders", container);
-  private final DeliveryGate gate = new DeliveryGate(listener, guard, any -> group);
+  private final DeliveryGate gate = new DeliveryGate(listener, guard, any -> group, true);
 
   private static final class Container implements ListenerContainer {
     private volatile boolean running;
@@ -96,6 +96,16 @@ final class DeliveryGateTest {
   private static void callRefusingMethod() {
     assertThat(MessageDelivery.onGuardedCall(GROUP)).isTrue();
     throw new NotActiveException(GROUP, 0, 0);
+  }
+
+  @Test
+  void aReleaseThatEndsTheLeaseAtOnceStillAcknowledgesTheCurrentMessage() throws Throwable {
+    FakeLease lease = activate();
+    lease.remainingToStop(Duration.ofSeconds(5));
+
+    new DeliveryGate(listener, guard, any -> group, false).deliver(lease::end);
+
+    assertThat(container.running).isFalse();
   }
 
   @Test

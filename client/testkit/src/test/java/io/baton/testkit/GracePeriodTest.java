@@ -1,0 +1,137 @@
+package io.baton.testkit;
+
+import static io.baton.testkit.SlowWork.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.Agent;
+import io.baton.agent.InvalidSettingException;
+import io.baton.agent.Lease;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Tests that a task that loops on {@code isActive()} can save its position, however it is stopped.
+ */
+@Timeout(120)
+final class GracePeriodTest {
+  private static final String GROUP = "reports";
+  private static final String OPTION = "baton.active-during-release";
+  private static final Duration DEMOTE = Duration.ofMinutes(2);
+
+  private final TestCluster cluster = TestCluster.start();
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final CompletableFuture<Lease> lease = new CompletableFuture<>();
+  private final CompletableFuture<String> outcome = new CompletableFuture<>();
+
+  @AfterEach
+  void stop() {
+    System.clearProperty(OPTION);
+    threads.shutdownNow();
+    cluster.close();
+  }
+
+  private Agent startLooping(Duration demoteDeadline) {
+    cluster.createGroup(GROUP, TestGroup.activePassive().deadlines(TIMEOUT, demoteDeadline));
+    Agent agent = cluster.agent(GROUP, "a").start();
+    cluster.awaitActive(GROUP, "a");
+    cluster.agent(GROUP, "b").start();
+    cluster.awaitReady(GROUP, "b");
+    threads.execute(() -> agent.runIfActive(this::loop));
+    assertThat(lease).succeedsWithin(TIMEOUT);
+    return agent;
+  }
+
+  private void loop(Lease held) {
+    lease.complete(held);
+    try {
+      while (held.isActive()) {
+        blockingWrite();
+      }
+      blockingWrite();
+      outcome.complete("saved");
+    } catch (InterruptedException e) {
+      outcome.complete("interrupted");
+    }
+  }
+
+  private static void blockingWrite() throws InterruptedException {
+    Thread.sleep(20);
+  }
+
+  private void assertSavedAndHandedOver() {
+    assertThat(outcome).succeedsWithin(TIMEOUT).isEqualTo("saved");
+    cluster.awaitActive(GROUP, "b");
+  }
+
+  @Test
+  void theLoopEndsAtTheDemoteDeadline() {
+    startLooping(Duration.ofSeconds(1));
+
+    cluster.switchover(GROUP, "b");
+
+    assertSavedAndHandedOver();
+  }
+
+  @Test
+  void theLoopContinuesAfterTheRequestAndEndsIfAnOperatorForcesTheHandover() {
+    startLooping(DEMOTE);
+    cluster.switchover(GROUP, "b");
+    await().atMost(TIMEOUT).until(lease.join()::isReleaseRequested);
+    assertThat(lease.join().isActive()).isTrue();
+
+    cluster.forceHandover(GROUP, "a");
+
+    assertSavedAndHandedOver();
+  }
+
+  @Test
+  void theLoopEndsAfterAResignation() {
+    startLooping(Duration.ofSeconds(2)).resign();
+
+    assertSavedAndHandedOver();
+  }
+
+  @Test
+  void theLoopEndsDuringAShutdown() {
+    var unused = startLooping(DEMOTE).closeAsync(Duration.ofSeconds(2));
+
+    assertSavedAndHandedOver();
+  }
+
+  @Test
+  void theLoopEndsIfTheLeaseExpires() {
+    startLooping(DEMOTE);
+
+    cluster.partition("a");
+    cluster.advanceTime(lease.join().remaining());
+
+    assertThat(outcome).succeedsWithin(TIMEOUT).isEqualTo("saved");
+    cluster.heal("a");
+  }
+
+  @Test
+  void aSystemPropertyEndsTheLoopAtTheRequest() {
+    System.setProperty(OPTION, "false");
+    startLooping(DEMOTE);
+
+    cluster.switchover(GROUP, "b");
+
+    assertSavedAndHandedOver();
+  }
+
+  @Test
+  void aMisspelledValueOfThatPropertyFailsStartup() {
+    System.setProperty(OPTION, "flase");
+
+    assertThatThrownBy(() -> startLooping(DEMOTE))
+        .isInstanceOf(InvalidSettingException.class)
+        .hasMessageContainingAll(OPTION, "flase");
+  }
+}
