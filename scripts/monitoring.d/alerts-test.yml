@@ -75,6 +75,36 @@ tests:
         exp_samples:
           - {labels: '{alertname="BatonFollowerBehind", cluster="a", peer="n2"}', value: 1}
 
+  - name: BatonFollowerStuck fires only for a reachable follower that stays behind
+    interval: 1m
+    input_series:
+      - *scraped
+      - *led
+      - {series: 'baton_raft_peer_lagging{cluster="a", instance="n1", peer="n2"}', values: 1 1 0 1x6}
+      - {series: 'baton_raft_peer_silent_seconds{cluster="a", instance="n1", peer="n2"}', values: 0x9}
+      - {series: 'baton_raft_peer_lagging{cluster="a", instance="n1", peer="dead"}', values: 1x9}
+      - {series: 'baton_raft_peer_silent_seconds{cluster="a", instance="n1", peer="dead"}', values: 60+60x9}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 4m}
+      - expr: *firing
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="BatonFollowerStuck", cluster="a", peer="n2"}', value: 1}
+
+  - name: BatonStateMismatch names the coordinator whose state differs
+    interval: 1m
+    input_series:
+      - *scraped
+      - *led
+      - {series: 'baton_state_mismatch{cluster="a", instance="n1", peer="n1"}', values: 0x9}
+      - {series: 'baton_state_mismatch{cluster="a", instance="n1", peer="n2"}', values: 0 0 1x7}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 1m}
+      - expr: *firing
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="BatonStateMismatch", cluster="a", peer="n2"}', value: 1}
+
   - name: a rolling restart does not fire BatonFrequentElections
     interval: 1m
     input_series:

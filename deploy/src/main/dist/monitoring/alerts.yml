@@ -55,6 +55,22 @@ groups:
           summary: "Coordinator {{ $labels.peer }} is reachable, but lags more than 1,000 log entries behind the leader."
           action: "Check the follower's disk and its network connection to the leader."
 
+      - alert: BatonFollowerStuck
+        expr: max by (cluster, peer) (baton_raft_peer_lagging == 1 and baton_raft_peer_silent_seconds < 10)
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Coordinator {{ $labels.peer }} responds, but does not catch up, so it does not count for the quorum."
+          action: "Do not stop another coordinator. Check the follower's disk and log, and run baton doctor."
+
+      - alert: BatonStateMismatch
+        expr: max by (cluster, peer) (baton_state_mismatch) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The state of coordinator {{ $labels.peer }} differs from that of another coordinator."
+          action: "Run baton status. If the coordinator has stopped, let it rejoin with an empty data directory."
+
       - alert: BatonFrequentElections
         expr: max by (cluster) (increase(baton_raft_elections_total[15m])) > 5
         for: 1m

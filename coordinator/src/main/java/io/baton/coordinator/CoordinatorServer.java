@@ -17,12 +17,15 @@ import io.baton.coordinator.raft.BootstrapPolicy;
 import io.baton.coordinator.raft.ClusterBootstrapper;
 import io.baton.coordinator.raft.LeadershipAvoidance;
 import io.baton.coordinator.raft.PeerClients;
+import io.baton.coordinator.raft.PeerDigests;
 import io.baton.coordinator.raft.PeerPoller;
 import io.baton.coordinator.raft.PeerPortProbe;
 import io.baton.coordinator.raft.PeerService;
 import io.baton.coordinator.raft.RaftConfig;
 import io.baton.coordinator.raft.RatisLog;
 import io.baton.coordinator.raft.RatisVoterChanges;
+import io.baton.coordinator.raft.digest.Quarantine;
+import io.baton.coordinator.raft.digest.StateComparison;
 import io.baton.coordinator.rpc.ApiServer;
 import io.baton.coordinator.rpc.CoordinatorIdentity;
 import io.baton.coordinator.rpc.DoctorEndpoint;
@@ -107,6 +110,7 @@ final class CoordinatorServer {
         resources.add(
             inDirectory(
                 data, () -> DataDirectory.open(data, config.cluster(), config.node().id())));
+    Quarantine quarantine = Quarantine.check(data, config.node().id());
     DiskSpaceGuard disk = resources.add(DiskSpaceGuard.of(data, diskBounds()));
     RocksStore store =
         resources.add(inDirectory(data, () -> new RocksStore(data.resolve("store"), disk, faults)));
@@ -228,9 +232,18 @@ final class CoordinatorServer {
 
     disk.startMonitoring(faults);
     bootstrapLevel = new ClusterBootstrapper(raft, directory, peerService, peers).await();
+    StateComparison comparison =
+        resources.add(
+            new StateComparison(
+                StateComparison.INTERVAL,
+                new PeerDigests(log, peers),
+                metrics.listener(node),
+                queries::entities,
+                core,
+                faults));
     inDirectory(
         data,
-        () -> log.start(metrics.listener(node), queries::entities, core::completedClientTasks));
+        () -> log.start(comparison.listener(), queries::entities, core::completedClientTasks));
     core.scheduleTicks(node::tick, node::nextDeadlineNanos);
     peerService.setRegistry(queries::registryEntry);
     peerService.setPeerDownCheck(log::checkPeerDown);
@@ -241,6 +254,14 @@ final class CoordinatorServer {
         };
     api.startServing();
     readiness.start(api::ready);
+    Runnable stopServing =
+        () -> {
+          api.close();
+          ops.close();
+          beforeClose.run();
+        };
+    peerService.setStateComparison(comparison);
+    comparison.start(digest -> quarantine.enter(digest, stopServing, faults));
     resources.add(new PeerPoller(log, peers, voterChanges, queries::onPeerRevision));
     resources.add(new LeadershipAvoidance(raft, log, peers));
     config

@@ -12,6 +12,7 @@ import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.FileErrors;
 import io.baton.coordinator.disk.UnusableDirectoryException;
 import io.baton.coordinator.raft.PeerClients;
+import io.baton.coordinator.raft.digest.Quarantine;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.model.CoordinatorInfo;
@@ -279,6 +280,10 @@ public final class RecoveryTool implements ToolProvider {
       DataDirectoryReader reader =
           new DataDirectoryReader(
               RaftWiring.of(config), damage -> output.accept("Damaged:   " + damage));
+      if (Quarantine.appliesTo(data)) {
+        output.accept(
+            "Damaged:   this state differed from the majority's; prefer another coordinator's disk or backup");
+      }
       byte[] bytes = reader.salvage();
       output.accept("Term:      " + reader.term());
       return bytes;

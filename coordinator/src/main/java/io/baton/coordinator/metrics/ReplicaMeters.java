@@ -1,6 +1,7 @@
 package io.baton.coordinator.metrics;
 
 import io.baton.coordinator.service.LogStatus;
+import io.baton.coordinator.service.StateVerdict;
 import io.baton.coordinator.service.StoreStats;
 import io.baton.metrics.MeterGroup;
 import java.util.Optional;
@@ -14,14 +15,16 @@ import java.util.stream.Collectors;
 final class ReplicaMeters {
   private final KeyedMeters<LogStatus> log;
   private final KeyedMeters<Follower> followers;
+  private final KeyedMeters<StateVerdict> verdicts;
   private final KeyedMeters<CoordinatorStats> node;
   private boolean coreResponsive;
 
-  private record Follower(long lagEntries, long silentMillis) {}
+  private record Follower(long lagEntries, long silentMillis, boolean lagging) {}
 
   ReplicaMeters(MeterGroup meters) {
     this.log = KeyedMeters.single(meters, ReplicaMeters::registerLog);
     this.followers = KeyedMeters.byLabel("peer", meters, ReplicaMeters::registerFollower);
+    this.verdicts = KeyedMeters.byLabel("peer", meters, ReplicaMeters::registerVerdict);
     this.node = KeyedMeters.single(meters, ReplicaMeters::registerNode);
     meters.flag(
         "baton_core_responsive",
@@ -37,6 +40,7 @@ final class ReplicaMeters {
     coreResponsive = stats.isPresent();
     log.update(Optional.of(status));
     node.update(stats);
+    verdicts.update(status.stateVerdicts());
     followers.update(
         status.peers().stream()
             .filter(peer -> peer.silentMillis() >= 0)
@@ -45,7 +49,9 @@ final class ReplicaMeters {
 
   private static Follower follower(LogStatus leader, LogStatus.PeerStatus peer) {
     return new Follower(
-        Math.max(0, leader.committedIndex() - peer.matchIndex()), peer.silentMillis());
+        Math.max(0, leader.committedIndex() - peer.matchIndex()),
+        peer.silentMillis(),
+        peer.lagging());
   }
 
   private static void registerLog(MeterGroup meters, Supplier<LogStatus> log) {
@@ -77,6 +83,21 @@ final class ReplicaMeters {
         "baton_raft_peer_silent_seconds",
         "Time since the follower last responded to the leader.",
         () -> follower.get().silentMillis() / 1000.0);
+    meters.flag(
+        "baton_raft_peer_lagging",
+        "Whether the follower lacks log entries that were committed at least 10 seconds ago.",
+        () -> follower.get().lagging());
+  }
+
+  private static void registerVerdict(MeterGroup meters, Supplier<StateVerdict> verdict) {
+    meters.flag(
+        "baton_state_mismatch",
+        "Whether the voter's state differs from another voter's, and no majority confirms it.",
+        () -> verdict.get().isMismatch());
+    meters.gauge(
+        "baton_state_compared_index",
+        "Log index at which the voter's state was last compared with another voter's.",
+        () -> verdict.get().index());
   }
 
   private static void registerNode(MeterGroup meters, Supplier<CoordinatorStats> node) {

@@ -5,10 +5,10 @@ import java.util.concurrent.ThreadFactory;
 /**
  * Creates named daemon threads, so that they cannot keep a failed process alive (Ratis pitfall 6).
  */
-final class DaemonThreads {
+public final class DaemonThreads {
   private DaemonThreads() {}
 
-  static ThreadFactory named(String name) {
+  public static ThreadFactory named(String name) {
     return task -> {
       Thread thread = new Thread(task, name);
       thread.setDaemon(true);

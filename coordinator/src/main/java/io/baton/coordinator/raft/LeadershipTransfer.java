@@ -77,7 +77,10 @@ record LeadershipTransfer(RaftConfig config, RatisLog log, PeerClients peers) {
     if (peers.avoidsLeadership(peer.id())) {
       return Optional.of("has node.avoid-leadership set");
     }
-    return committed - peer.matchIndex() > MAX_LAG_ENTRIES
+    if (log.status().hasDiverged(peer.id())) {
+      return Optional.of("has a state that differs from the majority's");
+    }
+    return peer.lagging() || committed - peer.matchIndex() > MAX_LAG_ENTRIES
         ? Optional.of("is still catching up")
         : Optional.empty();
   }

@@ -7,6 +7,7 @@ import io.baton.internal.v1.AdmitReply;
 import io.baton.internal.v1.AdmitRequest;
 import io.baton.internal.v1.DescribeRequest;
 import io.baton.internal.v1.Description;
+import io.baton.internal.v1.DigestReport;
 import io.baton.internal.v1.FetchSnapshotRequest;
 import io.baton.internal.v1.PeerGrpc;
 import io.baton.internal.v1.PeerGrpc.PeerBlockingStub;
@@ -18,6 +19,7 @@ import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.BlockingClientCall;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.zip.CRC32C;
@@ -73,6 +75,15 @@ final class PeerClient {
           .testify(TestifyRequest.newBuilder().setAbout(coordinatorId).build());
     } catch (StatusRuntimeException e) {
       throw toIoException(e.getStatus(), e);
+    }
+  }
+
+  /** Returns the peer's digests, or empty if it is unreachable or older than version 0.4.0. */
+  Optional<DigestReport> exchangeDigests(DigestReport own) {
+    try {
+      return Optional.of(stubWithTimeout().exchangeDigests(own));
+    } catch (StatusRuntimeException unavailable) {
+      return Optional.empty();
     }
   }
 

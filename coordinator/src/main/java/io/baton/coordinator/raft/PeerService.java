@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DirectoryMarker;
+import io.baton.coordinator.raft.digest.StateComparison;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.service.SnapshotStore;
 import io.baton.coordinator.state.model.CoordinatorInfo;
@@ -11,6 +12,7 @@ import io.baton.internal.v1.AdmitReply;
 import io.baton.internal.v1.AdmitRequest;
 import io.baton.internal.v1.DescribeRequest;
 import io.baton.internal.v1.Description;
+import io.baton.internal.v1.DigestReport;
 import io.baton.internal.v1.FetchSnapshotRequest;
 import io.baton.internal.v1.PeerGrpc;
 import io.baton.internal.v1.SnapshotChunk;
@@ -32,6 +34,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
 
 /**
@@ -65,6 +68,8 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   private volatile CoordinatorRegistry registry = CoordinatorRegistry.NONE;
   private volatile Function<String, Testimony> peerDownCheck =
       peerId -> Testimony.getDefaultInstance();
+  private volatile UnaryOperator<DigestReport> digests =
+      caller -> DigestReport.getDefaultInstance();
 
   /**
    * Creates the service. It has no access to the applied state until {@link #setRegistry} is
@@ -88,6 +93,17 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
    */
   public void setPeerDownCheck(Function<String, Testimony> check) {
     peerDownCheck = check;
+  }
+
+  /** Sets the comparison that responds to {@link #exchangeDigests}. The log must be started. */
+  public void setStateComparison(StateComparison comparison) {
+    digests = caller -> PeerDigests.encode(comparison.respond(PeerDigests.decode(caller)));
+  }
+
+  @Override
+  public void exchangeDigests(DigestReport request, StreamObserver<DigestReport> observer) {
+    observer.onNext(digests.apply(request));
+    observer.onCompleted();
   }
 
   /**

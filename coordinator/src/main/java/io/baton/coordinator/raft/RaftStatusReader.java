@@ -1,6 +1,7 @@
 package io.baton.coordinator.raft;
 
 import io.baton.coordinator.service.LogStatus;
+import io.baton.coordinator.service.StateVerdict;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,15 +23,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the Raft status from a Ratis division. Does not block, and may be called from any thread.
+ * To recognize lagging followers, a leader must read its status regularly, which {@link PeerPoller}
+ * does.
  */
 final class RaftStatusReader {
   /** The status before Ratis has started, for example while waiting for peers to bootstrap. */
   static final LogStatus NOT_STARTED =
       new LogStatus(LogStatus.RaftRole.UNKNOWN, 0, "", -1, -1, -1, List.of());
 
-  private RaftStatusReader() {}
+  private final CommitHistory commits = new CommitHistory();
+  private volatile Map<String, StateVerdict> stateVerdicts = Map.of();
 
-  static LogStatus read(RaftServer.Division division) {
+  void setStateVerdicts(Map<String, StateVerdict> verdicts) {
+    stateVerdicts = Map.copyOf(verdicts);
+  }
+
+  LogStatus read(RaftServer.Division division) {
     DivisionInfo info = division.getInfo();
     RaftLog log = division.getRaftLog();
     RaftPeerId leader = info.getLeaderId();
@@ -42,7 +50,8 @@ final class RaftStatusReader {
         Math.max(log.getLastCommittedIndex(), committedByLeader(division).orElse(-1)),
         log.getFlushIndex(),
         peers(division),
-        outgoingSilentMillis(division));
+        outgoingSilentMillis(division),
+        stateVerdicts);
   }
 
   /**
@@ -73,7 +82,16 @@ final class RaftStatusReader {
     };
   }
 
-  private static List<LogStatus.PeerStatus> peers(RaftServer.Division division) {
+  private long overdueIndex(RaftServer.Division division) {
+    DivisionInfo info = division.getInfo();
+    return info.isLeader()
+        ? commits.observe(
+            info.getCurrentTerm(), division.getRaftLog().getLastCommittedIndex(), System.nanoTime())
+        : -1;
+  }
+
+  private List<LogStatus.PeerStatus> peers(RaftServer.Division division) {
+    long overdueIndex = overdueIndex(division);
     Map<String, Follower> followers = followers(division.getInfo());
     List<LogStatus.PeerStatus> peers = new ArrayList<>();
     // During a rejoin, the previous voters have another directory under the same name.
@@ -87,7 +105,12 @@ final class RaftStatusReader {
         Follower follower = followers.getOrDefault(peer.getId().toString(), Follower.UNKNOWN);
         peers.add(
             new LogStatus.PeerStatus(
-                id, peer.getAddress(), true, follower.matchIndex(), follower.silentMillis()));
+                id,
+                peer.getAddress(),
+                true,
+                follower.matchIndex(),
+                follower.silentMillis(),
+                follower.lacks(overdueIndex)));
       }
     }
     return peers;
@@ -111,6 +134,10 @@ final class RaftStatusReader {
 
   private record Follower(long matchIndex, long silentMillis) {
     static final Follower UNKNOWN = new Follower(-1, -1);
+
+    boolean lacks(long index) {
+      return silentMillis >= 0 && matchIndex < index;
+    }
   }
 
   /**

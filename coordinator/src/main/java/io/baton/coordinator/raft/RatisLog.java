@@ -6,12 +6,14 @@ import io.baton.coordinator.service.LogListener;
 import io.baton.coordinator.service.LogStatus;
 import io.baton.coordinator.service.ReplicatedLog;
 import io.baton.coordinator.service.SnapshotStore;
+import io.baton.coordinator.service.StateVerdict;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.internal.v1.Testimony;
 import java.io.IOException;
 import java.net.BindException;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -59,6 +61,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private final int maxConnections;
   private final ClientId client = ClientId.randomId();
   private final AtomicLong callIds = new AtomicLong();
+  private final RaftStatusReader statusReader = new RaftStatusReader();
 
   /**
    * Runs leadership transfers, which may block on Ratis's lock and thus on the disk. One queued
@@ -273,9 +276,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   @Override
   public LogStatus status() {
     Running started = running;
-    return started == null
-        ? RaftStatusReader.NOT_STARTED
-        : RaftStatusReader.read(started.division());
+    return started == null ? RaftStatusReader.NOT_STARTED : statusReader.read(started.division());
   }
 
   @Override
@@ -318,6 +319,11 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
               LOG.info("transferring leadership to {}: {}", RaftPeers.name(next.getId()), reason);
               transferInBackground(next.getId());
             });
+  }
+
+  /** Sets the results of the state comparison that {@link #status} reports. */
+  void setStateVerdicts(Map<String, StateVerdict> verdicts) {
+    statusReader.setStateVerdicts(verdicts);
   }
 
   /** Returns the other voters, with the best successor of this leader first. */

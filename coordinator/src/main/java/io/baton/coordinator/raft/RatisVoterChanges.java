@@ -3,6 +3,7 @@ package io.baton.coordinator.raft;
 import static io.baton.coordinator.raft.MembershipSteps.rejection;
 
 import io.baton.coordinator.disk.DataDirectory;
+import io.baton.coordinator.service.LogStatus;
 import io.baton.coordinator.service.VoterChanges;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
@@ -160,12 +161,34 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
           "a cluster of two coordinators cannot tolerate any failure; add the new coordinator"
               + " first, or allow the cluster to shrink");
     }
+    requireMajorityWithout(id, voters - 1);
     if (id.equals(config.self())) {
       log.transferLeadership("this coordinator is being removed");
       throw rejection(
           Code.CONFLICT,
           "id",
           id + " was the leader and is transferring leadership; retry in a moment");
+    }
+  }
+
+  /** Refuses a removal that the remaining voters cannot commit, and that would block the log. */
+  private void requireMajorityWithout(String id, int remaining) throws MembershipException {
+    List<String> unavailable =
+        log.status().peers().stream()
+            .filter(peer -> !peer.id().equals(id))
+            .filter(
+                peer ->
+                    peer.lagging()
+                        || (peer.isUnreachable()
+                            && !SuccessorRanking.isResponding(peer, config.elections())))
+            .map(LogStatus.PeerStatus::id)
+            .toList();
+    if (2 * unavailable.size() >= remaining) {
+      throw rejection(
+          Code.PRECONDITION,
+          "id",
+          "removing %s would lose the quorum; first repair or remove the unreachable or lagging coordinators: %s"
+              .formatted(id, String.join(", ", unavailable)));
     }
   }
 

@@ -9,13 +9,15 @@ import java.util.function.Predicate;
 final class SuccessorRanking {
   private SuccessorRanking() {}
 
-  /** Prefers voters that respond, then those that are willing to lead, then the longest log. */
+  /**
+   * Prefers voters that are replicating, then those that are willing to lead, then the longest log.
+   */
   static List<PeerStatus> bestFirst(
       List<PeerStatus> peers, RaftConfig.Elections elections, Predicate<String> avoidsLeadership) {
     return peers.stream()
         .filter(PeerStatus::voter)
         .sorted(
-            Comparator.comparing((PeerStatus peer) -> !isResponding(peer, elections))
+            Comparator.comparing((PeerStatus peer) -> !isReplicating(peer, elections))
                 .thenComparing(peer -> avoidsLeadership.test(peer.id()))
                 .thenComparing(PeerStatus::matchIndex, Comparator.reverseOrder())
                 .thenComparingLong(PeerStatus::silentMillis)
@@ -26,5 +28,10 @@ final class SuccessorRanking {
   /** Returns whether the voter has accepted this leader's entries, and has responded recently. */
   static boolean isResponding(PeerStatus peer, RaftConfig.Elections elections) {
     return peer.matchIndex() >= 0 && peer.silentMillis() <= elections.maxMillis();
+  }
+
+  /** Returns whether the voter responds and keeps up, so that it helps to commit entries. */
+  static boolean isReplicating(PeerStatus peer, RaftConfig.Elections elections) {
+    return isResponding(peer, elections) && !peer.lagging();
   }
 }

@@ -92,7 +92,7 @@ record VoterRejoin(
     long followers =
         log.status().peers().stream()
             .filter(peer -> !peer.id().equals(id))
-            .filter(peer -> SuccessorRanking.isResponding(peer, config.elections()))
+            .filter(peer -> SuccessorRanking.isReplicating(peer, config.elections()))
             .count();
     return Math.toIntExact(followers + 1);
   }

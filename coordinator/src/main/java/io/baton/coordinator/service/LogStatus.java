@@ -1,6 +1,7 @@
 package io.baton.coordinator.service;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * The status of the local Raft log and, on the leader, of its peers.
@@ -12,6 +13,8 @@ import java.util.List;
  *     normally incomplete
  * @param outgoingSilentMillis on a leader in joint consensus, the time since each voter of the
  *     previous configuration responded (0 for the leader itself, -1 if unknown); otherwise empty
+ * @param stateVerdicts the latest result of the state comparison by coordinator id, for the voters
+ *     that have been compared
  */
 public record LogStatus(
     RaftRole role,
@@ -21,10 +24,34 @@ public record LogStatus(
     long committedIndex,
     long flushedIndex,
     List<PeerStatus> peers,
-    List<Long> outgoingSilentMillis) {
+    List<Long> outgoingSilentMillis,
+    Map<String, StateVerdict> stateVerdicts) {
   public LogStatus {
     peers = List.copyOf(peers);
     outgoingSilentMillis = List.copyOf(outgoingSilentMillis);
+    stateVerdicts = Map.copyOf(stateVerdicts);
+  }
+
+  /** Creates the status of a log whose voters do not compare their states. */
+  public LogStatus(
+      RaftRole role,
+      long term,
+      String leaderId,
+      long appliedIndex,
+      long committedIndex,
+      long flushedIndex,
+      List<PeerStatus> peers,
+      List<Long> outgoingSilentMillis) {
+    this(
+        role,
+        term,
+        leaderId,
+        appliedIndex,
+        committedIndex,
+        flushedIndex,
+        peers,
+        outgoingSilentMillis,
+        Map.of());
   }
 
   /** Creates the status of a log whose voters are not changing. */
@@ -37,6 +64,12 @@ public record LogStatus(
       long flushedIndex,
       List<PeerStatus> peers) {
     this(role, term, leaderId, appliedIndex, committedIndex, flushedIndex, peers, List.of());
+  }
+
+  /** Returns whether a majority of all voters agrees on another state than this coordinator's. */
+  public boolean hasDiverged(String id) {
+    StateVerdict verdict = stateVerdicts.get(id);
+    return verdict != null && verdict.kind() == StateVerdict.Kind.DIVERGED;
   }
 
   /** The roles of a Raft server. */
@@ -55,7 +88,27 @@ public record LogStatus(
    *     leader
    * @param silentMillis the time since it last responded to the leader, or -1 if this coordinator
    *     is not the leader
+   * @param lagging whether it lacks entries that were committed so long ago that load does not
+   *     explain it; false if this coordinator is not the leader
    */
   public record PeerStatus(
-      String id, String raftAddress, boolean voter, long matchIndex, long silentMillis) {}
+      String id,
+      String raftAddress,
+      boolean voter,
+      long matchIndex,
+      long silentMillis,
+      boolean lagging) {
+    private static final long UNREACHABLE_MILLIS = 2_000;
+
+    /** Creates the status of a peer that is not lagging. */
+    public PeerStatus(
+        String id, String raftAddress, boolean voter, long matchIndex, long silentMillis) {
+      this(id, raftAddress, voter, matchIndex, silentMillis, false);
+    }
+
+    /** Returns whether the peer has not responded to the leader for several heartbeats. */
+    public boolean isUnreachable() {
+      return silentMillis > UNREACHABLE_MILLIS;
+    }
+  }
 }

@@ -1,5 +1,6 @@
 package io.baton.coordinator.ui;
 
+import io.baton.health.CoordinatorFault;
 import io.baton.health.ZoneHealth;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
@@ -26,7 +27,7 @@ final class ClusterProblems {
               .formatted(status.getGroupsOfOldCopy());
       problems.add(new Problem(true, text, "baton recover --help"));
     }
-    problems.addAll(unreachableCoordinators(coordinators.getCoordinatorsList()));
+    problems.addAll(coordinatorFaults(coordinators.getCoordinatorsList()));
     if (status.getReadOnly()) {
       problems.add(
           Problem.warning("the disk of " + status.getAnsweredBy() + " is nearly full", ""));
@@ -49,23 +50,25 @@ final class ClusterProblems {
     return problems;
   }
 
-  private static List<Problem> unreachableCoordinators(List<Coordinator> all) {
-    List<Coordinator> unreachable =
-        all.stream()
-            .filter(coordinator -> coordinator.getRaftRole().equals("UNREACHABLE"))
-            .toList();
-    long voters = all.stream().filter(Coordinator::getVoter).count();
-    long up = voters - unreachable.stream().filter(Coordinator::getVoter).count();
-    String quorumWarning = up == voters / 2 + 1 ? "; losing one more would lose the quorum" : "";
-    return unreachable.stream()
-        .map(
-            coordinator ->
-                "coordinator "
-                    + coordinator.getId()
-                    + " is not responding to the leader"
-                    + quorumWarning)
-        .map(text -> Problem.warning(text, "baton coordinator list"))
-        .toList();
+  private static List<Problem> coordinatorFaults(List<Coordinator> all) {
+    List<Coordinator> voters = all.stream().filter(Coordinator::getVoter).toList();
+    long up = voters.stream().filter(voter -> !CoordinatorFault.excludesFromQuorum(voter)).count();
+    String quorumWarning =
+        up == voters.size() / 2 + 1 ? "; losing one more would lose the quorum" : "";
+    List<Problem> problems = new ArrayList<>();
+    for (Coordinator coordinator : all) {
+      String suffix = CoordinatorFault.excludesFromQuorum(coordinator) ? quorumWarning : "";
+      CoordinatorFault.of(coordinator)
+          .map(
+              fault ->
+                  Problem.warning(
+                      "coordinator " + fault.describe(coordinator.getId()) + suffix,
+                      fault == CoordinatorFault.UNREACHABLE
+                          ? "baton coordinator list"
+                          : "baton doctor"))
+          .ifPresent(problems::add);
+    }
+    return problems;
   }
 
   static String attribution(Noted note) {

@@ -3,6 +3,8 @@ package io.baton.coordinator.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.disk.Disks;
+import io.baton.coordinator.service.LogStatus;
+import io.baton.coordinator.service.StateVerdict;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.GroupCommand;
@@ -327,5 +329,16 @@ class CoordinatorMetersTest {
         .containsEntry("baton_core_responsive", 0.0)
         .containsEntry("baton_raft_is_leader", 1.0)
         .doesNotContainKeys("baton_sessions", "baton_groups", "baton_rocksdb_memtables_bytes");
+  }
+
+  @Test
+  void reportsLaggingFollowersAndDifferentStates() {
+    node.peers = List.of(new LogStatus.PeerStatus("b", "b:7002", true, 1, 5, true));
+    node.verdicts = Map.of("c", new StateVerdict(StateVerdict.Kind.DISPUTED, 7));
+
+    assertThat(node.scrape())
+        .containsEntry("baton_raft_peer_lagging{peer=b}", 1.0)
+        .containsEntry("baton_state_mismatch{peer=c}", 1.0)
+        .containsEntry("baton_state_compared_index{peer=c}", 7.0);
   }
 }

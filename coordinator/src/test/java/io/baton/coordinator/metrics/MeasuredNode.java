@@ -9,6 +9,7 @@ import io.baton.coordinator.service.LogListener;
 import io.baton.coordinator.service.LogStatus;
 import io.baton.coordinator.service.ReplicatedLog;
 import io.baton.coordinator.service.ResponseHandler;
+import io.baton.coordinator.service.StateVerdict;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.AgentCommand;
@@ -47,6 +48,9 @@ final class MeasuredNode implements ReplicatedLog {
 
   /** The commit index that {@link #status} reports. */
   long committedIndex;
+
+  List<LogStatus.PeerStatus> peers = List.of();
+  Map<String, StateVerdict> verdicts = Map.of();
 
   /** The number of reads that the core thread still accepts. */
   int readsLeft = Integer.MAX_VALUE;
@@ -183,7 +187,15 @@ final class MeasuredNode implements ReplicatedLog {
   @Override
   public LogStatus status() {
     return new LogStatus(
-        LogStatus.RaftRole.LEADER, 1, "a", applied, committedIndex, applied, List.of());
+        LogStatus.RaftRole.LEADER,
+        1,
+        "a",
+        applied,
+        committedIndex,
+        applied,
+        peers,
+        List.of(),
+        verdicts);
   }
 
   @Override

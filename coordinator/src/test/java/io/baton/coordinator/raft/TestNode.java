@@ -1,7 +1,11 @@
 package io.baton.coordinator.raft;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.Disks;
+import io.baton.coordinator.raft.digest.StateComparison;
+import io.baton.coordinator.raft.digest.StateDigest;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.service.FaultHandler;
@@ -13,6 +17,7 @@ import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.storage.RocksStore;
 import io.grpc.Grpc;
 import io.grpc.InsecureServerCredentials;
@@ -30,6 +35,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +51,7 @@ final class TestNode {
 
   final RaftConfig config;
   final List<String> faults = new CopyOnWriteArrayList<>();
+  final List<StateDigest> contradicted = new CopyOnWriteArrayList<>();
   final DataDirectory directory;
   final RocksStore store;
   final RatisLog log;
@@ -58,6 +66,7 @@ final class TestNode {
   final PeerClients peers;
   private final PeerService service;
   private final Server server;
+  private final FaultHandler handler;
   private final List<Runnable> onClose = new CopyOnWriteArrayList<>();
   private @Nullable Thread startupThread;
   private volatile @Nullable Exception startupFailure;
@@ -65,7 +74,7 @@ final class TestNode {
 
   TestNode(RaftConfig config) throws IOException {
     this.config = config;
-    FaultHandler handler =
+    handler =
         (message, cause) -> {
           faults.add(message + (cause == null ? "" : " " + cause));
           return new IllegalStateException(message, cause);
@@ -116,7 +125,7 @@ final class TestNode {
                 () -> {
                   try {
                     new ClusterBootstrapper(config, directory, service, peers).await();
-                    log.start(replica, () -> replica.state.unorderedEntities(), () -> 0);
+                    startLog();
                     onClose.add(
                         new PeerPoller(log, peers, voterChanges, (id, cluster, revision) -> {})
                             ::close);
@@ -129,6 +138,18 @@ final class TestNode {
                 });
     startupThread = thread;
     thread.start();
+  }
+
+  /** Compares the states often, so that every test of a cluster also checks for false alarms. */
+  private void startLog() throws IOException {
+    Supplier<Stream<Entity>> state = () -> replica.state.unorderedEntities();
+    StateComparison comparison =
+        new StateComparison(
+            Duration.ofSeconds(1), new PeerDigests(log, peers), replica, state, core, handler);
+    onClose.add(comparison::close);
+    log.start(comparison.listener(), state, () -> 0);
+    service.setStateComparison(comparison);
+    comparison.start(contradicted::add);
   }
 
   boolean isStarted() {
@@ -163,7 +184,7 @@ final class TestNode {
 
   RoundId proposeRound(List<Renewal> renewals, List<CommandRequest> requests) {
     RoundId id = new RoundId(proposer, rounds.incrementAndGet());
-    log.propose(new Round(id, 0, renewals, requests));
+    log.propose(new Round(id, System.currentTimeMillis(), renewals, requests));
     return id;
   }
 
@@ -207,5 +228,8 @@ final class TestNode {
     }
     store.close();
     directory.close();
+    assertThat(contradicted)
+        .as("the digests of %s that a majority contradicted", config.self())
+        .isEmpty();
   }
 }

@@ -408,4 +408,13 @@ class AdminWireTest extends AdminTest {
   void healthWithoutAServiceNameReportsLiveness() {
     assertThat(health("")).isEqualTo(ServingStatus.SERVING);
   }
+
+  @Test
+  void theStatusMarksALaggingFollower() {
+    var stuck = new LogStatus.PeerStatus("n2", "n2:7002", true, 3, 5, true);
+    api.log = new LogStatus(LogStatus.RaftRole.LEADER, 4, "n1", 10, 10, 10, List.of(stuck));
+
+    assertThat(admin.getStatus(GetStatusRequest.getDefaultInstance()).getCoordinatorsList())
+        .anyMatch(coordinator -> coordinator.getId().equals("n2") && coordinator.getLagging());
+  }
 }

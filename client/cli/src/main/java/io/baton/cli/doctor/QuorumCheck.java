@@ -1,10 +1,12 @@
 package io.baton.cli.doctor;
 
+import io.baton.health.CoordinatorFault;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Checks that enough coordinators are running, and that they follow one leader. */
 final class QuorumCheck {
@@ -30,6 +32,7 @@ final class QuorumCheck {
     check.checkLeader();
     facts.roster().contacts().forEach(check::checkServing);
     facts.roster().coordinators().forEach(check::checkReplication);
+    facts.roster().coordinators().forEach(check::checkState);
     check.checkVoterCount();
     return new CheckReport("coordinators", check.measured(), check.findings);
   }
@@ -45,6 +48,12 @@ final class QuorumCheck {
                     .confirmedStatus()
                     .map(status -> "leader " + status.getLeaderId())
                     .orElse("no leader responds"));
+  }
+
+  private long replicating() {
+    return voters.stream()
+        .filter(voter -> facts.isRunning(voter) && !CoordinatorFault.excludesFromQuorum(voter))
+        .count();
   }
 
   private int majority() {
@@ -112,8 +121,17 @@ final class QuorumCheck {
 
   private void checkReplication(Coordinator coordinator) {
     String id = coordinator.getId();
-    if (!facts.isRunning(coordinator)) {
+    if (coordinator.getDiverged()) {
+      findings.add(
+          Finding.warning(
+              "coordinator-diverged",
+              id,
+              id + " is out of service, because its state differs from the majority's",
+              CoordinatorFault.DIVERGED.remedy(id)));
+    } else if (!facts.isRunning(coordinator)) {
       findings.add(downFinding(coordinator));
+    } else if (CoordinatorFault.of(coordinator).equals(Optional.of(CoordinatorFault.LAGGING))) {
+      findings.add(behindFinding(coordinator));
     } else if (facts.confirmedStatus().isEmpty()) {
       return;
     } else if (coordinator.getRaftRole().equals("UNREACHABLE")) {
@@ -135,14 +153,30 @@ final class QuorumCheck {
                   + " interrupted",
               "repeat baton coordinator add, or baton coordinator remove " + id));
     } else if (lagEntries(coordinator) > MAX_LAG_ENTRIES) {
+      findings.add(behindFinding(coordinator));
+    }
+  }
+
+  private void checkState(Coordinator coordinator) {
+    String id = coordinator.getId();
+    if (coordinator.getStateMismatch() && !coordinator.getDiverged()) {
       findings.add(
           Finding.warning(
-              "coordinator-behind",
+              "state-mismatch",
               id,
-              id + " is " + lagEntries(coordinator) + " log entries behind the leader",
-              "do not stop another coordinator until it has caught up; if it does not catch up,"
-                  + " check its disk and log"));
+              id + " differs in its state from another coordinator",
+              CoordinatorFault.DISPUTED.remedy(id)));
     }
+  }
+
+  private Finding behindFinding(Coordinator coordinator) {
+    String id = coordinator.getId();
+    return Finding.warning(
+        "coordinator-behind",
+        id,
+        id + " is " + lagEntries(coordinator) + " log entries behind the leader",
+        "do not stop another coordinator until it has caught up; "
+            + CoordinatorFault.LAGGING.remedy(id));
   }
 
   private long lagEntries(Coordinator coordinator) {
@@ -170,7 +204,7 @@ final class QuorumCheck {
                 id,
                 coordinator.getApiAddress(),
                 reason,
-                running == majority() ? "; one more failure would lose the quorum" : ""),
+                replicating() == majority() ? "; one more failure would lose the quorum" : ""),
         "restart it; if its disk is lost: baton coordinator replace " + id + " NEW");
   }
 

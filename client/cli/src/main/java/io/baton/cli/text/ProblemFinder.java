@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.health.CoordinatorFault;
 import io.baton.health.GroupHealth;
 import io.baton.health.ReplicationHealth;
 import io.baton.health.ZoneHealth;
@@ -30,9 +31,7 @@ final class ProblemFinder {
     List<String> problems = new ArrayList<>();
     QuorumStatus quorum = QuorumStatus.of(status, responding);
     for (Coordinator coordinator : status.getCoordinatorsList()) {
-      if (!responding.contains(coordinator.getApiAddress())) {
-        problems.add(unresponsive(coordinator, responding));
-      }
+      problems.addAll(ofCoordinator(coordinator, responding));
     }
     if (!quorum.hasQuorum()) {
       problems.add("no quorum: no decisions are made until more coordinators are running");
@@ -100,6 +99,19 @@ final class ProblemFinder {
             .isPresent()
         ? "zone"
         : "host";
+  }
+
+  private static List<String> ofCoordinator(Coordinator coordinator, Set<String> responding) {
+    List<String> problems = new ArrayList<>();
+    String id = coordinator.getId();
+    boolean responds = responding.contains(coordinator.getApiAddress());
+    if (!responds && !coordinator.getDiverged()) {
+      problems.add(unresponsive(coordinator, responding));
+    }
+    CoordinatorFault.of(coordinator)
+        .filter(fault -> responds || fault != CoordinatorFault.UNREACHABLE)
+        .ifPresent(fault -> problems.add(fault.describe(id) + ". Try: " + fault.remedy(id)));
+    return problems;
   }
 
   private static String unresponsive(Coordinator coordinator, Set<String> responding) {

@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.health.CoordinatorFault;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.Set;
  * Counts the voting coordinators that are up.
  *
  * @param up the number of voters that responded to this client or had recent contact with the
- *     leader
+ *     leader, except for those that are known not to keep up with the log
  * @param voters the total number of voters
  */
 record QuorumStatus(int up, int voters) {
@@ -18,7 +19,10 @@ record QuorumStatus(int up, int voters) {
   static QuorumStatus of(GetStatusResponse status, Set<String> responding) {
     List<Coordinator> voters =
         status.getCoordinatorsList().stream().filter(Coordinator::getVoter).toList();
-    long up = voters.stream().filter(c -> isUp(c, responding)).count();
+    long up =
+        voters.stream()
+            .filter(c -> isUp(c, responding) && !CoordinatorFault.excludesFromQuorum(c))
+            .count();
     return new QuorumStatus((int) up, voters.size());
   }
 

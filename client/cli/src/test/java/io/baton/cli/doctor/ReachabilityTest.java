@@ -185,4 +185,21 @@ final class ReachabilityTest {
         ContactFailure.Kind.DISTRUSTED,
         Optional.of(new ContactResult.PresentedCertificate(certificate, trusted)));
   }
+
+  @Test
+  void reportsAFollowerThatIsStuckOnlyAFewEntriesBehind() {
+    cluster.coordinator(3).setMatchIndex(8_998).setLagging(true);
+
+    assertThat(cluster.onlyFindingText()).contains("n3 is 2 log entries behind", "rejoin n3");
+  }
+
+  @Test
+  void reportsDifferentStates() {
+    cluster.kill(3);
+    cluster.coordinator(2).setStateMismatch(true);
+    cluster.coordinator(3).setStateMismatch(true).setDiverged(true);
+
+    assertThat(cluster.findingIds())
+        .containsExactly("coordinator-diverged n3", "state-mismatch n2");
+  }
 }

@@ -7,6 +7,7 @@ import io.baton.coordinator.rpc.codec.AgentMessageCodec;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.StateCodec;
 import io.baton.coordinator.service.LogStatus;
+import io.baton.coordinator.service.StateVerdict;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
@@ -38,9 +39,6 @@ public final class ClusterQueries {
 
   /** Advertises that this coordinator accepts many groups in one request. */
   private static final String APPLY_GROUPS_FEATURE = "apply-groups";
-
-  /** A peer that has not responded to the leader for this long is reported as unreachable. */
-  static final long UNREACHABLE_MILLIS = 2_000;
 
   private final CoordinatorIdentity identity;
   private final LongSupplier wallMillis;
@@ -194,6 +192,7 @@ public final class ClusterQueries {
       if (log.role() == LogStatus.RaftRole.LEADER) {
         coordinator
             .setRaftRole(role(peer))
+            .setLagging(peer.lagging())
             .setMatchIndex(Math.max(0, peer.matchIndex()))
             .setLastContactMillis(Math.max(0, peer.silentMillis()));
       }
@@ -204,11 +203,18 @@ public final class ClusterQueries {
           .setMatchIndex(Math.max(0, log.flushedIndex()))
           .setVoter(log.role() != LogStatus.RaftRole.LISTENER);
     }
+    byId.forEach(
+        (id, coordinator) -> {
+          StateVerdict verdict = log.stateVerdicts().get(id);
+          coordinator
+              .setStateMismatch(verdict != null && verdict.isMismatch())
+              .setDiverged(log.hasDiverged(id));
+        });
     return byId.values().stream().map(Coordinator.Builder::build).toList();
   }
 
   private static String role(LogStatus.PeerStatus peer) {
-    if (peer.silentMillis() > UNREACHABLE_MILLIS) {
+    if (peer.isUnreachable()) {
       return "UNREACHABLE";
     }
     return peer.voter() ? "FOLLOWER" : "LISTENER";

@@ -23,7 +23,11 @@ public record SessionInfo(
     String account)
     implements Entity {
   public SessionInfo {
-    progress = Collections.unmodifiableSortedMap(new TreeMap<>(progress));
+    // Snapshots and digests copy every session on the core thread, and few sessions have progress.
+    progress =
+        progress.isEmpty()
+            ? Collections.emptySortedMap()
+            : Collections.unmodifiableSortedMap(new TreeMap<>(progress));
   }
 
   @Override

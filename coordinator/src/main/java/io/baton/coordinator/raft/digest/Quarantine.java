@@ -1,0 +1,87 @@
+package io.baton.coordinator.raft.digest;
+
+import io.baton.coordinator.disk.DurableFiles;
+import io.baton.coordinator.disk.UnusableDirectoryException;
+import io.baton.coordinator.raft.DaemonThreads;
+import io.baton.coordinator.service.FaultHandler;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Takes a coordinator with a wrong state out of service. A file in the data directory prevents a
+ * restart, which would load the wrong state from a snapshot, and could pass it on to a follower.
+ */
+public final class Quarantine {
+  private static final String FILE = "baton.diverged";
+  private static final long WRITE_TIMEOUT_SECONDS = 10;
+
+  private final Path directory;
+  private final String coordinator;
+
+  private Quarantine(Path directory, String coordinator) {
+    this.directory = directory;
+    this.coordinator = coordinator;
+  }
+
+  /**
+   * Checks the data directory at startup, before any port is opened.
+   *
+   * @throws UnusableDirectoryException if the directory has been quarantined
+   */
+  public static Quarantine check(Path directory, String coordinator)
+      throws UnusableDirectoryException {
+    Quarantine quarantine = new Quarantine(directory, coordinator);
+    if (appliesTo(directory)) {
+      throw new UnusableDirectoryException(quarantine.message("(see " + FILE + ")"));
+    }
+    return quarantine;
+  }
+
+  /** Returns whether a majority has contradicted the state in a data directory. */
+  public static boolean appliesTo(Path directory) {
+    return Files.exists(directory.resolve(FILE));
+  }
+
+  /**
+   * Marks the directory, and stops the process. A stalled or failed disk does not keep it in
+   * service.
+   *
+   * @param stopServing closes the ports for clients and snapshots, and hands over the leadership
+   */
+  public void enter(StateDigest digest, Runnable stopServing, FaultHandler faults) {
+    String message = message("at log index " + digest.index());
+    FutureTask<Path> marking = new FutureTask<>(() -> mark(message + "\n" + digest + "\n"));
+    try {
+      DaemonThreads.named("raft-quarantine").newThread(marking).start();
+      stopServing.run();
+      marking.get(WRITE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException
+        | ExecutionException
+        | TimeoutException
+        | RuntimeException
+        | Error e) {
+      throw faults.fatal(
+          message + " Do not restart it before that, because " + FILE + " may be missing", e);
+    }
+    throw faults.fatal(message, null);
+  }
+
+  private Path mark(String text) throws IOException {
+    Path file = directory.resolve(FILE);
+    DurableFiles.write(file, text.getBytes(StandardCharsets.UTF_8));
+    return file;
+  }
+
+  private String message(String evidence) {
+    return ("the state of coordinator %1$s differs from that of a majority of the coordinators %2$s."
+            + " Move the contents of %3$s elsewhere, start the server again, and run"
+            + " 'baton coordinator rejoin %1$s' (below feature level 3, first 'baton cluster raise-level').")
+        .formatted(coordinator, evidence, directory);
+  }
+}
