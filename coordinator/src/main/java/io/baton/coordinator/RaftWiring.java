@@ -48,7 +48,10 @@ final class RaftWiring {
             (int) config.timing().electionMin().toMillis(),
             (int) config.timing().electionMax().toMillis()),
         retention(config.advanced().snapshots()),
-        new RaftConfig.Preferences(config.node().autoRejoin(), config.node().avoidLeadership()));
+        new RaftConfig.Preferences(
+            config.node().autoRejoin(),
+            config.node().avoidLeadership(),
+            config.node().exitOnLostDisk()));
   }
 
   private static RaftConfig.Addresses peer(CoordinatorEntry entry) {
@@ -62,7 +65,8 @@ final class RaftWiring {
         snapshots.interval(),
         Math.min(snapshots.logBytes(), MAX_REPLAY_BYTES),
         snapshots.keptEntries(),
-        (int) snapshots.segmentBytes());
+        (int) snapshots.segmentBytes(),
+        snapshots.keptEntriesConfigured());
   }
 
   /**

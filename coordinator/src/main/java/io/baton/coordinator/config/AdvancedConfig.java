@@ -22,9 +22,15 @@ public record AdvancedConfig(SnapshotRules snapshots, Disk disk, int coreQueue) 
    * @param logBytes the log growth that triggers a snapshot, which bounds what a restart has to
    *     replay
    * @param keptEntries the number of entries kept for coordinators that return after a short outage
+   * @param keptEntriesConfigured whether the operator has set {@code keptEntries}
    */
   public record SnapshotRules(
-      int entries, Duration interval, long logBytes, int keptEntries, long segmentBytes) {
+      int entries,
+      Duration interval,
+      long logBytes,
+      int keptEntries,
+      long segmentBytes,
+      boolean keptEntriesConfigured) {
     public SnapshotRules {
       if (segmentBytes > MAX_SEGMENT_BYTES) {
         throw new ConflictingSettingsException(SEGMENT + " must be at most 1GB", SEGMENT);

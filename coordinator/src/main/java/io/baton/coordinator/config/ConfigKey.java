@@ -28,6 +28,11 @@ enum ConfigKey {
   NODE_DATA_DIR("node.data-dir", null),
   /** Lets this coordinator rejoin after a lost disk without an operator. */
   NODE_AUTO_REJOIN("node.auto-rejoin", "false"),
+  /**
+   * Makes a coordinator that lost its disk exit with 1 instead of waiting to rejoin, unless {@code
+   * node.auto-rejoin} is set.
+   */
+  NODE_EXIT_ON_LOST_DISK("node.exit-on-lost-disk", "false"),
   /** Keeps leadership away from this coordinator. */
   NODE_AVOID_LEADERSHIP("node.avoid-leadership", "false"),
   /**
@@ -76,7 +81,7 @@ enum ConfigKey {
   SNAPSHOT_LOG_SIZE("advanced.snapshot-log-size", "128MB"),
   /**
    * The number of log entries kept after a snapshot, so that a coordinator can catch up from the
-   * log after a short outage. With the default value, fewer are kept if they would exceed about 16
+   * log after a short outage. If the key is not set, fewer are kept if they would exceed about 16
    * MB, because a restart reads them all.
    */
   KEPT_ENTRIES("advanced.kept-entries", "20000"),

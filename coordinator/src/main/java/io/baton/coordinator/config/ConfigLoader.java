@@ -79,6 +79,8 @@ public final class ConfigLoader {
     Optional<String> id = values.value(ConfigKey.NODE_ID, ConfigLoader::name);
     Optional<Path> dataDir = values.value(ConfigKey.NODE_DATA_DIR, this::directory);
     Optional<Boolean> autoRejoin = values.value(ConfigKey.NODE_AUTO_REJOIN, Quantities::bool);
+    Optional<Boolean> exitOnLostDisk =
+        values.value(ConfigKey.NODE_EXIT_ON_LOST_DISK, Quantities::bool);
     Optional<Boolean> avoidLeadership =
         values.value(ConfigKey.NODE_AVOID_LEADERSHIP, Quantities::bool);
     Optional<Boolean> insecure = values.value(ConfigKey.INSECURE, Quantities::bool);
@@ -116,7 +118,8 @@ public final class ConfigLoader {
                     id.orElseThrow(),
                     dataDir.orElseThrow(),
                     autoRejoin.orElseThrow(),
-                    avoidLeadership.orElseThrow()),
+                    avoidLeadership.orElseThrow(),
+                    exitOnLostDisk.orElseThrow()),
                 insecure.orElseThrow(),
                 values.coordinators(),
                 timing.orElseThrow(),
@@ -185,7 +188,12 @@ public final class ConfigLoader {
         ? buildValidated(
             () ->
                 new AdvancedConfig.SnapshotRules(
-                    entries.get(), interval.get(), logSize.get(), kept.get(), segment.get()))
+                    entries.get(),
+                    interval.get(),
+                    logSize.get(),
+                    kept.get(),
+                    segment.get(),
+                    values.isSet(ConfigKey.KEPT_ENTRIES)))
         : Optional.empty();
   }
 

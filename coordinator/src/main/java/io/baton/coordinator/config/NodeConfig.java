@@ -3,4 +3,5 @@ package io.baton.coordinator.config;
 import java.nio.file.Path;
 
 /** The settings that are specific to this node. */
-public record NodeConfig(String id, Path dataDir, boolean autoRejoin, boolean avoidLeadership) {}
+public record NodeConfig(
+    String id, Path dataDir, boolean autoRejoin, boolean avoidLeadership, boolean exitOnLostDisk) {}

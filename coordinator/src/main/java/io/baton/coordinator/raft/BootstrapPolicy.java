@@ -201,7 +201,7 @@ public final class BootstrapPolicy {
       descriptions.add(description);
     }
     if (descriptions.stream().anyMatch(this::knowsAnotherDirectory)) {
-      return awaitRejoin();
+      return afterLostDisk();
     }
     if (descriptions.stream().anyMatch(this::isOtherCluster)) {
       return new Decision.Wait(
@@ -244,7 +244,13 @@ public final class BootstrapPolicy {
         || (!registered.isEmpty() && !registered.equals(marker.directory()));
   }
 
-  private Decision awaitRejoin() {
+  private Decision afterLostDisk() {
+    if (config.preferences().exitOnLostDisk() && !config.preferences().autoRejoin()) {
+      return new Decision.Refuse(
+          ("coordinator %1$s lost its disk; replace it, or start it with --node.exit-on-lost-disk=false"
+                  + " and run 'baton coordinator rejoin %1$s'")
+              .formatted(config.self()));
+    }
     String trigger =
         config.preferences().autoRejoin()
             ? "the leader to admit it"

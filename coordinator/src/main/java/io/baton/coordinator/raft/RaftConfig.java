@@ -44,9 +44,10 @@ public record RaftConfig(
    *
    * @param autoRejoin whether an empty data directory replaces a lost one without an operator
    * @param avoidLeadership whether it leads only while no other coordinator can
+   * @param exitOnLostDisk whether it exits instead of waiting for an operator to let it rejoin
    */
-  public record Preferences(boolean autoRejoin, boolean avoidLeadership) {
-    public static final Preferences DEFAULT = new Preferences(false, false);
+  public record Preferences(boolean autoRejoin, boolean avoidLeadership, boolean exitOnLostDisk) {
+    public static final Preferences DEFAULT = new Preferences(false, false, false);
   }
 
   /** The bounds of the randomized election timeout. */
@@ -77,19 +78,31 @@ public record RaftConfig(
    *
    * @param keptEntries the number of entries kept before a snapshot, so that a follower can catch
    *     up from the log after a short outage
+   * @param keptEntriesConfigured whether that many are kept even if they are large
    */
   public record Retention(
       long snapshotEntries,
       Duration snapshotInterval,
       long snapshotLogBytes,
       long keptEntries,
-      int segmentBytes) {
+      int segmentBytes,
+      boolean keptEntriesConfigured) {
     /**
      * Takes a snapshot every 50,000 entries, 10 minutes or 128 MB, keeps 20,000 entries, and uses 8
      * MB segments.
      */
     public static final Retention DEFAULT =
-        new Retention(50_000, Duration.ofMinutes(10), 128L << 20, 20_000, 8 << 20);
+        new Retention(50_000, Duration.ofMinutes(10), 128L << 20, 20_000, 8 << 20, false);
+
+    /** Creates rules that keep the given number of entries, whatever their size. */
+    public Retention(
+        long snapshotEntries,
+        Duration snapshotInterval,
+        long snapshotLogBytes,
+        long keptEntries,
+        int segmentBytes) {
+      this(snapshotEntries, snapshotInterval, snapshotLogBytes, keptEntries, segmentBytes, true);
+    }
   }
 
   /** Returns this coordinator's advertised addresses. */

@@ -65,14 +65,14 @@ final class SnapshotPolicy {
 
   /**
    * Returns how many entries to keep before a snapshot. The default is lowered if the recent
-   * entries are large. Any other configured number is used as it is.
+   * entries are large. A configured number is used as it is.
    *
    * @param recentEntries the number of entries since the previous snapshot
    */
   long keptEntries(long recentEntries, long appliedBytes) {
     long recentBytes = appliedBytes - Math.max(0, bytesAtLastSnapshot);
     long configured = retention.keptEntries();
-    return configured != RaftConfig.Retention.DEFAULT.keptEntries() || recentBytes == 0
+    return retention.keptEntriesConfigured() || recentBytes == 0
         ? configured
         : Math.min(configured, recentEntries * MAX_KEPT_BYTES / recentBytes);
   }

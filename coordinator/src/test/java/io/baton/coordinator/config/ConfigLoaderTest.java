@@ -290,4 +290,14 @@ class ConfigLoaderTest {
         .asString()
         .startsWith("backup.dir: 'data' resolves to /etc/baton/data, but");
   }
+
+  @Test
+  void distinguishesAConfiguredNumberOfKeptEntriesFromTheEqualDefault()
+      throws InvalidSettingsException {
+    ServerConfig unset = load(VALID, Map.of(), Map.of()).config();
+    ServerConfig set = load(VALID + "advanced: {kept-entries: 20000}", Map.of(), Map.of()).config();
+
+    assertThat(unset.advanced().snapshots().keptEntriesConfigured()).isFalse();
+    assertThat(set.advanced().snapshots().keptEntriesConfigured()).isTrue();
+  }
 }

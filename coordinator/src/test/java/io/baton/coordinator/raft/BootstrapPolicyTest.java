@@ -77,6 +77,15 @@ class BootstrapPolicyTest {
   }
 
   @Test
+  void anOptionRefusesToStartAfterALostDisk() {
+    RaftConfig config = config(List.of("a", "b"), new RaftConfig.Preferences(false, false, true));
+    BootstrapPolicy policy = new BootstrapPolicy(config, marker("a", "dir-new"));
+
+    assertThat(policy.decide(Map.of("b", Optional.of(founder("b", FOUNDERS).build()))))
+        .isInstanceOf(Decision.Refuse.class);
+  }
+
+  @Test
   void refusesARemovedCoordinator() {
     assertThat(decide(founder("b", FOUNDERS).setRetired(true), empty("c")))
         .isInstanceOfSatisfying(
@@ -160,6 +169,10 @@ class BootstrapPolicyTest {
   }
 
   private static RaftConfig config(List<String> ids) {
+    return config(ids, RaftConfig.Preferences.DEFAULT);
+  }
+
+  private static RaftConfig config(List<String> ids, RaftConfig.Preferences preferences) {
     return new RaftConfig(
         "test",
         "a",
@@ -171,6 +184,6 @@ class BootstrapPolicyTest {
         Path.of("unused"),
         RaftConfig.Elections.DEFAULT,
         RaftConfig.Retention.DEFAULT,
-        RaftConfig.Preferences.DEFAULT);
+        preferences);
   }
 }

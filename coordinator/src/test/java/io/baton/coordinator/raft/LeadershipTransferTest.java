@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
 class LeadershipTransferTest {
-  private static final RaftConfig.Preferences TIEBREAKER = new RaftConfig.Preferences(false, true);
+  private static final RaftConfig.Preferences TIEBREAKER =
+      new RaftConfig.Preferences(false, true, false);
 
   @TempDir Path root;
   private TestCluster cluster;

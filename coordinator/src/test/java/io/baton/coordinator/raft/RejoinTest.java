@@ -69,7 +69,7 @@ class RejoinTest {
 
   @Test
   void rejoinsAutomaticallyAndRetiresTheOldDirectory() throws Exception {
-    cluster.preferences.put("n2", new RaftConfig.Preferences(true, false));
+    cluster.preferences.put("n2", new RaftConfig.Preferences(true, false, false));
     cluster.stop("n2");
     Path old = Files.move(cluster.directory("n2"), root.resolve("old"));
 

@@ -46,12 +46,12 @@ class SnapshotPolicyTest {
     SnapshotPolicy byDefault = new SnapshotPolicy(config("n2", RaftConfig.Retention.DEFAULT), 0);
     SnapshotPolicy configured =
         new SnapshotPolicy(
-            config("n2", new RaftConfig.Retention(NEVER, Duration.ofNanos(NEVER), 300, 5_000, 1)),
+            config("n2", new RaftConfig.Retention(NEVER, Duration.ofNanos(NEVER), 300, 20_000, 1)),
             0);
 
     assertThat(byDefault.keptEntries(10_000, 1 << 20)).isEqualTo(20_000);
     assertThat(byDefault.keptEntries(50, 1 << 20)).isEqualTo(800);
-    assertThat(configured.keptEntries(50, 1 << 20)).isEqualTo(5_000);
+    assertThat(configured.keptEntries(50, 1 << 20)).isEqualTo(20_000);
   }
 
   @Test

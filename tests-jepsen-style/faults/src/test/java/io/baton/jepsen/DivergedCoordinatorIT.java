@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +33,8 @@ final class DivergedCoordinatorIT {
 
   @Test
   void aLeaderThatTheMajorityContradictsStopsUntilItHasRejoined() throws Exception {
-    try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(3))) {
+    try (LocalCluster cluster =
+        LocalCluster.started(ClusterPlan.of(3).withJvmOptions("-Xmx256m", "-Xshare:auto"))) {
       OperatorShell console = OperatorShell.of(cluster);
       console.run("baton group create sound --timeout 1m");
       awaitGroup(cluster, "sound");
@@ -59,11 +59,6 @@ final class DivergedCoordinatorIT {
       await().atMost(TIMEOUT).until(() -> !cluster.isRunning(0));
       assertThat(cluster.status(0)).hasValue(1);
       assertThat(cluster.countInLog(0, "'baton coordinator rejoin n1'")).isEqualTo(1);
-      System.out.println(
-          Files.readString(cluster.log(0))
-              .lines()
-              .filter(l -> l.matches(".*(transferring|fatal|comparison|leads).*"))
-              .collect(Collectors.joining("\n")));
       await()
           .atMost(TIMEOUT)
           .until(
@@ -80,8 +75,17 @@ final class DivergedCoordinatorIT {
       assertThat(cluster.countInLog(0, "cannot start: the state of coordinator n1")).isEqualTo(1);
 
       Files.move(cluster.dataDirectory(0), cluster.directory().resolve("diverged"));
+      cluster.configure(0, List.of("--node.exit-on-lost-disk=true"));
       cluster.start(0);
-      await().atMost(TIMEOUT).until(() -> cluster.countInLog(0, "lost its disk") > 0);
+      await().atMost(TIMEOUT).until(() -> !cluster.isRunning(0));
+      assertThat(cluster.status(0)).hasValue(1);
+      assertThat(cluster.countInLog(0, "cannot start: coordinator n1 lost its disk")).isEqualTo(1);
+
+      cluster.configure(0, List.of("--node.exit-on-lost-disk=false"));
+      cluster.start(0);
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> cluster.countInLog(0, "waiting for 'baton coordinator rejoin") > 0);
       console.run("baton coordinator rejoin n1 --timeout 2m");
       awaitGroup(cluster, "sound");
       await()

@@ -78,7 +78,7 @@ final class MetricsPage {
     return switch (name) {
       case "baton_build_info" -> Stream.of("version", "java");
       case "baton_coordinator_info" -> Stream.of("name", "id");
-      default -> name.startsWith("baton_raft_peer_") ? Stream.of("peer") : Stream.empty();
+      default -> name.matches("baton_(raft_peer|state)_.*") ? Stream.of("peer") : Stream.empty();
     };
   }
 }
