@@ -40,7 +40,8 @@ public final class BackupRestorer {
         .forEach(each -> retentions.put(each.key(), Optional.of(each)));
     try (DataDirectory directory = DataDirectory.open(path, backup.clusterName(), coordinator);
         DiskSpaceGuard disk = DiskSpaceGuard.of(path, DiskSpaceGuard.Bounds.DEFAULT)) {
-      directory.markRestored(backup.checksum(), backup.state().cluster().id(), options.vouchedBy());
+      directory.markRestored(
+          origin(backup, seed), backup.state().cluster().id(), options.vouchedBy());
       if (options.alone()) {
         // A sole founder needs no peer's agreement. The new Raft group excludes the old voters.
         directory.assignToGroup(
@@ -54,5 +55,14 @@ public final class BackupRestorer {
         }
       }
     }
+  }
+
+  /**
+   * Returns the name by which the founders verify that they start from the same state. Releases
+   * before 0.4.0 drop all locks, so their state differs for the same backup.
+   */
+  private static String origin(Backup backup, ClusterState seed) {
+    return backup.checksum()
+        + (seed.locks().claims().isEmpty() ? "" : " (restored by 0.4.0 or later)");
   }
 }

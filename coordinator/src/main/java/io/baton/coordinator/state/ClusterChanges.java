@@ -5,10 +5,12 @@ import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.DrainRecord;
 import io.baton.coordinator.state.model.HostDrain;
+import io.baton.coordinator.state.model.LockEpoch;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.ZoneDrain;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.function.Predicate;
 
 /**
@@ -130,6 +132,10 @@ final class ClusterChanges {
             .compactedAt(info.revision() - 1)
             .withResponseFloor(info.revision()));
     changes.startDelay("", PendingDelay.Kind.RESTORE, 0, event.holdMillis());
+    if (info.featureLevel() >= FeatureLevel.FOURTH) {
+      state.locks().put(state.locks().epoch().restoredAt(changes.atMillis()));
+      changes.touch(LockEpoch.KEY);
+    }
   }
 
   /** Replaces the wait of all groups with one per restored group, and one for all later groups. */

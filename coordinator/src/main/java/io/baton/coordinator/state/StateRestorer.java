@@ -8,6 +8,7 @@ import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.LockEpoch;
 import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PendingDelay;
@@ -102,9 +103,9 @@ public final class StateRestorer {
   }
 
   /**
-   * Returns the initial state of the new coordinators. It has no sessions, members, leases, locks
-   * or coordinators. It has no cluster id either, so that no client is served before {@link
-   * ClusterCommand.Restore} is applied.
+   * Returns the initial state of the new coordinators. It has no sessions, members, leases or
+   * coordinators, and of the locks only their minimum hold times. It has no cluster id either, so
+   * that no client is served before {@link ClusterCommand.Restore} is applied.
    */
   public static ClusterState seed(ClusterState old) {
     ClusterInfo info = old.cluster();
@@ -139,8 +140,25 @@ public final class StateRestorer {
     kept.addAll(old.historyRetentions().values());
     kept.add(old.access());
     old.jobs().all().forEach(kept::add);
-    old.entity(LockEpoch.KEY).ifPresent(any -> kept.add(old.locks().epoch().restored()));
+    kept.addAll(minHoldTimes(old));
+    LockEpoch epoch = old.locks().epoch();
+    if (!epoch.equals(LockEpoch.NONE)) {
+      // From level 4 on, the restore command advances the epoch, because it knows the time.
+      kept.add(level >= FeatureLevel.FOURTH ? epoch : epoch.restored());
+    }
     return ClusterState.restore(kept.stream());
+  }
+
+  /**
+   * Returns the claims that serve out a minimum hold time after a restore. A held lock is treated
+   * as if its holder had died. The leader ends those that are already overdue, because the seed
+   * must not depend on when each coordinator is restored.
+   */
+  private static List<LockClaimState> minHoldTimes(ClusterState old) {
+    return old.locks().claims().stream()
+        .filter(claim -> claim.phase() != LockClaimState.Phase.WAITING && claim.restMillis() > 0)
+        .map(claim -> claim.inMinHold(claim.restMillis(), claim.restEndMillis()))
+        .toList();
   }
 
   private static boolean survivesRestore(ClusterState old, PendingDelay delay) {

@@ -2,6 +2,7 @@ package io.baton.coordinator.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DiskSpaceGuard;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.ClusterCommand;
@@ -11,6 +12,7 @@ import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.JobState;
+import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSetting;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -110,5 +113,26 @@ final class RecordedBackupTest {
 
   private static GroupSpec spec(ClusterState state, String group) {
     return Objects.requireNonNull(state.group(group)).info().spec();
+  }
+
+  @ParameterizedTest(name = "level {0}")
+  @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.THIRD})
+  void aDirectoryWithMinimumHoldTimesDiffersFromOneThatAReleaseRestored(
+      int level, @TempDir Path data) throws IOException {
+    Backup recorded = read(level);
+    LockClaimState resting =
+        new LockClaimState("g", "daily", 1, 0, 0, 1, 60_000, 90_000, LockClaimState.Phase.RESTING);
+    ClusterState state =
+        ClusterState.restore(Stream.concat(recorded.state().entities(), Stream.of(resting)));
+
+    BackupRestorer.restore(
+        new Backup("prod", 0, state, List.of(), "checksum"), data, "n1", RestoreOptions.DEFAULT);
+
+    try (DataDirectory directory = DataDirectory.open(data, "prod", "n1");
+        DiskSpaceGuard disk = DiskSpaceGuard.of(data, DiskSpaceGuard.Bounds.DEFAULT);
+        RocksStore store = new RocksStore(data.resolve("store"), disk, BackupRestorer.THROWING)) {
+      assertThat(store.reload().locks().claims()).containsExactly(resting);
+      assertThat(directory.restoredFrom()).isNotEqualTo("checksum");
+    }
   }
 }

@@ -15,9 +15,13 @@ import io.baton.coordinator.state.decision.Decision;
 import io.baton.coordinator.state.decision.LockDecisions;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.LockClaimState;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how locks are granted, queued and released. */
 final class LocksTest {
@@ -241,13 +245,75 @@ final class LocksTest {
   }
 
   @Test
-  void aRestoreDropsAllClaimsAndSkipsPastTheirEpochs() {
+  void aRestoreDropsOrdinaryClaimsAndSkipsPastTheirEpochs() {
     cluster.accept(tryAcquire(a, 1));
 
     ClusterState seed = StateRestorer.seed(cluster.state());
 
     assertThat(seed.locks().claims()).isEmpty();
     assertThat(seed.locks().epoch().next(0)).isGreaterThan(head().epoch() + (1L << 32));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true", "2, false", "3, true", "3, false", "4, true", "4, false"})
+  void aRestoreKeepsTheMinimumHoldTime(int level, boolean released) {
+    raiseLevel(level);
+    cluster.accept(acquireOrWait(a, 1, StateLimits.DAY_MILLIS));
+    cluster.accept(acquireOrWait(b, 1, StateLimits.DAY_MILLIS));
+    if (released) {
+      release(a, 1, StateLimits.DAY_MILLIS);
+    }
+
+    StateFixture restored = restore(cluster, cluster.nextMillis());
+
+    assertThat(restored.state().locks().claims())
+        .containsExactly(head().inMinHold(StateLimits.DAY_MILLIS, head().restEndMillis()));
+    restored.accept(new LockCommand.Rested(head().epoch()));
+    assertThat(restored.state().locks().claims()).isEmpty();
+    assertThat(restored.state().locks().nextEpoch(0))
+        .isGreaterThan(cluster.state().locks().nextEpoch(0));
+  }
+
+  @Test
+  void epochsIncreaseOverRepeatedRestoresWithinMinutes() {
+    raiseLevel(FeatureLevel.FOURTH);
+    cluster.accept(tryAcquire(a, 1));
+    long now = cluster.nextMillis();
+    StateFixture first = restore(cluster, now + 60_000);
+    StateFixture second = restore(cluster, now + 120_000);
+
+    assertThat(
+            Stream.of(
+                    cluster,
+                    first,
+                    second,
+                    restore(second, now + 180_000),
+                    restore(second, now + 240_000))
+                .map(each -> each.state().locks().nextEpoch(each.nextMillis()))
+                .toList())
+        .isSorted()
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aRestoreSkipsEpochsEvenIfTheClockIsFarBehind() {
+    raiseLevel(FeatureLevel.FOURTH);
+    cluster.setNextMillis(cluster.nextMillis() + StateLimits.DAY_MILLIS);
+    cluster.accept(tryAcquire(a, 1));
+
+    assertThat(restore(cluster, 1).state().locks().nextEpoch(1))
+        .isGreaterThan(head().epoch() + (1L << 32));
+  }
+
+  private void raiseLevel(int level) {
+    cluster.send(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
+  }
+
+  private static StateFixture restore(StateFixture backup, long atMillis) {
+    StateFixture restored = new StateFixture(StateRestorer.seed(backup.state()));
+    restored.setNextMillis(atMillis);
+    restored.accept(new ClusterCommand.Restore("restored", atMillis / 1_000, List.of()));
+    return restored;
   }
 
   @Test

@@ -32,4 +32,14 @@ public record LockEpoch(long last) implements Entity {
   public LockEpoch restored() {
     return new LockEpoch(last + (1L << 32));
   }
+
+  /**
+   * Returns the epoch to continue from after a restore at the given time. It is a fixed distance
+   * ahead of the clock, so a later restore of the same backup starts higher. Unless the clock is
+   * behind, it does not depend on the backup.
+   */
+  public LockEpoch restoredAt(long atMillis) {
+    LockEpoch byClock = new LockEpoch(NONE.next(atMillis)).restored();
+    return byClock.last > last ? byClock : restored();
+  }
 }
