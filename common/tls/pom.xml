@@ -47,5 +47,10 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

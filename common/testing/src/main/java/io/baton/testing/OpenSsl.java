@@ -57,6 +57,20 @@ public final class OpenSsl {
     List<String> command = new ArrayList<>(List.of(line.formatted(days, keyType).split(" ", -1)));
     command.addAll(List.of("-subj", subject));
     command.addAll(options);
+    execute(directory, command);
+  }
+
+  /**
+   * Runs {@code openssl} in the directory with arguments that spaces separate, and returns its
+   * output.
+   */
+  public static String run(Path directory, String arguments)
+      throws IOException, InterruptedException {
+    return execute(directory, List.of(("openssl " + arguments).split(" ", -1)));
+  }
+
+  private static String execute(Path directory, List<String> command)
+      throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(command)
             .directory(Files.createDirectories(directory).toFile())
@@ -66,5 +80,6 @@ public final class OpenSsl {
     if (process.waitFor() != 0) {
       throw new IOException(command + " failed: " + output);
     }
+    return output;
   }
 }

@@ -206,14 +206,15 @@ public final class Credentials implements AutoCloseable {
     List<X509Certificate> authorities = next.ca().parseWith(Pem::certificates);
     boolean hasOwnCertificate =
         next.certificate().isPresent() || next.key().isPresent() || canServe();
-    List<X509Certificate> chain =
+    List<X509Certificate> certificates =
         hasOwnCertificate ? next.certificate().parseWith(Pem::certificates) : List.of();
+    CertifiedKey own =
+        hasOwnCertificate
+            ? next.key().parseWith(text -> CertifiedKey.of(text, certificates))
+            : null;
+    List<X509Certificate> chain = own == null ? List.of() : own.chain();
     try {
-      Keys fresh =
-          new Keys(
-              authorities,
-              chain,
-              hasOwnCertificate ? next.key().parseWith(text -> Pem.key(text, chain.get(0))) : null);
+      Keys fresh = new Keys(authorities, chain, own == null ? null : own.key());
       if (hasOwnCertificate
           && (testCommonKeys || !TrialHandshake.isCommon(chain.get(0).getPublicKey()))) {
         TrialHandshake.check(fresh);

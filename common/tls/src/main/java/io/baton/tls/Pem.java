@@ -1,7 +1,5 @@
 package io.baton.tls;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.security.GeneralSecurityException;
@@ -15,16 +13,19 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
 
 /** Parses and formats certificates and keys in PEM format. Performs no I/O. */
 public final class Pem {
-  private static final Pattern KEY =
-      Pattern.compile("-----BEGIN (RSA |EC |)PRIVATE KEY-----([A-Za-z0-9+/=\\s]++)-----END");
+  private static final String TRUSTED = "TRUSTED CERTIFICATE";
+  private static final Set<String> CERTIFICATES =
+      Set.of("CERTIFICATE", "X509 CERTIFICATE", TRUSTED);
+  private static final String PKCS8 = "PRIVATE KEY";
+  private static final Set<String> KEYS = Set.of(PKCS8, "RSA PRIVATE KEY", "EC PRIVATE KEY");
   private static final int SEQUENCE = 0x30;
   private static final int OCTETS = 0x04;
   private static final byte[] VERSION = {0x02, 0x01, 0x00};
@@ -32,47 +33,63 @@ public final class Pem {
   private Pem() {}
 
   /**
-   * Returns all certificates in the text, in order.
+   * Returns all certificates in the text, in order. Other blocks and the text around blocks are
+   * ignored.
    *
    * @throws GeneralSecurityException if there is no certificate or one is invalid
    */
   public static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
-    int first = text.indexOf("-----BEGIN CERTIFICATE-----");
-    int last = text.lastIndexOf("-----END CERTIFICATE-----");
-    if (first < 0 || last < first) {
+    List<X509Certificate> all = new ArrayList<>();
+    CertificateFactory factory = CertificateFactory.getInstance("X.509");
+    for (PemBlock block : PemBlock.parse(text)) {
+      if (!CERTIFICATES.contains(block.label())) {
+        continue;
+      }
+      try {
+        ByteArrayInputStream der = new ByteArrayInputStream(block.der());
+        X509Certificate certificate = (X509Certificate) factory.generateCertificate(der);
+        // OpenSSL appends trust settings, which may forbid the very use that Baton would make.
+        if (der.available() == 0 || !block.label().equals(TRUSTED)) {
+          all.add(certificate);
+        }
+      } catch (CertificateException | IllegalArgumentException e) {
+        throw new CertificateException(
+            "the certificate at line " + block.line() + " is invalid or incomplete", e);
+      }
+    }
+    if (all.isEmpty()) {
       throw new CertificateException("contains no certificate in PEM format");
     }
-    byte[] blocks = (text.substring(first, last) + "-----END CERTIFICATE-----\n").getBytes(UTF_8);
-    List<X509Certificate> all =
-        CertificateFactory.getInstance("X.509")
-            .generateCertificates(new ByteArrayInputStream(blocks))
-            .stream()
-            .map(X509Certificate.class::cast)
-            .toList();
-    if (all.isEmpty()) {
-      throw new CertificateException("contains no certificate");
-    }
-    return all;
+    return List.copyOf(all);
   }
 
   /**
-   * Parses a private key in PKCS #8, PKCS #1 or SEC 1 format, and verifies that it matches the
-   * given certificate.
+   * Returns the private key in the text that matches the certificate. It can be in PKCS #8, PKCS #1
+   * or SEC 1 format.
    */
   public static PrivateKey key(String text, X509Certificate certificate)
       throws GeneralSecurityException {
-    Matcher block = KEY.matcher(text);
-    if (!block.find()) {
-      throw new KeyException(
-          text.contains("ENCRYPTED")
-              ? "is encrypted: remove its password (openssl pkey)"
-              : "contains no private key in PEM format");
+    GeneralSecurityException failure = new KeyException("contains no private key in PEM format");
+    for (PemBlock block : PemBlock.parse(text)) {
+      if (block.isEncrypted()) {
+        failure = new KeyException("is encrypted: remove its password (openssl pkey)");
+      } else if (KEYS.contains(block.label())) {
+        try {
+          return key(block, certificate.getPublicKey());
+        } catch (GeneralSecurityException e) {
+          failure = e;
+        }
+      }
     }
-    PublicKey publicKey = certificate.getPublicKey();
+    throw failure;
+  }
+
+  private static PrivateKey key(PemBlock block, PublicKey publicKey)
+      throws GeneralSecurityException {
     try {
-      byte[] der = Base64.getMimeDecoder().decode(block.group(2));
+      byte[] der = block.der();
       byte[] pkcs8 =
-          block.group(1).isEmpty()
+          block.label().equals(PKCS8)
               ? der
               : derElement(
                   SEQUENCE, VERSION, algorithmIdentifier(publicKey), derElement(OCTETS, der));

@@ -1,5 +1,6 @@
 package io.baton.tls.authority;
 
+import io.baton.tls.CertifiedKey;
 import io.baton.tls.CredentialFiles;
 import io.baton.tls.Keys;
 import io.baton.tls.Pem;
@@ -61,9 +62,18 @@ public final class Authority {
   private final PrivateKey key;
 
   private Authority(Path directory) throws IOException, GeneralSecurityException {
-    trustedPem = CredentialFiles.readPem(directory.resolve("ca.crt"));
-    certificate = Pem.certificates(trustedPem).get(0);
-    key = Pem.key(CredentialFiles.readPem(directory.resolve("ca.key")), certificate);
+    List<X509Certificate> trusted =
+        Pem.certificates(CredentialFiles.readPem(directory.resolve("ca.crt")));
+    CertifiedKey own =
+        CertifiedKey.of(CredentialFiles.readPem(directory.resolve("ca.key")), trusted);
+    certificate = own.chain().get(0);
+    key = own.key();
+    // The file itself is not passed on, because it may also contain the CA's key.
+    StringBuilder blocks = new StringBuilder();
+    for (X509Certificate each : trusted) {
+      blocks.append(Pem.block("CERTIFICATE", each.getEncoded()));
+    }
+    trustedPem = blocks.toString();
   }
 
   /**
@@ -153,7 +163,9 @@ public final class Authority {
     if (!Files.exists(file)) {
       return List.of();
     }
-    X509Certificate old = Pem.certificates(CredentialFiles.readPem(file)).get(0);
+    List<X509Certificate> all = Pem.certificates(CredentialFiles.readPem(file));
+    X509Certificate old =
+        all.stream().filter(each -> each.getBasicConstraints() < 0).findFirst().orElse(all.get(0));
     return Keys.name(old).equals(name)
         ? Stream.ofNullable(old.getSubjectAlternativeNames())
             .flatMap(Collection::stream)
