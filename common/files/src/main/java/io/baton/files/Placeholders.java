@@ -28,14 +28,15 @@ public enum Placeholders {
     this.toEscape = Pattern.compile("(?=\\$\\{|" + regex + ").");
   }
 
-  /** Throws if the text has a placeholder. The message omits the text, which may be a secret. */
-  void reject(CharSequence text) {
+  /** Reports a placeholder in the text. The message omits the text, which may be a secret. */
+  void check(CharSequence text, Ambiguity ambiguity) {
     Matcher found = pattern.matcher(text);
     if (found.find()) {
-      throw new IllegalArgumentException(
+      ambiguity.report(
           found.group().startsWith("$")
               ? "contains an unsupported form of variable: write ${NAME} or ${NAME:-default}"
-              : TEMPLATE_ERROR);
+              : TEMPLATE_ERROR,
+          "literally");
     }
   }
 

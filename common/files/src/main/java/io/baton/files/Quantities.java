@@ -4,8 +4,10 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,7 +17,7 @@ import java.util.regex.Pattern;
  * quoted input.
  */
 public final class Quantities {
-  private static final String NUMBER = "[0-9]{1,15}(?:\\.[0-9]{1,9})?";
+  private static final String NUMBER = "[0-9]{1,15}(?:\\.[0-9]{1,20})?";
   private static final Pattern PART = Pattern.compile("(" + NUMBER + ")\\s*([a-z]+)[\\s,]*");
   private static final Pattern SIZE = Pattern.compile("(" + NUMBER + ")\\s*([kmgt]?)(?:i?b|i)?");
   private static final Pattern BARE = Pattern.compile(NUMBER);
@@ -35,6 +37,11 @@ public final class Quantities {
    * min} or {@code 0}.
    */
   public static Duration duration(String text) {
+    return readDuration(text, Ambiguity.REJECT);
+  }
+
+  /** Like {@link #duration}, but lets the caller decide about ambiguous text. */
+  public static Duration readDuration(String text, Ambiguity ambiguity) {
     String words = text.strip().toLowerCase(Locale.ROOT);
     if (words.matches("0+(\\.0+)?")) {
       return Duration.ZERO;
@@ -44,27 +51,31 @@ public final class Quantities {
           "'" + text + "' has no unit: write " + words + "s or " + words + "ms");
     }
     rejectComma(text, words);
-    if (words.startsWith("pt") || words.matches("p[0-9]+d.*")) {
+    if (words.startsWith("p")) {
       return parseIso(text);
     }
     BigDecimal millis = BigDecimal.ZERO;
     Matcher part = PART.matcher(words);
     int end = 0;
     BigDecimal previousUnit = MAX_MILLIS;
+    Set<BigDecimal> units = new HashSet<>();
+    // 500ms 2s may be a range or a list, but 30s1m can only be a sum.
+    boolean separated = !words.matches("[0-9a-z.]*");
+    String problem = "";
     while (end < words.length()) {
       if (!part.region(end, words.length()).lookingAt()) {
         throw invalidDuration(text);
       }
       BigDecimal unit = unitMillis(text, part.group(2));
-      if (unit.compareTo(previousUnit) >= 0) {
-        throw new IllegalArgumentException(
+      if (!units.add(unit) || (separated && unit.compareTo(previousUnit) > 0)) {
+        problem =
             "'"
                 + text
-                + "' is more than one duration: write each unit once, largest first, as in 1m30s");
+                + "' is more than one duration: write each unit once, largest first, as in 1m30s";
       }
       // Three decimals are usual for seconds, and text() writes them.
-      if (unit.longValue() != 1_000) {
-        rejectGrouping(text, part.group(1), part.group(2));
+      if (unit.longValue() != 1_000 && GROUPED.matcher(part.group(1)).matches()) {
+        problem = groupingProblem(text, part.group(1), part.group(2));
       }
       previousUnit = unit;
       millis = millis.add(new BigDecimal(part.group(1)).multiply(unit));
@@ -73,23 +84,33 @@ public final class Quantities {
     if (end == 0) {
       throw invalidDuration(text);
     }
-    return ofMillis(text, millis);
+    Duration duration = ofMillis(text, millis);
+    if (!problem.isEmpty()) {
+      ambiguity.report(problem, "as " + text(duration));
+    }
+    return duration;
   }
 
   /**
    * Parses a {@link #duration} that can plausibly be months long, so that {@code 3M} is ambiguous.
    */
   public static Duration longDuration(String text) {
+    return readLongDuration(text, Ambiguity.REJECT);
+  }
+
+  /** Like {@link #longDuration}, but lets the caller decide about ambiguous text. */
+  public static Duration readLongDuration(String text, Ambiguity ambiguity) {
     Matcher months = MONTHS.matcher(text.strip());
     if (months.matches()) {
-      throw new IllegalArgumentException(
+      ambiguity.report(
           "'"
               + text
               + "' could mean minutes or months: write "
               + months.group(1)
-              + "m, or days as in 90d");
+              + "m, or days as in 90d",
+          "as " + months.group(1) + "m");
     }
-    return duration(text);
+    return readDuration(text, ambiguity);
   }
 
   private static Duration ofMillis(String text, BigDecimal millis) {
@@ -153,28 +174,46 @@ public final class Quantities {
   }
 
   /**
-   * Parses a size such as {@code 64KB}, {@code 512 mb}, {@code 1.5GiB} or {@code 1TB}. 1KB is 1024
-   * bytes.
+   * Parses a size such as {@code 64KB}, {@code 512 mb}, {@code 1.5GiB} or {@code 1TB 512GB}. 1KB is
+   * 1024 bytes.
    */
   public static long bytes(String text) {
+    return readBytes(text, Ambiguity.REJECT);
+  }
+
+  /** Like {@link #bytes}, but lets the caller decide about ambiguous text. */
+  public static long readBytes(String text, Ambiguity ambiguity) {
     String words = text.strip().toLowerCase(Locale.ROOT);
     if (BARE.matcher(words).matches() && !words.matches("0+")) {
       throw new IllegalArgumentException(
           "'" + text + "' has no unit: write " + words + "MB or " + words + "GB");
     }
     rejectComma(text, words);
-    Matcher matcher = SIZE.matcher(words);
-    if (!matcher.matches()) {
-      throw invalidSize(text);
+    BigDecimal bytes = BigDecimal.ZERO;
+    int previousPower = Integer.MAX_VALUE;
+    String problem = "";
+    for (String part : words.split("(?<=b) *+(?=[0-9.]++ *+[a-z])", -1)) {
+      Matcher matcher = SIZE.matcher(part);
+      if (!matcher.matches()) {
+        throw invalidSize(text);
+      }
+      int power = "kmgt".indexOf(matcher.group(2)) + (matcher.group(2).isEmpty() ? 0 : 1);
+      if (power >= previousPower) {
+        throw invalidSize(text);
+      }
+      if (power <= 2 && GROUPED.matcher(matcher.group(1)).matches()) {
+        problem = groupingProblem(text, matcher.group(1), part.substring(matcher.end(1)).strip());
+      }
+      previousPower = power;
+      bytes =
+          bytes.add(
+              new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(1L << (10 * power))));
     }
-    int power = "kmgt".indexOf(matcher.group(2)) + (matcher.group(2).isEmpty() ? 0 : 1);
-    if (power <= 2) {
-      rejectGrouping(text, matcher.group(1), words.substring(matcher.end(1)).strip());
-    }
-    BigDecimal bytes =
-        new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(1L << (10 * power)));
     if (bytes.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
       throw invalidSize(text);
+    }
+    if (!problem.isEmpty()) {
+      ambiguity.report(problem, "as " + bytes.longValue() + " bytes");
     }
     return bytes.longValue();
   }
@@ -245,16 +284,14 @@ public final class Quantities {
     }
   }
 
-  /** Rejects a number such as 30.000, which means 30 in some countries and 30000 in others. */
-  private static void rejectGrouping(String text, String number, String unit) {
-    if (GROUPED.matcher(number).matches()) {
-      String decimal =
-          number.endsWith("0")
-              ? new BigDecimal(number).stripTrailingZeros().toPlainString()
-              : number + "0";
-      throw new IllegalArgumentException(
-          "'%s' is ambiguous: write %s%s or %s%s"
-              .formatted(text, number.replace(".", ""), unit, decimal, unit));
-    }
+  /** Describes a number such as 30.000, which means 30 in some countries and 30000 in others. */
+  private static String groupingProblem(String text, String number, String unit) {
+
+    String decimal =
+        number.endsWith("0")
+            ? new BigDecimal(number).stripTrailingZeros().toPlainString()
+            : number + "0";
+    return "'%s' is ambiguous: write %s%s or %s%s"
+        .formatted(text, number.replace(".", ""), unit, decimal, unit);
   }
 }

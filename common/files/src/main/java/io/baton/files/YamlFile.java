@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.exceptions.ComposerException;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -96,7 +97,7 @@ public final class YamlFile {
       if (hasControlCharacters(text)) {
         return List.of();
       }
-      new YamlLimits(text, settings, maxNodes).check();
+      new YamlLimits(text, settings, maxNodes, this::reportTag).check();
       new Compose(settings).composeAllFromString(text).forEach(roots::add);
       roots.removeIf(YamlFile::isEmptyOrNull);
       return roots;
@@ -109,6 +110,17 @@ public final class YamlFile {
       mistakes.add(name, String.valueOf(e.getMessage()));
     }
     return List.of();
+  }
+
+  private void reportTag(Optional<Mark> position) {
+    String problem = "'!' starts a YAML tag, which is not supported: put the value in quotes";
+    try {
+      mistakes
+          .ambiguity("", position.map(this::at).orElse(name))
+          .report(problem, "without the tag");
+    } catch (IllegalArgumentException rejected) {
+      throw new ComposerException(problem, position);
+    }
   }
 
   /**
@@ -311,7 +323,7 @@ public final class YamlFile {
     }
     Located raw = new Located(unquoted(scalar), at(node));
     return mistakes
-        .parse(path, raw, value -> expansion.expand(value, rejected))
+        .interpret(path, raw, (value, ambiguity) -> expansion.expand(value, rejected, ambiguity))
         .map(expanded -> new Located(expanded, raw.origin()));
   }
 

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.events.AliasEvent;
@@ -25,8 +26,8 @@ import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /**
  * Checks the size of a YAML text on its event stream, before any node is built. An alias counts as
- * everything that it refers to, because readers of the tree visit it each time. Also rejects custom
- * tags on values, which would otherwise be dropped.
+ * everything that it refers to, because readers of the tree visit it each time. Also reports custom
+ * tags on values, which the parser drops.
  */
 final class YamlLimits {
   /** The maximum length of a value. Linux has the same limit for an argument of a command. */
@@ -53,6 +54,7 @@ final class YamlLimits {
   private static final Size UNFINISHED = new Size(-1, -1);
 
   private final int maxNodes;
+  private final Consumer<Optional<Mark>> onTag;
   private final StreamReader input;
   private final Parser parser;
   private final Deque<OpenCollection> open = new ArrayDeque<>();
@@ -61,7 +63,8 @@ final class YamlLimits {
   private Size total = new Size(0, 0);
   private long writtenNodes;
 
-  YamlLimits(String text, LoadSettings settings, int maxNodes) {
+  YamlLimits(String text, LoadSettings settings, int maxNodes, Consumer<Optional<Mark>> onTag) {
+    this.onTag = onTag;
     this.maxNodes = maxNodes;
     this.input = new StreamReader(settings, new LookaheadLimit(text));
     this.parser = new ParserImpl(settings, input);
@@ -112,9 +115,7 @@ final class YamlLimits {
           .getTag()
           .filter(tag -> tag.equals("!") ? scalar.isPlain() : tag.startsWith("!"))
           .isPresent()) {
-        throw new ComposerException(
-            "'!' starts a YAML tag, which is not supported: put the value in quotes",
-            event.getStartMark());
+        onTag.accept(event.getStartMark());
       }
       Size size = new Size(1, scalar.getValue().length());
       requireShort(size.chars(), event.getStartMark());

@@ -56,8 +56,11 @@ public final class ConfigLoader {
    * @throws InvalidSettingsException if it is invalid; the exception lists all errors
    */
   public static LoadedConfig load(ConfigSources sources) throws InvalidSettingsException {
-    Mistakes mistakes = new Mistakes();
-    return new ConfigLoader(sources, mistakes, ConfigValues.read(sources, mistakes)).load();
+    // A coordinator must restart with any configuration that an earlier release has accepted.
+    List<String> warnings = new ArrayList<>();
+    Mistakes mistakes = new Mistakes(warnings::add);
+    return new ConfigLoader(sources, mistakes, ConfigValues.read(sources, mistakes, warnings))
+        .load();
   }
 
   private LoadedConfig load() throws InvalidSettingsException {
@@ -146,9 +149,11 @@ public final class ConfigLoader {
     }
     String name = ConfigKey.ELECTION_TIMEOUT.path();
     Optional<Duration> min =
-        mistakes.parse(name, new Located(matcher.group(1), value.origin()), Quantities::duration);
+        mistakes.interpret(
+            name, new Located(matcher.group(1), value.origin()), Quantities::readDuration);
     Optional<Duration> max =
-        mistakes.parse(name, new Located(matcher.group(2), value.origin()), Quantities::duration);
+        mistakes.interpret(
+            name, new Located(matcher.group(2), value.origin()), Quantities::readDuration);
     Optional<Boolean> delay = values.value(ConfigKey.DELAY_STANDBY_RENEWALS, Quantities::bool);
     return min.isPresent() && max.isPresent() && delay.isPresent()
         ? buildValidated(() -> new TimingConfig(min.get(), max.get(), delay.get()))
@@ -156,8 +161,9 @@ public final class ConfigLoader {
   }
 
   private Optional<LeaseConfig> lease() {
-    Optional<Duration> max = values.value(ConfigKey.MAX_TTL, Quantities::duration);
-    Optional<Duration> defaultTtl = values.value(ConfigKey.DEFAULT_TTL, Quantities::duration);
+    Optional<Duration> max = values.interpret(ConfigKey.MAX_TTL, Quantities::readDuration);
+    Optional<Duration> defaultTtl =
+        values.interpret(ConfigKey.DEFAULT_TTL, Quantities::readDuration);
     return max.isPresent() && defaultTtl.isPresent()
         ? buildValidated(() -> new LeaseConfig(max.get(), defaultTtl.get()))
         : Optional.empty();
@@ -174,10 +180,11 @@ public final class ConfigLoader {
 
   private Optional<AdvancedConfig.SnapshotRules> snapshots() {
     Optional<Integer> entries = values.value(ConfigKey.SNAPSHOT_ENTRIES, ConfigLoader::positive);
-    Optional<Duration> interval = values.value(ConfigKey.SNAPSHOT_INTERVAL, Quantities::duration);
-    Optional<Long> logSize = values.value(ConfigKey.SNAPSHOT_LOG_SIZE, Quantities::bytes);
+    Optional<Duration> interval =
+        values.interpret(ConfigKey.SNAPSHOT_INTERVAL, Quantities::readDuration);
+    Optional<Long> logSize = values.interpret(ConfigKey.SNAPSHOT_LOG_SIZE, Quantities::readBytes);
     Optional<Integer> kept = values.value(ConfigKey.KEPT_ENTRIES, ConfigLoader::positive);
-    Optional<Long> segment = values.value(ConfigKey.SEGMENT_SIZE, Quantities::bytes);
+    Optional<Long> segment = values.interpret(ConfigKey.SEGMENT_SIZE, Quantities::readBytes);
     boolean all =
         entries.isPresent()
             && interval.isPresent()
@@ -198,8 +205,8 @@ public final class ConfigLoader {
   }
 
   private Optional<AdvancedConfig.Disk> disk() {
-    Optional<Long> watermark = values.value(ConfigKey.DISK_WATERMARK, Quantities::bytes);
-    Optional<Long> floor = values.value(ConfigKey.DISK_FLOOR, Quantities::bytes);
+    Optional<Long> watermark = values.interpret(ConfigKey.DISK_WATERMARK, Quantities::readBytes);
+    Optional<Long> floor = values.interpret(ConfigKey.DISK_FLOOR, Quantities::readBytes);
     return watermark.isPresent() && floor.isPresent()
         ? buildValidated(() -> new AdvancedConfig.Disk(watermark.get(), floor.get()))
         : Optional.empty();
@@ -248,7 +255,8 @@ public final class ConfigLoader {
   }
 
   private Optional<BackupConfig> backup() {
-    Optional<Duration> interval = values.value(ConfigKey.BACKUP_INTERVAL, Quantities::longDuration);
+    Optional<Duration> interval =
+        values.interpret(ConfigKey.BACKUP_INTERVAL, Quantities::readLongDuration);
     int keep = limit(ConfigKey.BACKUP_KEEP);
     return path(ConfigKey.BACKUP_DIR)
         .flatMap(
@@ -270,7 +278,7 @@ public final class ConfigLoader {
     Optional<String> command = parseIfSet(ConfigKey.HOOK_COMMAND, String::strip);
     Optional<URI> url = parseIfSet(ConfigKey.HOOK_URL, HookConfig::url);
     String authorization = parseIfSet(ConfigKey.HOOK_AUTHORIZATION, String::strip).orElse("");
-    Optional<Duration> timeout = values.value(ConfigKey.HOOK_TIMEOUT, Quantities::duration);
+    Optional<Duration> timeout = values.interpret(ConfigKey.HOOK_TIMEOUT, Quantities::readDuration);
     Optional<Boolean> planned = values.value(ConfigKey.HOOK_PLANNED, Quantities::bool);
     return mistakes.count() > before
         ? Optional.empty()
@@ -290,8 +298,11 @@ public final class ConfigLoader {
 
   private Path resolve(ConfigKey key, String text) {
     if (text.equals("-")) {
-      throw new IllegalArgumentException(
-          "cannot be standard input or output; for a file named '-', write ./-");
+      mistakes
+          .ambiguity(key.path(), values.located(key).origin())
+          .report(
+              "cannot be standard input or output; for a file named '-', write ./-",
+              "as that file");
     }
     DataPath resolved = DataPath.of(text, values.isFromFile(key), sources.baseDirectories());
     if (!resolved.warning().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.baton.coordinator.config;
 
+import io.baton.files.Ambiguity;
 import io.baton.files.Expansion;
 import io.baton.files.InvalidSettingsException;
 import io.baton.files.Located;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.snakeyaml.engine.v2.nodes.Node;
 
@@ -29,10 +31,11 @@ final class ConfigValues {
   private final Set<ConfigKey> unreadable = EnumSet.noneOf(ConfigKey.class);
   private final Set<ConfigKey> inFile = EnumSet.noneOf(ConfigKey.class);
   private final Map<String, String> origins = new LinkedHashMap<>();
-  private final List<String> warnings = new ArrayList<>();
+  private final List<String> warnings;
   private List<CoordinatorEntry> coordinators = List.of();
 
-  private ConfigValues(ConfigSources sources, Mistakes mistakes) {
+  private ConfigValues(ConfigSources sources, Mistakes mistakes, List<String> warnings) {
+    this.warnings = warnings;
     this.sources = sources;
     this.mistakes = mistakes;
   }
@@ -43,9 +46,9 @@ final class ConfigValues {
    * @throws InvalidSettingsException if the file cannot be parsed at all; no other errors are
    *     reported in that case
    */
-  static ConfigValues read(ConfigSources sources, Mistakes mistakes)
+  static ConfigValues read(ConfigSources sources, Mistakes mistakes, List<String> warnings)
       throws InvalidSettingsException {
-    ConfigValues values = new ConfigValues(sources, mistakes);
+    ConfigValues values = new ConfigValues(sources, mistakes, warnings);
     values.readDefaults();
     values.readFile();
     values.readEnvironment();
@@ -178,6 +181,11 @@ final class ConfigValues {
 
   /** Parses the value of a key. If it is missing or invalid, records an error and returns empty. */
   <T> Optional<T> value(ConfigKey key, Function<String, T> parser) {
+    return interpret(key, (text, ambiguity) -> parser.apply(text));
+  }
+
+  /** Like {@link #value(ConfigKey, Function)}, but adds a warning if the value is ambiguous. */
+  <T> Optional<T> interpret(ConfigKey key, BiFunction<String, Ambiguity, T> parser) {
     Located value = values.get(key);
     if (value == null && unreadable.contains(key)) {
       return Optional.empty();
@@ -193,7 +201,7 @@ final class ConfigValues {
               + ")");
       return Optional.empty();
     }
-    return mistakes.parse(key.path(), value, parser);
+    return mistakes.interpret(key.path(), value, parser);
   }
 
   /** Returns the raw value of a key, which must have one. */

@@ -24,8 +24,6 @@ class ConfigInputTest {
       delimiter = '|',
       textBlock =
           """
-          /data       | "${DATA-/data}"          | ${NAME:-default}
-          /data       | "-"                      | standard input
           localhost:1 | stack_baton_1:1          | underscore
           localhost:1 | ann:s3cret@localhost:1   | ***@localhost:1
           """)
@@ -33,6 +31,69 @@ class ConfigInputTest {
     assertThatThrownBy(() -> load(FILE.replace(valid, invalid), Map.of()))
         .hasMessageStartingWith("baton.yaml:")
         .hasMessageContaining(cause);
+  }
+
+  /** The second value spells out what release 0.2.0 made of the first. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          backup.interval            | 30M                  | 30m                          | minutes or months
+          backup.interval            | 1.500h               | 90m                          | ambiguous
+          lease.max-ttl              | 30s 1m               | 90s                          | more than one duration
+          lease.default-ttl          | 5s 10s               | 15s                          | more than one duration
+          timing.election-timeout    | 300.000ms..1s        | 300ms..1s                    | ambiguous
+          advanced.snapshot-interval | 10.000m              | 10m                          | ambiguous
+          on-failover.timeout        | 30.000 ms            | 30ms                         | ambiguous
+          advanced.segment-size      | 1.500MB              | 1536KB                       | ambiguous
+          advanced.snapshot-log-size | 1.500MB              | 1536KB                       | ambiguous
+          advanced.disk-floor        | 1.500MB              | 1536KB                       | ambiguous
+          advanced.disk-watermark    | 512.000MB            | 512MB                        | ambiguous
+          node.data-dir              | ${A-/data}           | ${D:-$}{A-/data}             | form of variable
+          node.data-dir              | $HOME/data           | ${D:-$}HOME/data             | form of variable
+          node.data-dir              | ${SET:-${B}}         | /srv}                        | nested
+          node.data-dir              | ${CRLF}/data         | "/srv\\r/data"                | carriage return
+          node.data-dir              | /<no value>          | /${D:-<}no value>            | template
+          node.data-dir              | !path /data          | /data                        | YAML tag
+          node.data-dir              | "-"                  | ./-                          | standard input
+          on-failover.command        | echo {{ .Values.a }} | echo ${D:-{}{ .Values.a }}   | template
+          """)
+  void anAmbiguousValueKeepsItsReleasedMeaningWithAWarning(
+      String key, String value, String meaning, String cause) throws Exception {
+    String others = key.equals("node.data-dir") ? FILE.replace(", data-dir: /data", "") : FILE;
+    String file = others + "backup.dir: /backups\n" + key + ": ";
+    Map<String, String> environment = Map.of("SET", "/srv", "CRLF", "/srv\r");
+
+    ConfigLoader.LoadedConfig ambiguous = load(file + value, environment);
+
+    ConfigLoader.LoadedConfig clear = load(file + meaning, environment);
+    assertThat(ambiguous.config()).isEqualTo(clear.config());
+    assertThat(ambiguous.warnings())
+        .singleElement()
+        .asString()
+        .startsWith("baton.yaml:5:")
+        .contains(cause);
+    assertThat(clear.warnings()).isEmpty();
+  }
+
+  @Test
+  void aWarningSaysHowAVariableOrFlagWasRead() throws Exception {
+    ConfigSources sources =
+        TestSources.of(
+            FILE,
+            Map.of("BATON_BACKUP_INTERVAL", "30M"),
+            Map.of("lease.max-ttl", "30s 30s"),
+            "host");
+
+    assertThat(ConfigLoader.load(sources).warnings())
+        .satisfiesExactly(
+            flag ->
+                assertThat(flag).startsWith("flag --lease.max-ttl").endsWith("it is read as 1m"),
+            variable ->
+                assertThat(variable)
+                    .startsWith("environment BATON_BACKUP_INTERVAL")
+                    .endsWith("it is read as 30m"));
   }
 
   @Test
