@@ -13,6 +13,11 @@
   <name>Baton: distribution</name>
   <description>Assembles the launcher, the server, the CLI, manifests and alerts in target/baton.</description>
 
+  <properties>
+    <!-- Versions before 0.3.0 built the distribution here, and their manuals put this path on PATH. -->
+    <distribution.mirror>${project.basedir}/../client/cli/target/baton</distribution.mirror>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.baton</groupId>
@@ -30,7 +35,7 @@
 
   <build>
     <plugins>
-      <!-- Delete the jars of earlier builds, which would otherwise end up on the class path. -->
+      <!-- Delete the jars of earlier builds, which would otherwise end up on the class path, and their licenses. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
@@ -46,6 +51,15 @@
               <filesets>
                 <fileset>
                   <directory>${project.build.directory}/baton/lib</directory>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.directory}/baton/licenses</directory>
+                </fileset>
+                <fileset>
+                  <directory>${distribution.mirror}/lib</directory>
+                </fileset>
+                <fileset>
+                  <directory>${distribution.mirror}/licenses</directory>
                 </fileset>
               </filesets>
             </configuration>
@@ -73,13 +87,13 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Removes RocksDB's native libraries for unsupported platforms. Must be declared after the assembly. -->
+      <!-- Completes the distribution. Must be declared after the assembly. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>trim-rocksdb</id>
+            <id>licenses</id>
             <phase>package</phase>
             <goals>
               <goal>exec</goal>
@@ -88,10 +102,25 @@
               <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <!-- The timestamps in the rewritten jar would otherwise depend on the time zone. -->
-                <argument>-Duser.timezone=UTC</argument>
-                <argument>${project.basedir}/src/build/TrimRocksDbJar.java</argument>
-                <argument>${project.build.directory}/baton/lib/rocksdbjni-${rocksdb.version}.jar</argument>
+                <argument>${project.basedir}/src/build/CollectLicenses.java</argument>
+                <argument>${project.basedir}/..</argument>
+                <argument>${project.build.directory}/baton</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>mirror</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>${project.basedir}/src/build/MirrorDistribution.java</argument>
+                <argument>${project.build.directory}/baton</argument>
+                <argument>${distribution.mirror}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -121,7 +150,6 @@
                   <schemaVersion>1.6</schemaVersion>
                   <outputFormat>json</outputFormat>
                   <includeProvidedScope>false</includeProvidedScope>
-                  <includeLicenseText>true</includeLicenseText>
                   <skipNotDeployed>false</skipNotDeployed>
                   <skipAttach>true</skipAttach>
                 </configuration>

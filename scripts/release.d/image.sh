@@ -137,7 +137,7 @@ blob() {
 
 # Prints the OCI name of this machine's architecture.
 image_architecture() {
-  dpkg --print-architecture
+  dpkg --print-architecture | sed 's/^i386$/386/; s/^ppc64el$/ppc64le/'
 }
 
 # image_config DIGEST...: prints the image configuration. The digests are those of the uncompressed layers.

@@ -76,6 +76,10 @@
         <includes>
           <include>com/sun/jna/linux-x86-64/*</include>
           <include>com/sun/jna/linux-aarch64/*</include>
+          <include>com/sun/jna/linux-x86/*</include>
+          <include>com/sun/jna/linux-ppc64le/*</include>
+          <include>com/sun/jna/linux-s390x/*</include>
+          <include>com/sun/jna/linux-riscv64/*</include>
         </includes>
       </unpackOptions>
     </dependencySet>
