@@ -4,6 +4,7 @@ import io.baton.coordinator.backup.BackupScheduler;
 import io.baton.coordinator.backup.OnlineBackupSource;
 import io.baton.coordinator.codec.StateHash;
 import io.baton.coordinator.config.CoordinatorEntry;
+import io.baton.coordinator.config.NodeConfig.GrpcHealth;
 import io.baton.coordinator.config.ServerConfig;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DiskSpaceGuard;
@@ -155,7 +156,9 @@ final class CoordinatorServer {
             store,
             () -> bootstrapCommands(directory),
             () -> disk.level() != DiskSpaceGuard.Level.OK,
-            new EventLogger(ticker).withListener(hooks::onEvent).withListener(metrics::onEvent));
+            new EventLogger(ticker, config.log().eventsPerSecond())
+                .withListener(hooks::onEvent)
+                .withListener(metrics::onEvent));
     CoordinatorCore node =
         callOnCore(core, () -> new CoordinatorCore(settings, ports, store.reload()));
     CoreThreadQueries queries = new CoreThreadQueries(node, core);
@@ -221,14 +224,19 @@ final class CoordinatorServer {
                         List.of(
                             peerService, doctor, new LoggingEndpoint(own.id(), auth, levels)))));
 
-    ops.route(
-        "/ui",
-        resources.add(
-            new StatusPage(
-                api.inProcess(),
-                peers::channel,
-                trust,
-                List.of(own.http().advertise().host(), own.http().bind().host()))));
+    if (config.node().grpcHealth() == GrpcHealth.READINESS) {
+      api.reportAlive();
+    }
+    if (config.node().statusPage()) {
+      ops.route(
+          "/ui",
+          resources.add(
+              new StatusPage(
+                  api.inProcess(),
+                  peers::channel,
+                  trust,
+                  List.of(own.http().advertise().host(), own.http().bind().host()))));
+    }
 
     disk.startMonitoring(faults);
     bootstrapLevel = new ClusterBootstrapper(raft, directory, peerService, peers).await();
@@ -253,6 +261,9 @@ final class CoordinatorServer {
           drainAndTransferLeadership(node, core, log);
         };
     api.startServing();
+    if (config.node().grpcHealth() == GrpcHealth.STARTUP) {
+      api.ignoreReadiness();
+    }
     readiness.start(api::ready);
     Runnable stopServing =
         () -> {

@@ -13,20 +13,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs each history event as one line of {@code key=value} pairs. Logging is limited to 200 events
- * per second, because the core thread would otherwise do little else under load. Events over the
- * limit appear only in the history. Owned by the core thread.
+ * Logs each history event as one line of {@code key=value} pairs. Logging is limited to a number of
+ * events per second, because the core thread would otherwise do little else under load. Events over
+ * the limit appear only in the history. Owned by the core thread.
  */
 final class EventLogger implements EventJournal {
   private static final Logger LOG = LoggerFactory.getLogger("baton");
-  private static final int MAX_EVENTS_PER_SECOND = 200;
 
   private final Ticker ticker;
+  private final int maxEventsPerSecond;
   private long windowStartNanos;
   private int eventsInWindow;
 
-  EventLogger(Ticker ticker) {
+  EventLogger(Ticker ticker, int maxEventsPerSecond) {
     this.ticker = ticker;
+    this.maxEventsPerSecond = maxEventsPerSecond;
     this.windowStartNanos = ticker.nanos();
   }
 
@@ -37,10 +38,10 @@ final class EventLogger implements EventJournal {
       eventsInWindow = 0;
     }
     eventsInWindow++;
-    if (eventsInWindow <= MAX_EVENTS_PER_SECOND && LOG.isInfoEnabled()) {
+    if (eventsInWindow <= maxEventsPerSecond && LOG.isInfoEnabled()) {
       Map<String, Object> fields = fields(event);
       LOG.atInfo().addKeyValue("change", fields).log(line(fields));
-    } else if (eventsInWindow == MAX_EVENTS_PER_SECOND + 1) {
+    } else if (eventsInWindow == maxEventsPerSecond + 1) {
       LOG.info(
           "event logging is throttled from rev={} for up to one second; see 'baton history'",
           event.revision());

@@ -41,7 +41,7 @@ class EventLoggerTest {
 
   @Test
   void throttlesABurstOfEventsAndPointsToTheHistory() {
-    EventLogger eventLogger = new EventLogger(nanos::get);
+    EventLogger eventLogger = new EventLogger(nanos::get, 200);
 
     LongStream.rangeClosed(1, 1_000).mapToObj(this::event).forEach(eventLogger::logChange);
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
@@ -53,6 +53,15 @@ class EventLoggerTest {
         .isEqualTo(
             "event logging is throttled from rev=201 for up to one second; see 'baton history'");
     assertThat(log.list.get(201).getFormattedMessage()).contains("rev=1001 ");
+  }
+
+  @Test
+  void logsAWholeBurstIfTheLimitIsRaised() {
+    EventLogger eventLogger = new EventLogger(nanos::get, 1_000);
+
+    LongStream.rangeClosed(1, 1_000).mapToObj(this::event).forEach(eventLogger::logChange);
+
+    assertThat(log.list).hasSize(1_000);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.baton.coordinator.config;
 
+import io.baton.coordinator.logs.LogConfig;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.files.Spelling;
 import java.util.Arrays;
@@ -35,6 +36,13 @@ enum ConfigKey {
   NODE_EXIT_ON_LOST_DISK("node.exit-on-lost-disk", "false"),
   /** Keeps leadership away from this coordinator. */
   NODE_AVOID_LEADERSHIP("node.avoid-leadership", "false"),
+  /** Whether the HTTP port serves the status page. */
+  NODE_STATUS_PAGE("node.status-page", "true"),
+  /**
+   * With {@code startup}, the gRPC health check reports {@code SERVING} for every service name once
+   * startup has finished, even without a quorum.
+   */
+  NODE_GRPC_HEALTH("node.grpc-health", "readiness"),
   /**
    * Allows listening on non-loopback addresses without TLS. Anyone who can reach the ports then
    * controls the cluster.
@@ -105,6 +113,9 @@ enum ConfigKey {
   LOG_LEVEL("log.level", ""),
   /** The log format: {@code text} or {@code json}. */
   LOG_FORMAT("log.format", "text"),
+  /** The most events that are logged in one second. The rest are only in the history. */
+  LOG_EVENTS_PER_SECOND(
+      "log.events-per-second", Integer.toString(LogConfig.DEFAULT_EVENTS_PER_SECOND)),
   /**
    * A command line for {@code /bin/sh}, which runs as the coordinator's user. Write its variables
    * without braces, because variables with braces are expanded when the configuration is loaded.

@@ -1,5 +1,6 @@
 package io.baton.coordinator.config;
 
+import io.baton.coordinator.config.NodeConfig.GrpcHealth;
 import io.baton.coordinator.logs.LogConfig;
 import io.baton.coordinator.logs.LogLevels;
 import io.baton.coordinator.security.ClientLimits;
@@ -86,6 +87,9 @@ public final class ConfigLoader {
         values.value(ConfigKey.NODE_EXIT_ON_LOST_DISK, Quantities::bool);
     Optional<Boolean> avoidLeadership =
         values.value(ConfigKey.NODE_AVOID_LEADERSHIP, Quantities::bool);
+    Optional<Boolean> statusPage = values.value(ConfigKey.NODE_STATUS_PAGE, Quantities::bool);
+    Optional<GrpcHealth> grpcHealth =
+        values.value(ConfigKey.NODE_GRPC_HEALTH, ConfigLoader::grpcHealth);
     Optional<Boolean> insecure = values.value(ConfigKey.INSECURE, Quantities::bool);
     Optional<TimingConfig> timing =
         values.value(ConfigKey.ELECTION_TIMEOUT, Function.identity()).flatMap(this::timing);
@@ -122,6 +126,8 @@ public final class ConfigLoader {
                     dataDir.orElseThrow(),
                     autoRejoin.orElseThrow(),
                     avoidLeadership.orElseThrow(),
+                    statusPage.orElseThrow(),
+                    grpcHealth.orElseThrow(),
                     exitOnLostDisk.orElseThrow()),
                 insecure.orElseThrow(),
                 values.coordinators(),
@@ -244,6 +250,12 @@ public final class ConfigLoader {
         .map(mode -> new TlsConfig(paths.get(0), paths.get(1), paths.get(2), mode, names));
   }
 
+  private static GrpcHealth grpcHealth(String text) {
+    return Quantities.choice(
+        text,
+        new TreeMap<>(Map.of("readiness", GrpcHealth.READINESS, "startup", GrpcHealth.STARTUP)));
+  }
+
   private static TlsMode mode(String text) {
     return Arrays.stream(TlsMode.values())
         .filter(mode -> mode.name().equalsIgnoreCase(text))
@@ -267,10 +279,11 @@ public final class ConfigLoader {
 
   private Optional<LogConfig> log() {
     Optional<LogLevels> levels = values.value(ConfigKey.LOG_LEVEL, LogLevels::parse);
+    int events = limit(ConfigKey.LOG_EVENTS_PER_SECOND);
     Map<String, Boolean> formats = new TreeMap<>(Map.of("text", false, "json", true));
     return values
         .value(ConfigKey.LOG_FORMAT, text -> Quantities.choice(text, formats))
-        .flatMap(json -> levels.map(parsedLevels -> new LogConfig(parsedLevels, json)));
+        .flatMap(json -> levels.map(parsedLevels -> new LogConfig(parsedLevels, json, events)));
   }
 
   private Optional<HookConfig> hooks() {

@@ -5,5 +5,12 @@ package io.baton.coordinator.logs;
  *
  * @param levels overrides of the levels in logback's configuration file
  * @param json whether to write one JSON object per line instead of text
+ * @param eventsPerSecond the most history events that are logged in one second
  */
-public record LogConfig(LogLevels levels, boolean json) {}
+public record LogConfig(LogLevels levels, boolean json, int eventsPerSecond) {
+  public static final int DEFAULT_EVENTS_PER_SECOND = 200;
+
+  public LogConfig(LogLevels levels, boolean json) {
+    this(levels, json, DEFAULT_EVENTS_PER_SECOND);
+  }
+}

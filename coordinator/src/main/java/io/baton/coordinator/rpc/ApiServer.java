@@ -51,6 +51,7 @@ public final class ApiServer implements AutoCloseable {
   private final StartupInterceptor startup;
   private final AuthInterceptor auth;
   private final HealthStatusManager health = new HealthStatusManager();
+  private volatile boolean ignoresReadiness;
   private final Server server;
 
   private ApiServer(
@@ -115,7 +116,8 @@ public final class ApiServer implements AutoCloseable {
             .addService(ProtoReflectionServiceV1.newInstance());
     startupServices.forEach(builder::addService);
     ApiServer server = new ApiServer(threads, startup, auth, builder);
-    server.health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING);
+    server.health.setStatus(
+        HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
     server.ready(false);
     server.open();
     return server;
@@ -170,17 +172,33 @@ public final class ApiServer implements AutoCloseable {
   /** Starts accepting requests. */
   public void startServing() {
     startup.open();
+    reportAlive();
   }
 
-  /** Sets the status that the health service reports for every named service. */
+  /** Makes the health service report {@code SERVING} if no service is named. */
+  public void reportAlive() {
+    health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING);
+  }
+
+  /**
+   * Sets whether this coordinator is ready, which the health service reports for every named
+   * service.
+   */
   public void ready(boolean ready) {
     if (ready) {
       auth.caughtUp();
     }
-    ServingStatus status = ready ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
+    ServingStatus status =
+        ready || ignoresReadiness ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
     for (ServerServiceDefinition service : server.getServices()) {
       health.setStatus(service.getServiceDescriptor().getName(), status);
     }
+  }
+
+  /** Makes the health service report every named service as serving from now on. */
+  public void ignoreReadiness() {
+    ignoresReadiness = true;
+    ready(false);
   }
 
   /** Notifies health watchers, cancels all calls and closes the port. */
