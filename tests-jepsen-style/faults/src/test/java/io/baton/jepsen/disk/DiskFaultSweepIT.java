@@ -57,7 +57,7 @@ final class DiskFaultSweepIT {
       }
     } catch (RuntimeException | AssertionError e) {
       String message = fault + " failed; the files are in " + cluster.nodes.directory();
-      System.out.println(message);
+      System.out.println(message + ": " + e);
       cluster.nodes.keepFiles();
       cluster.close();
       cluster = new SweepCluster(shim);

@@ -199,8 +199,10 @@ public final class ProxyLink implements AutoCloseable {
     }
 
     private static void reset(SocketChannel channel) {
-      channel.config().setSoLinger(0);
-      channel.close();
+      if (channel.isOpen()) {
+        channel.config().setSoLinger(0);
+        channel.close();
+      }
     }
   }
 }
