@@ -144,6 +144,12 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <artifact>io.baton:baton-files</artifact>
+                  <excludes>
+                    <exclude>%regex[(?!io/).*]</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <artifact>io.baton:baton-tls</artifact>
                   <includes>
                     <include>io/baton/tls/*.class</include>
@@ -173,6 +179,10 @@
                 <relocation>
                   <pattern>io.baton.tls</pattern>
                   <shadedPattern>io.baton.agent.shaded.tls</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.baton.files</pattern>
+                  <shadedPattern>io.baton.agent.shaded.files</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>io.baton.http</pattern>

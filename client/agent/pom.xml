@@ -25,6 +25,17 @@
       <groupId>io.baton</groupId>
       <artifactId>baton-http</artifactId>
     </dependency>
+    <!-- The agent parses group settings, but no YAML. -->
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-files</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>org.snakeyaml</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty-shaded</artifactId>

@@ -50,10 +50,6 @@
           <groupId>io.micrometer</groupId>
           <artifactId>*</artifactId>
         </exclusion>
-        <exclusion>
-          <groupId>io.baton</groupId>
-          <artifactId>baton-files</artifactId>
-        </exclusion>
       </exclusions>
     </dependency>
     <dependency>
@@ -136,6 +132,10 @@
                 <relocation>
                   <pattern>io.baton.disk</pattern>
                   <shadedPattern>io.baton.testkit.shaded.disk</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.baton.files</pattern>
+                  <shadedPattern>io.baton.testkit.shaded.files</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>io.baton.health</pattern>

@@ -10,7 +10,7 @@
 
   <artifactId>baton-files</artifactId>
   <name>Baton: files</name>
-  <description>Reads configuration files: encodings, YAML with source positions, durations and sizes.</description>
+  <description>Reads configuration files: encodings, YAML with source positions, durations, sizes and group settings.</description>
 
   <!-- Published for baton-operator. -->
   <properties>
@@ -18,6 +18,12 @@
   </properties>
 
   <dependencies>
+    <!-- Only for group settings, whose users all depend on it themselves. -->
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-proto</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>

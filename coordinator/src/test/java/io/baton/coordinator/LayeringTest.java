@@ -1,5 +1,7 @@
 package io.baton.coordinator;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -7,6 +9,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.baton.files.internal.GroupKey;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,9 +27,10 @@ class LayeringTest {
           .that()
           .resideInAPackage(ROOT + ".state..")
           .should()
-          .onlyDependOnClassesThat()
-          .resideInAnyPackage(
-              ROOT + ".state..", "java.lang..", "java.util..", "org.jspecify.annotations");
+          .onlyDependOnClassesThat(
+              resideInAnyPackage(
+                      ROOT + ".state..", "java.lang..", "java.util..", "org.jspecify.annotations")
+                  .or(belongToAnyOf(GroupKey.class)));
 
   @ArchTest
   static final ArchRule stateStartsNoThread =

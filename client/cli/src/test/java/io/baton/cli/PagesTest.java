@@ -139,6 +139,7 @@ final class PagesTest {
             "client/cli",
             "client/integrations/spring/core",
             "client/sidecar/run",
+            "common/files",
             "common/http",
             "common/health",
             "common/tls",

@@ -182,7 +182,7 @@ final class ReleaseViewsTest {
                 .setDemoteMillis(86_400_000)
                 .setOnDemoteDeadline(ON_DEMOTE_DEADLINE_ABORT)
                 .build());
-    assertThat(run("group set g --on-demote-deadline wait").err()).contains("abort, force");
+    assertThat(run("group set g --on-demote-deadline wait").err()).contains("force, abort");
   }
 
   private GetStatusResponse status(Lease lease) {

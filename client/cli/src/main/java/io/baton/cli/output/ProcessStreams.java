@@ -63,7 +63,9 @@ public record ProcessStreams(
    */
   @SuppressWarnings("SystemConsoleNull")
   public static ProcessStreams ofThisProcess() {
-    boolean interactive = Boolean.getBoolean("baton.terminal.input") || System.console() != null;
+    boolean interactive =
+        InputRules.isInteractive(
+            Boolean.getBoolean("baton.terminal.input"), System.console() != null, System.getenv());
     return new ProcessStreams(
         new PrintStream(System.out, false, StandardCharsets.UTF_8),
         new PrintStream(System.err, true, StandardCharsets.UTF_8),

@@ -1,6 +1,8 @@
 package io.baton.cli.spec;
 
 import io.baton.files.Placeholders;
+import io.baton.files.internal.GroupKey;
+import io.baton.files.internal.WireField;
 import io.baton.proto.v1.Check;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,28 +18,20 @@ import java.util.stream.Collectors;
  * @param kind the kind of check that the key applies to, or an empty string for all kinds
  */
 record CheckKey(String name, String field, String kind, WireField wire) {
-  private static final String MIN_FREE = "min-free";
 
   /**
    * All scalar keys, in the order in which they are written. {@code command} is a list, so it is
    * not included.
    */
   static final List<CheckKey> ALL =
-      List.of(
-          key("http", "http", "http.url"),
-          key("tcp", "tcp", "tcp.address"),
-          key("grpc", "grpc", "grpc.address"),
-          key("service", "grpc", "grpc.service"),
-          key("disk", "disk", "disk.path"),
-          key(MIN_FREE, "min_free_bytes", "disk.min_free_bytes"),
-          key("interval", "interval_millis", "interval_millis"),
-          key("timeout", "timeout_millis", "timeout_millis"),
-          key("rise", "rise", "rise"),
-          key("fall", "fall", "fall"));
+      GroupKey.in(GroupKey.Section.CHECK).stream().map(CheckKey::of).toList();
 
-  private static CheckKey key(String name, String field, String path) {
-    String kind = path.contains(".") ? path.substring(0, path.indexOf('.')) : "";
-    return new CheckKey(name, field, kind, WireField.of(Check.getDescriptor(), path));
+  private static CheckKey of(GroupKey key) {
+    int dot = key.field().indexOf('.');
+    String kind = key.field().substring(0, Math.max(0, dot));
+    // The cluster rejects a check's target under the name of its kind.
+    String field = dot < 0 || key == GroupKey.MIN_FREE ? key.field().substring(dot + 1) : kind;
+    return new CheckKey(key.key(), field, kind, WireField.of(key));
   }
 
   /**
@@ -69,7 +63,7 @@ record CheckKey(String name, String field, String kind, WireField wire) {
     String keys =
         ALL.stream()
             .filter(key -> key.appliesTo(kind) && !key.hasDefaultValue(check))
-            .map(key -> key.name() + ": " + key.wire().write(check))
+            .map(key -> key.name() + ": " + key.wire().write(check, SpecText::quoted))
             .collect(Collectors.joining(", "));
     String command =
         check.getCommand().getArgvList().stream()
@@ -81,7 +75,7 @@ record CheckKey(String name, String field, String kind, WireField wire) {
   }
 
   private boolean hasDefaultValue(Check check) {
-    return kind.isEmpty() && wire.write(check).equals(wire.write(Check.getDefaultInstance()));
+    return kind.isEmpty() && !wire.isSetIn(check);
   }
 
   boolean appliesTo(String checkKind) {
@@ -89,6 +83,6 @@ record CheckKey(String name, String field, String kind, WireField wire) {
   }
 
   boolean isRequiredBy(String checkKind) {
-    return name.equals(MIN_FREE) && kind.equals(checkKind);
+    return name.equals(GroupKey.MIN_FREE.key()) && kind.equals(checkKind);
   }
 }

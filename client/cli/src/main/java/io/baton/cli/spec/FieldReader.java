@@ -3,6 +3,7 @@ package io.baton.cli.spec;
 import com.google.protobuf.Message;
 import io.baton.files.Mistakes;
 import io.baton.files.YamlFile;
+import io.baton.files.internal.WireField;
 import java.util.HashMap;
 import java.util.Map;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -51,11 +52,11 @@ final class FieldReader {
     yaml.scalar(key, entry.node())
         .ifPresent(
             text ->
-                errors.parse(
+                errors.interpret(
                     key,
                     text,
-                    value -> {
-                      wire.read(message, value);
+                    (value, ambiguity) -> {
+                      wire.read(message, value, ambiguity);
                       return value;
                     }));
   }

@@ -1,7 +1,9 @@
 package io.baton.cli.spec;
 
-import io.baton.files.Located;
 import io.baton.files.YamlFile;
+import io.baton.files.internal.GroupKey;
+import io.baton.files.internal.WireField;
+import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.MemberPreference;
 import io.baton.proto.v1.Preference;
 import java.util.List;
@@ -15,24 +17,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class PreferenceReader {
   static final String ZONES = "zones";
-  static final String MAX_LAG = "max-lag";
+  static final String MAX_LAG = GroupKey.MAX_LAG.key();
   static final String MEMBERS = "members";
-  static final String PRIORITY = "priority";
-  static final String WEIGHT = "weight";
+  static final String PRIORITY = GroupKey.PRIORITY.key();
+  static final String WEIGHT = GroupKey.WEIGHT.key();
   static final List<String> KEYS = List.of(ZONES, MAX_LAG, MEMBERS);
 
   /** The keys of one entry under {@link #MEMBERS}. */
   static final List<String> MEMBER_KEYS = List.of(PRIORITY, WEIGHT);
 
-  /** The value of {@link #MAX_LAG} that allows any lag. */
-  static final String ANY = "any";
-
   static final String FIELD = SpecKey.SPEC + "preference.";
 
-  private static final WireField LAG = WireField.of(Preference.getDescriptor(), "max_lag");
-
   private final FieldReader reader;
-  private final Preference.Builder preference = Preference.newBuilder();
+  private final GroupSpec.Builder spec = GroupSpec.newBuilder();
+  private final Preference.Builder preference = spec.getPreferenceBuilder();
 
   PreferenceReader(FieldReader reader) {
     this.reader = reader;
@@ -58,20 +56,9 @@ final class PreferenceReader {
   }
 
   private void readMaxLag(YamlFile.@Nullable Entry entry) {
-    boolean any =
-        entry != null
-            && reader
-                .yaml()
-                .scalar(MAX_LAG, entry.node())
-                .filter(PreferenceReader::any)
-                .isPresent();
-    if (entry != null && !any) {
-      reader.read(MAX_LAG, FIELD + "max_lag", entry, LAG, preference);
+    if (entry != null) {
+      reader.read(MAX_LAG, FIELD + "max_lag", entry, WireField.of(GroupKey.MAX_LAG), spec);
     }
-  }
-
-  private static boolean any(Located text) {
-    return text.value().strip().equalsIgnoreCase(ANY);
   }
 
   private void readMembers(YamlFile.@Nullable Entry entry) {
@@ -89,7 +76,7 @@ final class PreferenceReader {
     MemberPreference.Builder member = MemberPreference.newBuilder();
     settings.forEach(
         (key, value) -> {
-          WireField wire = WireField.of(MemberPreference.getDescriptor(), key);
+          WireField wire = WireField.named(GroupKey.Section.MEMBER, key);
           reader.read(path + "." + key, FIELD + path + "." + key, value, wire, member);
         });
     preference.putMembers(id, member.build());

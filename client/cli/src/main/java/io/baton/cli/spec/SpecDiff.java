@@ -1,5 +1,7 @@
 package io.baton.cli.spec;
 
+import io.baton.files.internal.GroupKey;
+import io.baton.files.internal.WireField;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Mode;
 import java.util.ArrayList;
@@ -40,7 +42,7 @@ public final class SpecDiff {
     List<String> lines = new ArrayList<>(SpecText.lines(name, spec));
     lines.removeAll(SpecText.lines(name, emptySpec));
     if (spec.getMode() != Mode.MODE_UNSPECIFIED) {
-      lines.add(0, "mode: " + SpecKey.ALL.get(0).wire().write(spec));
+      lines.add(0, "mode: " + WireField.of(GroupKey.MODE).write(spec, SpecText::quoted));
     }
     return lines.stream().map(line -> "+" + line).toList();
   }

@@ -1,13 +1,10 @@
 package io.baton.cli.spec;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
-import io.baton.proto.v1.GroupSpec;
+import io.baton.files.internal.GroupKey;
+import io.baton.files.internal.WireField;
 import io.baton.proto.v1.Mode;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A scalar key of a group file.
@@ -22,51 +19,21 @@ record SpecKey(String name, String field, WireField wire, Set<Mode> modes) {
   /** The modes that require the number of slots to be specified. */
   static final Set<Mode> WITH_SLOTS = Set.of(Mode.MODE_N_ACTIVE, Mode.MODE_SHARDED);
 
-  /** The keys whose name or position cannot be derived from the protobuf definition. */
-  private static final List<SpecKey> EXPLICIT_KEYS =
-      List.of(
-          key("mode", "mode"),
-          key("slots", "slots", WITH_SLOTS),
-          key("min-active", "min_active"),
-          key("ttl", "ttl_millis"),
-          key("keepalive", "keepalive_millis"),
-          key("promote-deadline", "promote_millis"),
-          key("demote-deadline", "demote_millis"),
-          key("on-demote-deadline", "on_demote_deadline"),
-          key("failover", "failover.kind"),
-          key("disconnect-grace", "failover.disconnect_grace_millis"),
-          key("lock-delay", "failover.lock_delay_millis"),
-          key("cool-down", "failover.cool_down_millis"),
-          key("flap-budget", "failover.flap_budget"),
-          key("flap-window", "failover.flap_window_millis"),
-          key("failback", "failover.failback"),
-          key("on-coordinator-loss", "failover.on_coordinator_loss"),
-          key("max-moves", "max_moves", Set.of(Mode.MODE_SHARDED)));
-
   /**
-   * All keys, in the order in which they are written. A new scalar field of {@code GroupSpec}
-   * becomes a key automatically.
+   * The keys in the order in which they are written, except for those of {@link PreferenceReader}.
    */
   static final List<SpecKey> ALL =
-      Stream.concat(
-              EXPLICIT_KEYS.stream(),
-              GroupSpec.getDescriptor().getFields().stream()
-                  .filter(field -> field.getJavaType() != JavaType.MESSAGE)
-                  .map(FieldDescriptor::getName)
-                  .filter(name -> EXPLICIT_KEYS.stream().noneMatch(key -> key.field().equals(name)))
-                  .map(name -> key(wire(name).key(), name)))
+      GroupKey.in(GroupKey.Section.GROUP).stream()
+          .filter(key -> key != GroupKey.MAX_LAG)
+          .map(key -> new SpecKey(key.key(), key.field(), WireField.of(key), modesOf(key)))
           .toList();
 
-  private static SpecKey key(String name, String field) {
-    return key(name, field, EnumSet.allOf(Mode.class));
-  }
-
-  private static SpecKey key(String name, String field, Set<Mode> modes) {
-    return new SpecKey(name, field, wire(field), Set.copyOf(modes));
-  }
-
-  private static WireField wire(String field) {
-    return WireField.of(GroupSpec.getDescriptor(), field);
+  private static Set<Mode> modesOf(GroupKey key) {
+    return switch (key) {
+      case SLOTS -> WITH_SLOTS;
+      case MAX_MOVES -> Set.of(Mode.MODE_SHARDED);
+      default -> Set.of(Mode.values());
+    };
   }
 
   /**

@@ -2,6 +2,8 @@ package io.baton.cli.spec;
 
 import io.baton.files.Mistakes;
 import io.baton.files.YamlFile;
+import io.baton.files.internal.GroupKey;
+import io.baton.files.internal.WireField;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Mode;
 import java.util.LinkedHashSet;
@@ -103,7 +105,8 @@ final class SpecReader {
   }
 
   private static String modeName(Mode mode) {
-    return SpecKey.ALL.get(0).wire().write(GroupSpec.newBuilder().setMode(mode));
+    return WireField.of(GroupKey.MODE)
+        .write(GroupSpec.newBuilder().setMode(mode), SpecText::quoted);
   }
 
   private static String modesOf(SpecKey key) {

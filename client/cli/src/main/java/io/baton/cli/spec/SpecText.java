@@ -1,6 +1,7 @@
 package io.baton.cli.spec;
 
 import io.baton.files.Placeholders;
+import io.baton.files.internal.WireField;
 import io.baton.proto.v1.CheckList;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.MemberPreference;
@@ -30,7 +31,8 @@ public final class SpecText {
     List<String> lines = new ArrayList<>();
     lines.add(SpecReader.NAME + ": " + quoted(name));
     for (SpecKey key : SpecKey.ALL) {
-      String value = key.modes().contains(spec.getMode()) ? key.wire().write(spec) : "";
+      String value =
+          key.modes().contains(spec.getMode()) ? key.wire().write(spec, SpecText::quoted) : "";
       if (!value.isEmpty()) {
         lines.add(key.name() + ": " + value);
       }
@@ -56,9 +58,7 @@ public final class SpecText {
   }
 
   private static String lag(Preference preference) {
-    return preference.hasMaxLag()
-        ? Long.toUnsignedString(preference.getMaxLag())
-        : PreferenceReader.ANY;
+    return preference.hasMaxLag() ? Long.toUnsignedString(preference.getMaxLag()) : WireField.ANY;
   }
 
   private static String list(List<String> zones) {

@@ -2,6 +2,7 @@ package io.baton.cli.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.files.Ambiguity;
 import io.baton.files.InvalidSettingsException;
 import io.baton.proto.v1.GroupSpec;
 import java.io.IOException;
@@ -54,7 +55,7 @@ final class GroupsPageTest {
    */
   private static List<String> choices(SpecKey key) {
     try {
-      key.wire().read(GroupSpec.newBuilder(), "?");
+      key.wire().read(GroupSpec.newBuilder(), "?", Ambiguity.REJECT);
       return List.of();
     } catch (IllegalArgumentException refusal) {
       String message = String.valueOf(refusal.getMessage());

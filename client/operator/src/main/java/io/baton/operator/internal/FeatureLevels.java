@@ -1,5 +1,7 @@
 package io.baton.operator.internal;
 
+import io.baton.files.internal.GroupKey;
+import io.baton.files.internal.WireField;
 import io.baton.operator.ExitCode;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
@@ -33,21 +35,31 @@ public record FeatureLevels(int current, int latest) {
    * request unless a spec has such a setting.
    */
   public static void requireSupportFor(Collection<GroupSpec> specs, ClusterClient cluster) {
-    List<LeveledSetting> used =
-        LeveledSetting.ALL.stream()
-            .filter(setting -> specs.stream().anyMatch(setting::isSetIn))
+    List<GroupKey> used =
+        GroupKey.in(GroupKey.Section.GROUP).stream()
+            .filter(setting -> setting.level() > 1)
+            .filter(setting -> specs.stream().anyMatch(WireField.of(setting)::isSetIn))
             .toList();
     if (used.isEmpty()) {
       return;
     }
     FeatureLevels levels = of(cluster);
-    for (LeveledSetting setting : used) {
-      if (!specs.stream().allMatch(spec -> setting.isKept(spec, levels))) {
+    for (GroupKey setting : used) {
+      if (!specs.stream().allMatch(spec -> levels.keeps(setting, spec))) {
         throw new CommandFailure(
             ExitCode.PRECONDITION,
             "cannot set " + setting.key() + ": " + levels.missing(setting.level()));
       }
     }
+  }
+
+  /**
+   * Returns whether the cluster will keep the spec's value. Until the level is raised, an older
+   * coordinator may become the leader at any time, which is harmless only for the default value.
+   */
+  private boolean keeps(GroupKey setting, GroupSpec spec) {
+    WireField field = WireField.of(setting);
+    return !field.isSetIn(spec) || (field.isDefaultIn(spec) ? latest : current) >= setting.level();
   }
 
   /**

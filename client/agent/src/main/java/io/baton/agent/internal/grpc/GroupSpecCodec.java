@@ -1,8 +1,10 @@
 package io.baton.agent.internal.grpc;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.baton.files.Ambiguity;
+import io.baton.files.internal.GroupKey;
+import io.baton.files.internal.WireField;
 import io.baton.proto.v1.Check;
-import io.baton.proto.v1.FailoverPolicy;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.MemberPreference;
 import io.baton.proto.v1.Mode;
@@ -18,37 +20,11 @@ import java.util.regex.Pattern;
 
 /**
  * Converts the settings of a new group to protobuf. The keys are those of a group file, with dots
- * for nesting, so that the agent needs no YAML parser. A test of the CLI compares both readers. The
- * coordinators validate the ranges of values.
+ * for nesting, so that the agent needs no YAML parser. The coordinators validate the ranges of
+ * values.
  */
 public final class GroupSpecCodec {
-  /** The protobuf path of each scalar key. A new field of the spec becomes a key automatically. */
-  private static final Map<String, String> KEYS = keys();
 
-  private static final Map<String, String> MEMBER_KEYS =
-      Map.of("priority", "priority", "weight", "weight");
-  private static final Map<String, String> CHECK_KEYS =
-      Map.of(
-          "http",
-          "http.url",
-          "tcp",
-          "tcp.address",
-          "grpc",
-          "grpc.address",
-          "service",
-          "grpc.service",
-          "disk",
-          "disk.path",
-          "min-free",
-          "disk.min_free_bytes",
-          "interval",
-          "interval_millis",
-          "timeout",
-          "timeout_millis",
-          "rise",
-          "rise",
-          "fall",
-          "fall");
   private static final Pattern LIST =
       Pattern.compile("(zones|checks\\.(.+)\\.command)(\\.[0-9]+)?");
   private static final Pattern NESTED = Pattern.compile("(members|checks)\\.(.+)\\.([^.]+)");
@@ -62,32 +38,6 @@ public final class GroupSpecCodec {
 
   private GroupSpecCodec(Map<String, String> settings) {
     this.settings = settings;
-  }
-
-  private static Map<String, String> keys() {
-    Map<String, String> keys =
-        new HashMap<>(
-            Map.of(
-                "promote-deadline",
-                "promote_millis",
-                "demote-deadline",
-                "demote_millis",
-                "failover",
-                "failover.kind",
-                "max-lag",
-                "preference.max_lag"));
-    Map.of("", GroupSpec.getDescriptor(), "failover.", FailoverPolicy.getDescriptor())
-        .forEach(
-            (prefix, message) -> {
-              for (FieldDescriptor field : message.getFields()) {
-                String path = prefix + field.getName();
-                if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE
-                    && !keys.containsValue(path)) {
-                  keys.put(field.getName().replace("_millis", "").replace('_', '-'), path);
-                }
-              }
-            });
-    return Map.copyOf(keys);
   }
 
   /** Throws an {@link IllegalArgumentException} that names the first key that cannot be read. */
@@ -132,16 +82,14 @@ public final class GroupSpecCodec {
       readScalar(key, value);
     } else if (nested.group(1).equals("checks")) {
       updateCheck(
-          nested.group(2),
-          check ->
-              SettingValues.set(check, SettingValues.choose(nested.group(3), CHECK_KEYS), value));
+          nested.group(2), check -> set(check, GroupKey.Section.CHECK, nested.group(3), value));
     } else {
       Preference.Builder preference = spec.getPreferenceBuilder();
       MemberPreference.Builder member =
           preference
               .getMembersOrDefault(nested.group(2), MemberPreference.getDefaultInstance())
               .toBuilder();
-      SettingValues.set(member, SettingValues.choose(nested.group(3), MEMBER_KEYS), value);
+      set(member, GroupKey.Section.MEMBER, nested.group(3), value);
       preference.putMembers(nested.group(2), member.build());
     }
   }
@@ -150,9 +98,15 @@ public final class GroupSpecCodec {
     if (value.isBlank() && (key.equals("members") || key.equals("checks"))) {
       return;
     }
-    String path = SettingValues.choose(key, KEYS);
-    if (!path.equals("preference.max_lag") || !value.strip().equalsIgnoreCase("any")) {
-      SettingValues.set(spec, path, value);
+    set(spec, GroupKey.Section.GROUP, key, value);
+  }
+
+  /** Sets a field. Blank text, as templates leave it, sets nothing. */
+  private static void set(
+      Message.Builder message, GroupKey.Section section, String key, String text) {
+    WireField field = WireField.named(section, key);
+    if (!text.isBlank()) {
+      field.read(message, text, Ambiguity.REJECT);
     }
   }
 

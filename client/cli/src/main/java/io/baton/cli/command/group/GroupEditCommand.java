@@ -75,7 +75,7 @@ public final class GroupEditCommand extends ClusterSubcommand {
   }
 
   private ExitCode store(String text, Group current, GroupStore store) {
-    List<GroupFile> files = SpecFiles.parse(name, text, context.streams().environment());
+    List<GroupFile> files = SpecFiles.parse(name, text, context.streams());
     if (files.size() != 1 || !files.get(0).name().equals(name)) {
       throw new CommandFailure(
           ExitCode.USAGE,

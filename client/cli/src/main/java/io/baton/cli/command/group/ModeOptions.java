@@ -1,16 +1,13 @@
 package io.baton.cli.command.group;
 
-import io.baton.files.Quantities;
+import io.baton.files.internal.GroupKey;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Mode;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** The options that set a new group's mode. */
 final class ModeOptions {
@@ -33,18 +30,7 @@ final class ModeOptions {
   static final class ModeConverter implements ITypeConverter<Mode> {
     @Override
     public Mode convert(String text) {
-      try {
-        return Quantities.choice(
-            text,
-            new TreeMap<>(
-                Map.of(
-                    "active-passive", Mode.MODE_ACTIVE_PASSIVE,
-                    "n-active", Mode.MODE_N_ACTIVE,
-                    "sharded", Mode.MODE_SHARDED,
-                    "all-active", Mode.MODE_ALL_ACTIVE)));
-      } catch (IllegalArgumentException invalid) {
-        throw new TypeConversionException(String.valueOf(invalid.getMessage()));
-      }
+      return SpecOptions.parse(GroupKey.MODE, text).getMode();
     }
   }
 

@@ -1,10 +1,12 @@
 package io.baton.cli.command.group;
 
+import io.baton.cli.output.InputRules;
 import io.baton.cli.output.ProcessStreams;
 import io.baton.cli.spec.GroupFile;
 import io.baton.cli.spec.SpecFile;
 import io.baton.files.InputLimit;
 import io.baton.files.InvalidSettingsException;
+import io.baton.files.Mistakes;
 import io.baton.files.SavedText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
@@ -15,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 
 /** Reads group files from disk or from standard input. */
 public final class SpecFiles {
@@ -31,7 +32,7 @@ public final class SpecFiles {
     boolean piped = path.equals("-");
     String name = piped ? "stdin" : path;
     try (InputStream in = piped ? streams.in() : Files.newInputStream(Path.of(path))) {
-      return parse(name, SavedText.decode(LIMIT.read(in)), streams.environment());
+      return parse(name, SavedText.decode(LIMIT.read(in)), streams);
     } catch (IOException unreadable) {
       throw new CommandFailure(ExitCode.USAGE, name + ": " + describe(unreadable));
     } catch (OutOfMemoryError e) {
@@ -51,9 +52,13 @@ public final class SpecFiles {
         : String.valueOf(unreadable.getMessage());
   }
 
-  static List<GroupFile> parse(String name, String text, Map<String, String> environment) {
+  static List<GroupFile> parse(String name, String text, ProcessStreams streams) {
+    Mistakes errors =
+        InputRules.areLenient(streams.environment())
+            ? new Mistakes(warning -> streams.printDiagnostic("warning: " + warning))
+            : new Mistakes();
     try {
-      return SpecFile.read(name, text, environment);
+      return SpecFile.read(name, text, streams.environment(), errors);
     } catch (InvalidSettingsException invalid) {
       throw new CommandFailure(ExitCode.USAGE, invalid.mistakes());
     }

@@ -1,13 +1,13 @@
 package io.baton.cli.command.group;
 
-import io.baton.files.Quantities;
+import io.baton.files.Ambiguity;
+import io.baton.files.internal.GroupKey;
+import io.baton.files.internal.WireField;
 import io.baton.proto.v1.CrossZoneFailover;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.OnDemoteDeadline;
 import io.baton.proto.v1.Replication;
 import java.time.Duration;
-import java.util.Map;
-import java.util.TreeMap;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -77,13 +77,7 @@ final class SpecOptions {
   static final class CrossZoneConverter implements ITypeConverter<CrossZoneFailover> {
     @Override
     public CrossZoneFailover convert(String text) {
-      return choice(
-          text,
-          Map.of(
-              "automatic",
-              CrossZoneFailover.CROSS_ZONE_FAILOVER_AUTOMATIC,
-              "manual",
-              CrossZoneFailover.CROSS_ZONE_FAILOVER_MANUAL));
+      return parse(GroupKey.CROSS_ZONE_FAILOVER, text).getCrossZoneFailover();
     }
   }
 
@@ -91,13 +85,7 @@ final class SpecOptions {
   static final class ActionConverter implements ITypeConverter<OnDemoteDeadline> {
     @Override
     public OnDemoteDeadline convert(String text) {
-      return choice(
-          text,
-          Map.of(
-              "force",
-              OnDemoteDeadline.ON_DEMOTE_DEADLINE_FORCE,
-              "abort",
-              OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT));
+      return parse(GroupKey.ON_DEMOTE_DEADLINE, text).getOnDemoteDeadline();
     }
   }
 
@@ -105,21 +93,16 @@ final class SpecOptions {
   static final class ReplicationConverter implements ITypeConverter<Replication> {
     @Override
     public Replication convert(String text) {
-      return choice(
-          text,
-          Map.of(
-              "none",
-              Replication.REPLICATION_NONE,
-              "asynchronous",
-              Replication.REPLICATION_ASYNCHRONOUS,
-              "synchronous",
-              Replication.REPLICATION_SYNCHRONOUS));
+      return parse(GroupKey.REPLICATION, text).getReplication();
     }
   }
 
-  private static <T> T choice(String text, Map<String, T> choices) {
+  /** Returns a spec in which only the key is set. */
+  static GroupSpec parse(GroupKey key, String text) {
     try {
-      return Quantities.choice(text, new TreeMap<>(choices));
+      GroupSpec.Builder spec = GroupSpec.newBuilder();
+      WireField.of(key).read(spec, text, Ambiguity.REJECT);
+      return spec.build();
     } catch (IllegalArgumentException invalid) {
       throw new TypeConversionException(String.valueOf(invalid.getMessage()));
     }

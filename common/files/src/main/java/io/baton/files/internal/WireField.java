@@ -1,4 +1,4 @@
-package io.baton.cli.spec;
+package io.baton.files.internal;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
@@ -7,7 +7,11 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
+import io.baton.files.Ambiguity;
 import io.baton.files.Quantities;
+import io.baton.proto.v1.Check;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.MemberPreference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,35 +19,60 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 
 /**
- * Converts a scalar protobuf field to and from its text in a group file. The field's name
- * determines the unit: {@code ttl_millis} is a duration, and {@code min_free_bytes} is a size. The
- * cluster validates the range of the value.
+ * Converts the protobuf field of a {@link GroupKey} to and from its text. This is the only parser
+ * of group settings. The cluster validates the range of the value.
  */
-final class WireField {
-  private static final String MILLIS = "_millis";
-  private static final String BYTES = "_bytes";
+public final class WireField {
+  /** The value of a limit that allows everything. */
+  public static final String ANY = "any";
 
+  private static final Map<GroupKey, WireField> FIELDS = new ConcurrentHashMap<>();
+
+  private final GroupKey key;
   private final List<FieldDescriptor> path;
   private final Map<String, EnumValueDescriptor> enumValues;
 
-  private WireField(List<FieldDescriptor> path) {
-    this.path = List.copyOf(path);
+  private WireField(GroupKey key) {
+    this.key = key;
+    this.path = path(key);
     this.enumValues =
         last().getJavaType() == JavaType.ENUM ? enumValues(last().getEnumType()) : Map.of();
   }
 
-  /** Looks up a field by name. A name with dots refers to a nested field. */
-  static WireField of(Descriptor message, String name) {
+  /** Returns the field of a key. */
+  public static WireField of(GroupKey key) {
+    return FIELDS.computeIfAbsent(key, WireField::new);
+  }
+
+  /**
+   * Returns the field of the key that matches the name, ignoring case and separators, or throws an
+   * {@link IllegalArgumentException}.
+   */
+  public static WireField named(GroupKey.Section section, String name) {
+    Map<String, GroupKey> keys = new TreeMap<>();
+    GroupKey.in(section).forEach(key -> keys.put(key.key(), key));
+    return of(Quantities.choice(name, keys));
+  }
+
+  private static List<FieldDescriptor> path(GroupKey key) {
     List<FieldDescriptor> path = new ArrayList<>();
-    Descriptor parent = message;
-    for (String each : name.split("\\.", -1)) {
+    Descriptor parent =
+        switch (key.section()) {
+          case GROUP -> GroupSpec.getDescriptor();
+          case MEMBER -> MemberPreference.getDescriptor();
+          case CHECK -> Check.getDescriptor();
+        };
+    for (String each : key.field().split("\\.", -1)) {
       FieldDescriptor field = parent.findFieldByName(each);
       path.add(field);
       parent = field.getJavaType() == JavaType.MESSAGE ? field.getMessageType() : parent;
     }
-    return new WireField(path);
+    return List.copyOf(path);
   }
 
   /**
@@ -66,9 +95,18 @@ final class WireField {
     return path.get(path.size() - 1);
   }
 
-  /** Returns the key that is derived from the field's name, such as {@code return-grace}. */
-  String key() {
-    return last().getName().replace(MILLIS, "").replace('_', '-');
+  /** Returns whether the message sets this field. */
+  public boolean isSetIn(MessageOrBuilder message) {
+    return valueIn(message).isPresent();
+  }
+
+  /** Returns whether the message sets this field to the key's default. */
+  public boolean isDefaultIn(MessageOrBuilder message) {
+    Object value = valueIn(message).orElse(null);
+    if (value instanceof EnumValueDescriptor word) {
+      return word.getNumber() == key.defaultValue();
+    }
+    return value instanceof Number number && number.longValue() == key.defaultValue();
   }
 
   // ------------------------------------------------------------------ reading
@@ -77,40 +115,49 @@ final class WireField {
    * Parses the text and sets the field. Throws an {@link IllegalArgumentException} if the text is
    * invalid.
    */
-  void read(Message.Builder message, String text) {
+  public void read(Message.Builder message, String text, Ambiguity ambiguity) {
+    if (key.unit() == GroupKey.Unit.LIMIT && text.strip().equalsIgnoreCase(ANY)) {
+      return;
+    }
     Message.Builder parent = message;
     for (FieldDescriptor field : path.subList(0, path.size() - 1)) {
       parent = parent.getFieldBuilder(field);
     }
-    parent.setField(last(), value(text));
+    parent.setField(last(), value(text, ambiguity));
   }
 
-  private Object value(String text) {
-    String name = last().getName();
-    return switch (last().getJavaType()) {
-      case ENUM -> Quantities.choice(text, enumValues);
-      case STRING -> text;
-      case INT -> (int) number(text, Quantities.wholeNumber(text), Integer.MAX_VALUE);
-      default -> {
-        if (name.endsWith(MILLIS)) {
-          Duration duration =
-              name.equals("history_millis")
-                  ? Quantities.longDuration(text)
-                  : Quantities.duration(text);
-          yield number(text, duration.toMillis(), Long.MAX_VALUE);
-        }
-        boolean bytes = name.endsWith(BYTES) && !text.strip().matches("[0-9]+");
-        yield number(
-            text, bytes ? Quantities.bytes(text) : Quantities.wholeNumber(text), Long.MAX_VALUE);
-      }
+  private Object value(String text, Ambiguity ambiguity) {
+    return switch (key.unit()) {
+      case TEXT -> text;
+      case WORD -> Quantities.choice(text, enumValues);
+      case NUMBER, LIMIT -> number(text, Quantities.wholeNumber(text));
+      case DURATION, LONG_DURATION -> number(text, duration(text, ambiguity).toMillis());
+      case SIZE ->
+          number(
+              text,
+              text.strip().matches("[0-9.]+")
+                  ? Quantities.wholeNumber(text)
+                  : Quantities.readBytes(text, ambiguity));
     };
+  }
+
+  private Duration duration(String text, Ambiguity ambiguity) {
+    if (text.matches("[1-9][0-9]*")) {
+      // Spring reads a bare number as milliseconds, so its users take this for a duration.
+      throw new IllegalArgumentException(
+          "'%1$s' is not a duration, because it has no unit: write %1$ss or %1$sms"
+              .formatted(text));
+    }
+    return key.unit() == GroupKey.Unit.LONG_DURATION
+        ? Quantities.readLongDuration(text, ambiguity)
+        : Quantities.readDuration(text, ambiguity);
   }
 
   /**
    * Validates a number. Rejects 0 for an unsigned field without presence, because the cluster would
    * treat it as not set.
    */
-  private long number(String text, long number, long max) {
+  private Number number(String text, long number) {
     boolean signed = last().getType() == FieldDescriptor.Type.SINT32;
     if (number == 0 && !last().hasPresence() && !signed) {
       throw new IllegalArgumentException("'" + text + "' must be greater than 0");
@@ -118,10 +165,13 @@ final class WireField {
     if (number < 0 && !signed) {
       throw new IllegalArgumentException("'" + text + "' must not be negative");
     }
-    if (Math.abs(number) > max) {
+    if (last().getJavaType() == JavaType.LONG) {
+      return number;
+    }
+    if (number != (int) number) {
       throw new IllegalArgumentException("'" + text + "' is too large");
     }
-    return number;
+    return (int) number;
   }
 
   // ------------------------------------------------------------------ writing
@@ -129,8 +179,10 @@ final class WireField {
   /**
    * Returns the value as it is written in a file, or an empty string if the field tracks presence
    * and is not set.
+   *
+   * @param quote quotes free text
    */
-  String write(MessageOrBuilder message) {
+  public String write(MessageOrBuilder message, UnaryOperator<String> quote) {
     MessageOrBuilder parent = message;
     for (FieldDescriptor field : path.subList(0, path.size() - 1)) {
       parent = (MessageOrBuilder) parent.getField(field);
@@ -138,11 +190,16 @@ final class WireField {
     if (last().hasPresence() && !parent.hasField(last())) {
       return "";
     }
-    return text(parent.getField(last()));
+    Object value = parent.getField(last());
+    return value instanceof String string ? quote.apply(string) : text(value);
   }
 
   /** Returns the value without YAML quoting, or empty if the field is not set. */
-  Optional<String> plainText(MessageOrBuilder message) {
+  public Optional<String> plainText(MessageOrBuilder message) {
+    return valueIn(message).map(this::text);
+  }
+
+  private Optional<Object> valueIn(MessageOrBuilder message) {
     Object value = message;
     for (FieldDescriptor field : path) {
       MessageOrBuilder parent = (MessageOrBuilder) value;
@@ -151,7 +208,7 @@ final class WireField {
       }
       value = parent.getField(field);
     }
-    return Optional.of(value instanceof String string ? string : text(value));
+    return Optional.of(value);
   }
 
   private String text(Object value) {
@@ -166,13 +223,11 @@ final class WireField {
           .orElseGet(() -> enumValues.entrySet().iterator().next())
           .getKey();
     }
-    if (value instanceof String string) {
-      return SpecText.quoted(string);
-    }
-    if (last().getName().endsWith(MILLIS)) {
-      return Quantities.text(Duration.ofMillis((long) value));
-    }
-    return last().getName().endsWith(BYTES) ? size((long) value) : value.toString();
+    return switch (key.unit()) {
+      case DURATION, LONG_DURATION -> Quantities.text(Duration.ofMillis((long) value));
+      case SIZE -> size((long) value);
+      default -> value.toString();
+    };
   }
 
   private static String size(long bytes) {
