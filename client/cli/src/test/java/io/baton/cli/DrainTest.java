@@ -168,9 +168,9 @@ final class DrainTest {
   }
 
   @Test
-  void aHostThatNoPresentMemberReportsIsRefused() {
+  void aHostThatNoMemberHasReportedIsRefused() {
     Member gone =
-        memberOn("rak1", "cart", "c").toBuilder().setPresence(Presence.PRESENCE_GONE).build();
+        memberOn("rack3", "cart", "c").toBuilder().setPresence(Presence.PRESENCE_GONE).build();
     coordinator.replies(
         members(memberOn("rack1", "cart", "a"), memberOn("rack2", "cart", "b"), gone));
 
@@ -179,7 +179,8 @@ final class DrainTest {
     assertThat(run.code()).isEqualTo(5);
     assertThat(run.out()).isEmpty();
     assertThat(run.err())
-        .contains("no present member reports that host (reported hosts: rack1, rack2)")
+        .contains(
+            "no present or former member reports that host (reported hosts: rack1, rack2, rack3)")
         .contains("nothing was drained", "--skip-host-check");
     assertThat(coordinator.requests(DrainRequest.class)).isEmpty();
   }
@@ -246,7 +247,7 @@ final class DrainTest {
   @CsvSource({
     "vm1, vm1, vm1.example.com, several names",
     "vm1, vm1.a, vm1.b, several names",
-    "vm1.c, vm1.a, vm1.b, no present member"
+    "vm1.c, vm1.a, vm1.b, no present or former member"
   })
   void aHostNameWithoutExactlyOneMatchIsRefused(
       String typed, String firstHost, String secondHost, String error) {

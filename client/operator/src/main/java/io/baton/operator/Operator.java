@@ -205,8 +205,8 @@ public interface Operator extends AutoCloseable {
    *
    * @param host the host name; case is ignored, and a short name matches a fully qualified one
    * @return the name as the members report it, for use in a {@link DrainRequest}
-   * @throws OperatorException {@link ExitCode#PRECONDITION} if no present member reports the host,
-   *     if the name is ambiguous, or if a lease holder reports no host at all
+   * @throws OperatorException {@link ExitCode#PRECONDITION} if no present or former member reports
+   *     the host, if the name is ambiguous, or if a lease holder reports no host at all
    */
   default String verifyHost(String host) {
     throw notImplemented("verifyHost");

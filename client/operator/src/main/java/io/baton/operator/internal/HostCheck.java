@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Checks that a host drain covers every lease holder that might run on the host. The coordinators
@@ -20,17 +21,18 @@ public final class HostCheck {
   private HostCheck() {}
 
   /**
-   * Returns the name under which the present members report the host.
+   * Returns the name under which the present members report the host, or under which former members
+   * did if the host is idle.
    *
    * @throws CommandFailure if a drain of that name might leave a lease holder on the host
    */
   public static String verify(String host, List<Member> members) {
-    List<String> reported = reportedHosts(members);
-    List<String> matches = matches(host, reported);
+    List<String> matches = namesOf(host, members);
     if (matches.isEmpty()) {
+      List<String> reported = reportedHosts(members, any -> true);
       throw refuse(
           host,
-          "no present member reports that host ("
+          "no present or former member reports that host ("
               + (reported.isEmpty()
                   ? "none reports any"
                   : "reported hosts: " + abbreviate(reported))
@@ -70,10 +72,26 @@ public final class HostCheck {
         .toList();
   }
 
-  /** Returns the distinct host names that present members report, in sorted order. */
-  public static List<String> reportedHosts(List<Member> members) {
+  /**
+   * Returns the reported names that may refer to the host. Present members take precedence, because
+   * only a drain of their name moves a lease.
+   */
+  public static List<String> namesOf(String host, List<Member> members) {
+    if (!isIdle(host, members)) {
+      return matches(host, reportedHosts(members, HostCheck::isPresent));
+    }
+    List<String> former = matches(host, reportedHosts(members, any -> true));
+    return former.contains(host) ? List.of(host) : former;
+  }
+
+  /** Returns whether no present member reports the host. */
+  public static boolean isIdle(String host, List<Member> members) {
+    return matches(host, reportedHosts(members, HostCheck::isPresent)).isEmpty();
+  }
+
+  private static List<String> reportedHosts(List<Member> members, Predicate<Member> which) {
     return members.stream()
-        .filter(HostCheck::isPresent)
+        .filter(which)
         .map(member -> member.getSite().getHost())
         .filter(host -> !host.isEmpty())
         .distinct()

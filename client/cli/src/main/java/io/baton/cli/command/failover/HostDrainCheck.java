@@ -28,13 +28,17 @@ final class HostDrainCheck {
   String before(String host) {
     List<Member> members = members();
     try {
-      return HostCheck.verify(host, members);
+      String name = HostCheck.verify(host, members);
+      if (HostCheck.isIdle(host, members)) {
+        context.notice("no member is running on host " + name + " at present");
+      }
+      return name;
     } catch (CommandFailure failure) {
       if (!skip) {
         throw failure.withSuffix("nothing was drained; " + OVERRIDE);
       }
       context.notice("warning: " + failure.getMessage());
-      return HostCheck.resolve(host, HostCheck.reportedHosts(members));
+      return HostCheck.resolve(host, HostCheck.namesOf(host, members));
     }
   }
 
