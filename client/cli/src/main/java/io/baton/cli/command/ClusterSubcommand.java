@@ -9,18 +9,20 @@ import io.baton.proto.v1.ListGroupsRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
 /** The base class of subcommands that connect to the cluster. */
 public abstract class ClusterSubcommand implements Callable<Integer> {
-  private static final Pattern NO_GROUP = Pattern.compile("there is no group ([^ ;]+)");
 
   private static final Pattern UNKNOWN_NAME =
       Pattern.compile("(there is no (?:group|job|lock)) ([^;]+?)(?= in group |;|$)");
 
   public final CliContext context;
+
+  @Spec private @Nullable CommandSpec parsed;
 
   public ClusterSubcommand(CliContext context) {
     this.context = context;
@@ -50,12 +52,12 @@ public abstract class ClusterSubcommand implements Callable<Integer> {
   }
 
   /**
-   * Adds a suggestion to the failure if it names an unknown group and a group with a similar name
-   * exists.
+   * Adds a suggestion to the failure if the command line names an unknown group and a group with a
+   * similar name exists.
    */
-  private static CommandFailure withSuggestion(CommandFailure failure, ClusterClient cluster) {
-    Matcher unknown = NO_GROUP.matcher(failure.lines().get(0));
-    if (!unknown.find()) {
+  private CommandFailure withSuggestion(CommandFailure failure, ClusterClient cluster) {
+    List<String> named = namedGroups();
+    if (named.isEmpty()) {
       return failure;
     }
     try {
@@ -64,13 +66,27 @@ public abstract class ClusterSubcommand implements Callable<Integer> {
           cluster.read(true, stub -> stub.listGroups(request)).getGroupsList().stream()
               .map(Group::getName)
               .toList();
-      return Spelling.nearest(unknown.group(1), names)
-          .filter(name -> !name.equals(unknown.group(1)))
+      return named.stream()
+          .filter(name -> !names.contains(name))
+          .findFirst()
+          .flatMap(unknown -> Spelling.nearest(unknown, names))
           .map(name -> failure.withSuffix("did you mean " + name + "?"))
           .orElse(failure);
     } catch (CommandFailure unavailable) {
       return failure;
     }
+  }
+
+  /** Returns the groups on the command line: each GROUP, and the NAME of {@code baton group}. */
+  protected List<String> namedGroups() {
+    if (parsed == null) {
+      return List.of();
+    }
+    String label = parsed.parent().name().equals("group") ? "NAME" : "GROUP";
+    return parsed.args().stream()
+        .filter(argument -> argument.paramLabel().equals(label))
+        .flatMap(argument -> argument.stringValues().stream())
+        .toList();
   }
 
   /** Returns this subcommand's request timeout, or null to use the global timeout. */

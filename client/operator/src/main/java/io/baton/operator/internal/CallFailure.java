@@ -10,6 +10,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import java.util.Map;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +23,18 @@ import org.jspecify.annotations.Nullable;
  * @param detail the coordinator's error detail, or the default instance if it sent none
  * @param text a one-line description of the gRPC status
  * @param sent whether the request was passed to a connection, so that a server may have received it
+ * @param isCertificateRejected whether this client rejected the server's certificate
  */
 public record CallFailure(
-    HostPort endpoint, Status.Code status, ErrorDetail detail, String text, boolean sent) {
+    HostPort endpoint,
+    Status.Code status,
+    ErrorDetail detail,
+    String text,
+    boolean sent,
+    boolean isCertificateRejected) {
   private static final Metadata.Key<byte[]> TRAILER =
       Metadata.Key.of("baton-error-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
-  private static final String CERTIFICATE_REJECTED = "the server's certificate was rejected: ";
   private static final Map<String, String> FLAG_BY_FIELD =
       Map.ofEntries(
           Map.entry("spec.ttl_millis", "--ttl (in ms)"),
@@ -53,7 +59,8 @@ public record CallFailure(
   static CallFailure of(
       HostPort endpoint, Status status, @Nullable Metadata trailers, boolean sent) {
     byte[] bytes = trailers == null ? null : trailers.get(TRAILER);
-    return new CallFailure(endpoint, status.getCode(), parse(bytes), text(status), sent);
+    return new CallFailure(
+        endpoint, status.getCode(), parse(bytes), text(status), sent, rejectsCertificate(status));
   }
 
   /**
@@ -82,21 +89,31 @@ public record CallFailure(
     if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
       return "request timed out";
     }
-    Throwable cause = status.getCause();
-    while (cause != null && cause.getCause() != null) {
-      cause = cause.getCause();
-    }
+    Throwable cause = rootCause(status);
     String text = cause == null ? status.getDescription() : cause.getMessage();
     if (status.getCause() instanceof SSLException) {
       text =
-          cause instanceof NotSslRecordException
-              ? "the server does not use TLS"
-              : CERTIFICATE_REJECTED + text;
+          rejectsCertificate(status)
+              ? "the server's certificate was rejected: " + text
+              : "the server does not use TLS";
     }
     if (text != null && text.startsWith("First received frame was not SETTINGS")) {
       return "the server does not speak gRPC; use a coordinator's API port, not its HTTP port";
     }
     return text == null ? status.getCode().name() : text.lines().findFirst().orElse("");
+  }
+
+  private static boolean rejectsCertificate(Status status) {
+    return status.getCause() instanceof SSLException
+        && !(rootCause(status) instanceof NotSslRecordException);
+  }
+
+  private static @Nullable Throwable rootCause(Status status) {
+    Throwable cause = status.getCause();
+    while (cause != null && cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    return cause;
   }
 
   /**
@@ -105,10 +122,6 @@ public record CallFailure(
    */
   public boolean isFromCoordinator() {
     return detail.getCode() != ErrorCode.ERROR_CODE_UNSPECIFIED;
-  }
-
-  boolean isCertificateRejected() {
-    return text.startsWith(CERTIFICATE_REJECTED);
   }
 
   public boolean isNotLeader() {
@@ -147,9 +160,7 @@ public record CallFailure(
   CommandFailure toFailure() {
     return switch (detail.getCode()) {
       case ERROR_CODE_INVALID -> new CommandFailure(ExitCode.USAGE, messageWithField(), refusal());
-      case ERROR_CODE_NOT_FOUND ->
-          new CommandFailure(
-              ExitCode.NOT_FOUND, message() + "; to list what exists, run: " + listCommands());
+      case ERROR_CODE_NOT_FOUND -> notFound(refusal(), listCommands());
       case ERROR_CODE_ALREADY_EXISTS, ERROR_CODE_PRECONDITION ->
           new CommandFailure(
               ExitCode.PRECONDITION, message() + "; for details, run: baton status", refusal());
@@ -218,15 +229,33 @@ public record CallFailure(
     if (detail.getField().equals("revoke")) {
       return "baton access list";
     }
-    if (message().startsWith("there is no job ")) {
-      return "baton jobs";
-    }
-    if (message().startsWith("there is no lock ")) {
-      return "baton locks";
-    }
+
     return detail.getField().equals("id")
         ? "baton coordinator list"
         : "baton groups or baton members";
+  }
+
+  /**
+   * Makes a call whose field {@code name} identifies an object within a group, and advises the
+   * given command if there is no such object.
+   */
+  static <T> T listedBy(String listCommand, Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (CommandFailure failure) {
+      throw failure
+          .refusal()
+          .filter(refusal -> failure.code() == ExitCode.NOT_FOUND && refusal.field().equals("name"))
+          .map(refusal -> notFound(refusal, listCommand))
+          .orElse(failure);
+    }
+  }
+
+  private static CommandFailure notFound(CommandFailure.Refusal refusal, String listCommands) {
+    return new CommandFailure(
+        ExitCode.NOT_FOUND,
+        refusal.message() + "; to list what exists, run: " + listCommands,
+        refusal);
   }
 
   /**

@@ -93,7 +93,13 @@ final class GroupAdminClient implements GroupAdmin {
         request.toBuilder().setActor(withActorName.apply(request.getActor()));
     return FeatureLevels.callAtLevel3(
         "release a lock",
-        () -> clients.get().command((stub, id) -> stub.releaseLock(complete.setId(id).build())));
+        () ->
+            CallFailure.listedBy(
+                "baton locks",
+                () ->
+                    clients
+                        .get()
+                        .command((stub, id) -> stub.releaseLock(complete.setId(id).build()))));
   }
 
   @Override

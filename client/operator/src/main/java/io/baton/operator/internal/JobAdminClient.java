@@ -31,6 +31,12 @@ final class JobAdminClient implements JobAdmin {
         request.toBuilder().setActor(withActorName.apply(request.getActor()));
     return FeatureLevels.callAtLevel3(
         "delete a job",
-        () -> clients.get().command((stub, id) -> stub.deleteJob(complete.setId(id).build())));
+        () ->
+            CallFailure.listedBy(
+                "baton jobs",
+                () ->
+                    clients
+                        .get()
+                        .command((stub, id) -> stub.deleteJob(complete.setId(id).build()))));
   }
 }

@@ -45,7 +45,11 @@ final class LegacyGroupUpdates {
           .addAllWarnings(after.getWarningsList())
           .build();
     } catch (CommandFailure failure) {
-      CommandFailure.Refusal refusal = failure.refusal().orElseThrow(() -> failure);
+      CommandFailure.Refusal refusal =
+          failure
+              .refusal()
+              .filter(any -> failure.code() != ExitCode.NOT_FOUND)
+              .orElseThrow(() -> failure);
       return result
           .setRefusal(
               ErrorDetail.newBuilder()

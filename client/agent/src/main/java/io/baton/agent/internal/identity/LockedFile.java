@@ -64,9 +64,9 @@ final class LockedFile implements AutoCloseable {
   }
 
   static IllegalStateException inUse(Path directory, String owner) {
-    return new IllegalStateException(
-        "stateDirectory: %s is in use by %s; give each instance its own directory"
-            .formatted(directory, owner));
+    return SettingFailures.inUse(
+        "stateDirectory",
+        "%s is in use by %s; give each instance its own directory".formatted(directory, owner));
   }
 
   /** Returns the content, or its end if the file is too large. */

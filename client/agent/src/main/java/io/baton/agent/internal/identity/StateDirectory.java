@@ -72,8 +72,9 @@ public final class StateDirectory implements AutoCloseable {
         throw e;
       }
     } catch (IOException e) {
-      throw new UncheckedIOException(
-          "stateDirectory: cannot use %s (%s); choose a local directory that this process may write to, or leave the setting out"
+      throw SettingFailures.ioError(
+          "stateDirectory",
+          "cannot use %s (%s); choose a local directory that this process may write to, or leave the setting out"
               .formatted(path, describe(e)),
           e);
     }

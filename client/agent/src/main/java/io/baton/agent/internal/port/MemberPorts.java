@@ -1,6 +1,7 @@
 package io.baton.agent.internal.port;
 
 import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.identity.SettingFailures;
 import io.baton.agent.internal.protocol.PromiseRequest;
 import io.baton.agent.internal.protocol.PromiseResponse;
 import io.baton.agent.internal.runtime.AgentSettings;
@@ -118,8 +119,8 @@ public final class MemberPorts implements AutoCloseable {
           roleEndpoints::respond);
     } catch (IOException e) {
       close();
-      throw new UncheckedIOException(
-          "http: cannot listen on " + bind.host() + ":" + bind.port() + ": " + e.getMessage(), e);
+      throw SettingFailures.ioError(
+          "http", "cannot listen on " + bind.host() + ":" + bind.port() + ": " + e.getMessage(), e);
     }
   }
 

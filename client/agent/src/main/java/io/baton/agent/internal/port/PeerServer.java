@@ -1,6 +1,7 @@
 package io.baton.agent.internal.port;
 
 import io.baton.agent.InvalidSettingException;
+import io.baton.agent.internal.identity.SettingFailures;
 import io.baton.agent.internal.protocol.PromiseRequest;
 import io.baton.agent.internal.protocol.PromiseResponse;
 import io.baton.proto.v1.AgreeRequest;
@@ -71,7 +72,7 @@ final class PeerServer implements AutoCloseable {
               .build()
               .start());
     } catch (IOException e) {
-      throw new UncheckedIOException("peers: cannot listen on " + settings.bind(), e);
+      throw SettingFailures.ioError("peers", "cannot listen on " + settings.bind(), e);
     }
   }
 

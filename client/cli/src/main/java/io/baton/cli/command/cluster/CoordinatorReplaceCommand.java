@@ -123,7 +123,7 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
                     .refusal()
                     .filter(refusal -> !refusal.field().equals("allow_shrink"))
                     .isPresent();
-        if (!retryable || deadline.hasPassed()) {
+        if (!retryable || failure.code() == ExitCode.NOT_FOUND || deadline.hasPassed()) {
           throw failure.withSuffix(
               newId + " was added; to finish, run: baton coordinator remove " + oldId);
         }

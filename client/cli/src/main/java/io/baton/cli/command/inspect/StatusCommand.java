@@ -141,4 +141,10 @@ public final class StatusCommand extends ClusterSubcommand {
         status.getCoordinatorsList().stream().map(Coordinator::getApiAddress).toList();
     return Set.copyOf(cluster.reachableAddresses(addresses));
   }
+
+  /** Names the group itself, because picocli does not always parse this command. */
+  @Override
+  protected List<String> namedGroups() {
+    return group.isEmpty() ? List.of() : List.of(group);
+  }
 }

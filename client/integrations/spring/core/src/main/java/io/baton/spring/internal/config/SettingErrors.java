@@ -3,7 +3,6 @@ package io.baton.spring.internal.config;
 import io.baton.agent.InvalidSettingException;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
-import java.util.List;
 import java.util.Optional;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 
@@ -22,11 +21,10 @@ final class SettingErrors {
               .orElse("baton");
       return configurationError(prefix, invalid.setting(), invalid.reason(), error);
     }
-    // Directories and ports fail with other exception types, but with the same message format.
-    String message = String.valueOf(error.getMessage());
-    for (String setting : List.of("stateDirectory", "http", "peers")) {
-      if (message.startsWith(setting + ": ")) {
-        return configurationError("baton", setting, message.substring(setting.length() + 2), error);
+    // Directories and ports fail with other exception types, and attach the setting.
+    for (Throwable attached : error.getSuppressed()) {
+      if (attached instanceof InvalidSettingException invalid) {
+        return configurationError("baton", invalid.setting(), invalid.reason(), error);
       }
     }
     return error;
