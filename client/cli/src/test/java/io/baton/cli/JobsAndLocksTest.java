@@ -23,7 +23,6 @@ import io.baton.proto.v1.ListLocksResponse;
 import io.baton.proto.v1.LockClaim;
 import io.baton.proto.v1.ReleaseLockRequest;
 import io.baton.proto.v1.ReleaseLockResponse;
-import io.baton.run.job.CommandMember;
 import io.grpc.Status;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -226,7 +225,7 @@ final class JobsAndLocksTest {
             .addEvents(
                 member.toBuilder()
                     .setType("READINESS_CHANGED")
-                    .putDetails("detail", CommandMember.NOTE))
+                    .putDetails("detail", "runs a command under a lock, and takes no lease"))
             .addEvents(member.toBuilder().setType("MEMBER_JOINED"))
             .addEvents(
                 Event.newBuilder().setGroup("g").setMember("service").setType("MEMBER_JOINED"))

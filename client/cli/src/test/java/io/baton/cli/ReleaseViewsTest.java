@@ -141,10 +141,12 @@ final class ReleaseViewsTest {
   @Test
   void onlyATtlWarningSuggestsAnotherTtl() {
     GetStatusResponse.Builder status = status(Samples.lease()).toBuilder();
-    status.getGroupsBuilder(0).addWarnings("zones has no effect");
+    status.getGroupsBuilder(0).addWarnings("the TTL is short").addWarnings("zones has no effect");
     coordinator.replies(status.build());
 
-    assertThat(run("status").out()).contains("scheduler: zones has no effect\n");
+    assertThat(run("status").out())
+        .contains("the TTL is short. Try: baton group set scheduler --ttl 3.5s\n")
+        .contains("scheduler: zones has no effect\n");
   }
 
   @ParameterizedTest

@@ -94,6 +94,10 @@ public final class GroupProblems {
         members.stream().filter(GroupHealth::isUnhealthy).map(Member::getId).toList(),
         "unhealthy",
         "members");
+    warnIfAny(
+        members.stream().filter(GroupHealth::hasStoppedWarmCommand).map(Member::getId).toList(),
+        "standing by with the warm command stopped: " + GroupHealth.STOPPED_WARM_COMMAND_REMEDY,
+        "members");
     List<String> drained = group.getDrainedList();
     if (!drained.isEmpty()) {
       problems.add(

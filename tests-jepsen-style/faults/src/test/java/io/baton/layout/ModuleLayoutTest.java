@@ -70,16 +70,7 @@ final class ModuleLayoutTest {
   @Test
   void noPackageOfMainCodeIsTooLargeToBrowse() throws IOException {
     Map<Path, Integer> sizes = new TreeMap<>();
-    for (Module module : modulesBelow(ROOT).toList()) {
-      Path sources = ROOT.resolve(module.directory()).resolve("src/main/java");
-      if (Files.exists(sources)) {
-        try (Stream<Path> files = Files.walk(sources)) {
-          files
-              .filter(Files::isRegularFile)
-              .forEach(f -> sizes.merge(f.getParent(), 1, Integer::sum));
-        }
-      }
-    }
+    mainSources().forEach(file -> sizes.merge(file.getParent(), 1, Integer::sum));
 
     assertThat(sizes)
         .isNotEmpty()
@@ -88,6 +79,20 @@ final class ModuleLayoutTest {
                 assertThat(size)
                     .as("files in %s", directory)
                     .isLessThanOrEqualTo(MAX_FILES_PER_PACKAGE));
+  }
+
+  /** Returns the source files of all modules' main code. */
+  static List<Path> mainSources() throws IOException {
+    List<Path> all = new ArrayList<>();
+    for (Module module : modulesBelow(ROOT).toList()) {
+      Path sources = ROOT.resolve(module.directory()).resolve("src/main/java");
+      if (Files.exists(sources)) {
+        try (Stream<Path> files = Files.walk(sources)) {
+          files.filter(Files::isRegularFile).forEach(all::add);
+        }
+      }
+    }
+    return all;
   }
 
   private static boolean isAllowed(String from, String to) {

@@ -95,8 +95,7 @@ final class ServiceCheck {
   private static Finding finding(
       String id, Finding.Severity severity, GetStatusResponse status, List<Group> groups) {
     Group first = groups.get(0);
-    String problem =
-        StatusDiagnosis.ofGroup(status, first).problems().get(0).split("\\. Try: |: see ", 2)[0];
+    String problem = StatusDiagnosis.firstProblem(status, first);
     List<String> others = groups.stream().skip(1).map(Group::getName).toList();
     return new Finding(
         id,

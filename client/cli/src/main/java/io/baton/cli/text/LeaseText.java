@@ -54,23 +54,23 @@ final class LeaseText {
   }
 
   /** Returns one line about the group's pending handovers, with the command to try. */
-  static Optional<String> releaseProblem(Group group, long nowMillis) {
+  static Optional<GroupProblem> releaseProblem(Group group, long nowMillis) {
     List<Lease> leases = GroupHealth.releasingLeases(group);
     if (leases.isEmpty()) {
       return Optional.empty();
     }
     Lease first = leases.get(0);
     return Optional.of(
-        first.getMember()
-            + " of "
-            + group.getName()
-            + " is finishing its work ("
-            + ReleaseDescriptions.origin(first.getRelease())
-            + "), "
-            + ReleaseDescriptions.progress(first.getRelease(), nowMillis)
-            + (leases.size() == 1 ? "" : "; " + leases.size() + " handovers are pending")
-            + ". Try: "
-            + remedy(group, first));
+        GroupProblem.withRemedy(
+            first.getMember()
+                + " of "
+                + group.getName()
+                + " is finishing its work ("
+                + ReleaseDescriptions.origin(first.getRelease())
+                + "), "
+                + ReleaseDescriptions.progress(first.getRelease(), nowMillis)
+                + (leases.size() == 1 ? "" : "; " + leases.size() + " handovers are pending"),
+            remedy(group, first)));
   }
 
   private static String remedy(Group group, Lease lease) {

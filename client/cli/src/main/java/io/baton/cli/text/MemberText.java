@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.health.ReadinessCode;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Member;
@@ -15,9 +16,6 @@ import java.util.stream.Stream;
 /** Selects and describes the members of a group. */
 final class MemberText {
   private static final int BAR_WIDTH = 10;
-
-  /** The prefix of the readiness detail with which an agent reports why a start failed. */
-  private static final String NOT_STARTED = "could not be started";
 
   private MemberText() {}
 
@@ -58,8 +56,8 @@ final class MemberText {
     if (member.getStartFailed()
         && member.getRole() == Role.ROLE_PASSIVE
         && !member.getStarting()
-        && !member.getReadinessDetail().startsWith(NOT_STARTED)) {
-      notes.add(NOT_STARTED);
+        && !ReadinessCode.START_FAILED.isCodeOf(member.getReadinessDetail())) {
+      notes.add("could not be started");
     }
     if (member.getSlotsHeld() > 1) {
       notes.add(member.getSlotsHeld() + " slots");

@@ -1,5 +1,7 @@
 package io.baton.cli.text;
 
+import static io.baton.cli.text.GroupProblem.withRemedy;
+
 import io.baton.health.CoordinatorFault;
 import io.baton.health.GroupHealth;
 import io.baton.health.ReplicationHealth;
@@ -39,7 +41,7 @@ final class ProblemFinder {
       problems.add("one more coordinator failure would lose the quorum");
     }
     if (HealthStatus.isUnknown(status)) {
-      problems.add(leaderless(status));
+      problems.add(leaderless(status).line());
       return problems;
     }
     if (status.getGroupsOfOldCopy() > 0) {
@@ -125,18 +127,23 @@ final class ProblemFinder {
             + coordinator.getId();
   }
 
-  private static String leaderless(GetStatusResponse status) {
-    return status.getAnsweredBy()
-        + " has no leader: the active members are unknown"
-        + HealthStatus.since(status)
-        + ". Try: baton status, or another coordinator with -e";
+  private static GroupProblem leaderless(GetStatusResponse status) {
+    return withRemedy(
+        status.getAnsweredBy()
+            + " has no leader: the active members are unknown"
+            + HealthStatus.since(status),
+        "baton status, or another coordinator with -e");
   }
 
   static List<String> ofGroup(GetStatusResponse status, Group group) {
+    return find(status, group).stream().map(GroupProblem::line).toList();
+  }
+
+  static List<GroupProblem> find(GetStatusResponse status, Group group) {
     if (HealthStatus.isUnknown(status)) {
       return List.of(leaderless(status));
     }
-    List<String> problems = new ArrayList<>();
+    List<GroupProblem> problems = new ArrayList<>();
     String name = group.getName();
     if (group.getDeleting()) {
       return problems;
@@ -146,93 +153,101 @@ final class ProblemFinder {
     boolean down = GroupHealth.isDown(group);
     if (down && !starting.isEmpty()) {
       problems.add(
-          name
-              + " has no active member yet; starting: "
-              + ActiveSummary.names(starting)
-              + ". Try: baton leases "
-              + name);
+          withRemedy(
+              name + " has no active member yet; starting: " + ActiveSummary.names(starting),
+              "baton leases " + name));
     } else if (down) {
       String hint =
           group.getHeldBackCount() > 0 || group.hasReplication() ? "explain " : "members ";
       problems.add(
-          name
-              + " has no active member: "
-              + GroupHealth.downReason(group)
-              + ". Try: baton "
-              + hint
-              + name);
+          withRemedy(
+              name + " has no active member: " + GroupHealth.downReason(group),
+              "baton " + hint + name));
     } else if (!group.getJobsOnly() && lacksStandby(status, group)) {
-      problems.add(name + " has no standby that could take over. Try: baton members " + name);
+      problems.add(
+          withRemedy(name + " has no standby that could take over", "baton members " + name));
     }
     if (!down && actives.held() < actives.expectedHolders()) {
-      String hint =
-          group.getSpec().getMode() == Mode.MODE_ALL_ACTIVE
-              ? ". Try: baton members " + name
-              : ": see its slots above";
-      String suffix = starting.isEmpty() ? hint : "; starting: " + ActiveSummary.names(starting);
-      problems.add(name + " has an active member for only " + actives.count() + " slots" + suffix);
+      problems.add(unfilledSlots(group, actives, starting));
     }
     LeaseText.releaseProblem(group, status.getAtMillis()).ifPresent(problems::add);
     for (String problem : ReplicationHealth.problems(group)) {
-      problems.add(name + ": " + problem + ". Try: baton explain " + name);
+      problems.add(withRemedy(name + ": " + problem, "baton explain " + name));
     }
     problems.addAll(operatorProblems(group));
     for (Lease lease : GroupHealth.slowToStart(group, status.getAtMillis())) {
       problems.add(
-          lease.getMember()
-              + " has not finished its promotion in "
-              + name
-              + ". Try: check its log");
+          withRemedy(
+              lease.getMember() + " has not finished its promotion in " + name, "check its log"));
     }
     for (Member member : status.getMembersList()) {
       if (member.getGroup().equals(name) && GroupHealth.isUnhealthy(member)) {
         problems.add(
-            member.getId() + " of " + name + " reports that it is unhealthy. Try: check its log");
+            withRemedy(
+                member.getId() + " of " + name + " reports that it is unhealthy", "check its log"));
+      }
+      if (member.getGroup().equals(name) && GroupHealth.hasStoppedWarmCommand(member)) {
+        problems.add(
+            withRemedy(
+                member.getId() + " of " + name + " stands by with its warm command stopped",
+                GroupHealth.STOPPED_WARM_COMMAND_REMEDY));
       }
     }
-    for (String warning : group.getWarningsList()) {
+    // Coordinators of every release put the warning about the TTL first.
+    for (int i = 0; i < group.getWarningsCount(); i++) {
       problems.add(
-          name + ": " + warning + (warning.contains("safe TTL") ? ttlAdvice(status, group) : ""));
+          new GroupProblem(
+              name + ": " + group.getWarnings(i), i == 0 ? ttlAdvice(status, group) : ""));
     }
     return problems;
   }
 
+  private static GroupProblem unfilledSlots(
+      Group group, ActiveSummary actives, List<String> starting) {
+    String text = group.getName() + " has an active member for only " + actives.count() + " slots";
+    if (!starting.isEmpty()) {
+      return new GroupProblem(text + "; starting: " + ActiveSummary.names(starting), "");
+    }
+    return group.getSpec().getMode() == Mode.MODE_ALL_ACTIVE
+        ? withRemedy(text, "baton members " + group.getName())
+        : new GroupProblem(text, ": see its slots above");
+  }
+
   /** Returns the problems that an operator caused or has to resolve. */
-  private static List<String> operatorProblems(Group group) {
-    List<String> problems = new ArrayList<>();
+  private static List<GroupProblem> operatorProblems(Group group) {
+    List<GroupProblem> problems = new ArrayList<>();
     String name = group.getName();
     if (group.hasPaused()) {
       problems.add(
-          name
-              + " is paused"
-              + TopText.actorSuffix(group.getPaused())
-              + ". Try: baton resume "
-              + name);
+          withRemedy(
+              name + " is paused" + TopText.actorSuffix(group.getPaused()),
+              "baton resume " + name));
     }
     if (group.getFlappingSinceRevision() != 0) {
       problems.add(
-          name
-              + " has exhausted its flap budget and is waiting for an operator. Try: baton ack "
-              + name);
+          withRemedy(
+              name + " has exhausted its flap budget and is waiting for an operator",
+              "baton ack " + name));
     }
     if (group.getAgreement().getOpen()) {
       String holder = group.getAgreement().getHolder();
       problems.add(
-          holder
-              + " of "
-              + name
-              + " may still be active by peer agreement, so only "
-              + String.join(", ", group.getAgreement().getPeersList())
-              + " can take over. Try: bring it back; or, if it is dead: baton failover "
-              + name
-              + " --holder-is-dead");
+          withRemedy(
+              holder
+                  + " of "
+                  + name
+                  + " may still be active by peer agreement, so only "
+                  + String.join(", ", group.getAgreement().getPeersList())
+                  + " can take over",
+              "bring it back; or, if it is dead: baton failover " + name + " --holder-is-dead"));
     }
     if (GroupHealth.waitsForOperator(group)) {
-      problems.add(name + " is waiting for a manual failover. Try: baton failover " + name);
+      problems.add(
+          withRemedy(name + " is waiting for a manual failover", "baton failover " + name));
     }
     for (CrossZoneWait wait : ZoneHealth.waits(group)) {
       problems.add(
-          name + " " + ZoneHealth.describe(wait) + ". Try: " + ZoneHealth.command(name, wait));
+          withRemedy(name + " " + ZoneHealth.describe(wait), ZoneHealth.command(name, wait)));
     }
     for (String member : group.getDrainedList()) {
       problems.add(drained(group, member));
@@ -240,14 +255,15 @@ final class ProblemFinder {
     return problems;
   }
 
-  private static String drained(Group group, String member) {
+  private static GroupProblem drained(Group group, String member) {
     boolean stillPrimary =
         group.hasReplication()
             && group.getLeasesList().stream().anyMatch(lease -> lease.getMember().equals(member));
-    String advice =
-        stillPrimary ? ", but is still the primary. Try: baton drain" : ". Try: baton undrain";
-    return "%s of %s is drained%s %s %s"
-        .formatted(member, group.getName(), advice, group.getName(), member);
+    String text = member + " of " + group.getName() + " is drained";
+    String arguments = group.getName() + " " + member;
+    return stillPrimary
+        ? withRemedy(text + ", but is still the primary", "baton drain " + arguments)
+        : withRemedy(text, "baton undrain " + arguments);
   }
 
   /** Returns whether no member could take over. */

@@ -35,6 +35,11 @@ public record StatusDiagnosis(String subject, HealthStatus health, List<String> 
         ProblemFinder.ofGroup(status, group));
   }
 
+  /** Describes the first problem of a group that has any, without the advice. */
+  public static String firstProblem(GetStatusResponse status, Group group) {
+    return ProblemFinder.find(status, group).get(0).description();
+  }
+
   /**
    * Returns the output of {@code status --check}: a summary line, followed by one line per problem.
    */

@@ -3,6 +3,8 @@ package io.baton.run;
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.runtime.FloatingIpCheck;
+import io.baton.agent.internal.runtime.Vacancies;
+import io.baton.health.ReadinessCode;
 import io.baton.run.address.AddressKeeper;
 import java.time.Duration;
 import java.util.Objects;
@@ -20,6 +22,7 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   private String reason = "";
   private String startProblem = "";
   private boolean withheld;
+  private boolean onlyForVacancy;
 
   AgentStatus(String group, Consumer<String> log, Runnable onFinished) {
     this.group = group;
@@ -30,6 +33,13 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   /** Sets the agent. This must be called before anything is reported. */
   synchronized void attach(Agent started) {
     agent = started;
+    started.observe((name, active) -> onActiveMembersChanged());
+  }
+
+  private synchronized void onActiveMembersChanged() {
+    if (onlyForVacancy) {
+      publish();
+    }
   }
 
   /**
@@ -40,19 +50,32 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   synchronized void setStartProblem(String problem) {
     if (!problem.equals(startProblem)) {
       startProblem = problem;
-      report(readiness, reason);
+      publish();
     }
   }
 
   /** Sets whether the member stays SYNCING, and so gets no lease, whatever its other state. */
   synchronized void setWithheld(boolean value) {
     withheld = value;
-    report(readiness, reason);
+    publish();
   }
 
   @Override
   public void ready() {
     report(Readiness.READY, "");
+  }
+
+  @Override
+  public void readyWithCommandStopped(String why) {
+    report(Readiness.READY, ReadinessCode.COMMAND_STOPPED.detail(why));
+  }
+
+  @Override
+  public synchronized void readyForVacancy(String why) {
+    readiness = Readiness.SYNCING;
+    reason = why;
+    onlyForVacancy = true;
+    publish();
   }
 
   @Override
@@ -99,10 +122,16 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   private synchronized void report(Readiness next, String why) {
     readiness = next;
     reason = why;
+    onlyForVacancy = false;
+    publish();
+  }
+
+  private synchronized void publish() {
     if (withheld) {
       agent().setReadiness(group, Readiness.SYNCING, "checking that the group suits --ip");
     } else if (startProblem.isEmpty()) {
-      agent().setReadiness(group, next, why);
+      boolean needed = onlyForVacancy && Vacancies.existIn(agent(), group);
+      agent().setReadiness(group, needed ? Readiness.READY : readiness, reason);
     } else {
       agent().setReadiness(group, Readiness.UNHEALTHY, startProblem);
     }

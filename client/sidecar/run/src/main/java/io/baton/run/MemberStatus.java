@@ -7,6 +7,12 @@ interface MemberStatus {
   /** Reports that the member can take a lease. */
   void ready();
 
+  /** Reports that the member can take a lease, although its warm command is not running. */
+  void readyWithCommandStopped(String reason);
+
+  /** Reports that the member can take a lease that no other member holds, but is no standby yet. */
+  void readyForVacancy(String reason);
+
   /** Reports that the member cannot take a lease yet. */
   void syncing(String reason);
 

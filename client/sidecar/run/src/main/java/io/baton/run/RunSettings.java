@@ -49,7 +49,7 @@ public record RunSettings(
         containment,
         warm,
         replicated,
-        new Stop(signal, stop.linger(), stop.grace()),
+        new Stop(signal, stop.linger(), stop.grace(), stop.onSighup()),
         restarts,
         restartWindow,
         epochFile);
@@ -70,8 +70,18 @@ public record RunSettings(
    * ({@code SIGUSR1}), a URL that gets a POST, or a shell command line.
    *
    * @param startTimeout how long a switch may keep failing after the command has started
+   * @param startsPassive whether the command needs no switch to passive after it has started
    */
-  public record Warm(String onActive, String onPassive, Duration startTimeout) {}
+  public record Warm(
+      String onActive, String onPassive, Duration startTimeout, boolean startsPassive) {
+    /** Equals the default promote deadline. */
+    public static final Duration DEFAULT_START_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Returns whether the user expects the start to take longer than a promotion usually may. */
+    boolean startsSlowly() {
+      return startTimeout.compareTo(DEFAULT_START_TIMEOUT) > 0;
+    }
+  }
 
   /**
    * The settings for stopping the command.
@@ -79,8 +89,9 @@ public record RunSettings(
    * @param linger how long the command keeps running before the signal, so that load balancers can
    *     route away
    * @param grace how long the command may take to stop, or null for the group's demote deadline
+   * @param onSighup whether SIGHUP shuts the supervisor down, instead of being forwarded
    */
-  public record Stop(Signal signal, Duration linger, @Nullable Duration grace) {
+  public record Stop(Signal signal, Duration linger, @Nullable Duration grace, boolean onSighup) {
     /** Returns the time allowed for stopping a command that runs under no lease. */
     Duration graceOrDefault() {
       return grace != null ? grace : Duration.ofSeconds(10);

@@ -14,6 +14,7 @@ import io.baton.run.guard.GuardMonitor;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
 import io.baton.run.os.InheritedEnvironment;
+import io.baton.run.os.Signal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,7 +122,13 @@ public final class Supervisor implements AutoCloseable {
     if (InheritedEnvironment.wasSavedByLauncher()) {
       SignalForwarder.start(
           inheritance,
-          signal -> command.ifPresent(each -> each.forward(signal)),
+          signal -> {
+            if (!settings.stop().onSighup() || !signal.equals(Signal.HUP)) {
+              command.ifPresent(each -> each.forward(signal));
+            } else if (!signal.isIn(inheritance.ignoredSignals())) {
+              finished.countDown();
+            }
+          },
           signal -> finished.countDown());
     }
   }

@@ -2,6 +2,7 @@ package io.baton.run;
 
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
+import io.baton.health.GroupHealth;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
@@ -15,8 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the command running in both roles, and switches it between them.
  *
- * <p>The member is READY only while the command's role is known: it has been made passive, or it is
- * not running. A command whose switch has failed or was interrupted is therefore stopped.
+ * <p>The member is a standby only while the command's role is known: it has been made passive, or
+ * it is not running. A command whose switch has failed or was interrupted is therefore stopped.
+ * While a new command refuses to become passive, the member takes only a lease that no other member
+ * holds.
  */
 final class WarmMode implements CommandMode {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -37,6 +40,8 @@ final class WarmMode implements CommandMode {
   private enum Role {
     /** The command has just started, or a switch is in progress or was interrupted. */
     UNKNOWN,
+    /** The command has started, and refuses to become passive. No switch is in progress. */
+    STARTING,
     /** The command was made active, or refused to become active. No switch is in progress. */
     ACTIVE,
     /** The command was made passive right after it started. */
@@ -47,12 +52,20 @@ final class WarmMode implements CommandMode {
 
   private final RunSettings settings;
   private final Duration startTimeout;
+  private final boolean startsPassive;
   private final SupervisedCommand command;
   private final GuardClient guard;
   private final MemberStatus status;
   private final SignalWait signalWait;
   private final RoleSwitch onActive;
   private final RoleSwitch onPassive;
+
+  /**
+   * Whether the member may be promoted before its command has become passive. This ends if such a
+   * promotion fails, or a command that outlasts the promote deadline could never finish starting.
+   */
+  private boolean promotesEarly;
+
   private Role role = Role.UNKNOWN;
   private MonotonicDeadline exitWindow = MonotonicDeadline.after(Duration.ZERO);
 
@@ -64,6 +77,8 @@ final class WarmMode implements CommandMode {
       MemberStatus status) {
     this.settings = settings;
     this.startTimeout = warm.startTimeout();
+    this.startsPassive = warm.startsPassive();
+    this.promotesEarly = !warm.startsSlowly();
     this.command = command;
     this.guard = guard;
     this.status = status;
@@ -74,15 +89,22 @@ final class WarmMode implements CommandMode {
 
   @Override
   public void activate(LeaseEnvironment environment) throws IOException, InterruptedException {
-    boolean restart = !isPassive();
+    boolean starting = !isPassive();
+    boolean restart = starting && !(role == Role.STARTING && command.isRunning());
+    boolean promotesEarlyOnSuccess = promotesEarly;
+    promotesEarly &= !starting;
     role = Role.UNKNOWN;
-    if (restart) {
+    if (starting) {
       status.syncing("starting the command");
+    }
+    if (restart) {
+      // An interrupted switch to passive could still take effect in the running instance.
+      stopIfRunning();
       command.start(environment);
     }
     MonotonicDeadline deadline = MonotonicDeadline.after(ACTIVATION_TIMEOUT);
     try {
-      if (!apply(onActive, environment, deadline, restart ? startTimeout : Duration.ZERO)) {
+      if (!apply(onActive, environment, deadline, starting ? startTimeout : Duration.ZERO)) {
         throw new IOException(command.awaitExit().describe("the command"));
       }
     } catch (RoleSwitch.RefusedException e) {
@@ -91,6 +113,7 @@ final class WarmMode implements CommandMode {
       throw e;
     }
     killJobsOfEarlierHooks(onActive, environment);
+    promotesEarly = promotesEarlyOnSuccess;
     role = Role.ACTIVE;
     status.ready();
   }
@@ -181,8 +204,12 @@ final class WarmMode implements CommandMode {
     status.syncing("waiting for the command to become passive");
     LeaseEnvironment environment = LeaseEnvironment.passive(settings);
     command.start(environment);
+    if (startsPassive) {
+      role = Role.PASSIVE;
+      return true;
+    }
     try {
-      if (apply(onPassive, environment, MonotonicDeadline.NONE, startTimeout)) {
+      if (apply(new PassiveAfterStart(), environment, MonotonicDeadline.NONE, startTimeout)) {
         if (onPassive.signal().isPresent()) {
           signalWait.afterStart();
         }
@@ -190,7 +217,7 @@ final class WarmMode implements CommandMode {
       }
     } catch (IOException e) {
       if (command.isRunning()) {
-        stopAfterFailedSwitch();
+        stopIfRunning();
         return false;
       }
     }
@@ -198,7 +225,34 @@ final class WarmMode implements CommandMode {
     return true;
   }
 
-  private void stopAfterFailedSwitch() throws InterruptedException {
+  /** Applies --on-passive to a new command, and prepares for a promotion after each failure. */
+  private final class PassiveAfterStart implements RoleSwitch {
+    @Override
+    public boolean tryApply(LeaseEnvironment environment, MonotonicDeadline deadline)
+        throws IOException, InterruptedException {
+      role = Role.UNKNOWN;
+      try {
+        return onPassive.tryApply(environment, deadline);
+      } catch (IOException e) {
+        role = e instanceof RoleSwitch.RefusedException ? Role.STARTING : Role.UNKNOWN;
+        if (promotesEarly) {
+          status.readyForVacancy("retrying --on-passive");
+        }
+        throw e;
+      }
+    }
+
+    @Override
+    public String toString() {
+      return onPassive.toString();
+    }
+  }
+
+  private void stopIfRunning() throws InterruptedException {
+    if (!command.isRunning()) {
+      return;
+    }
+    role = Role.UNKNOWN;
     command.sendStopSignal();
     if (command.awaitExit(MonotonicDeadline.after(settings.stop().graceOrDefault())).isEmpty()) {
       command.kill();
@@ -210,9 +264,9 @@ final class WarmMode implements CommandMode {
         "warning: "
             + reason
             + "; this member stands by with the command stopped, and starts it when it is promoted."
-            + " --on-passive must succeed, and leave the command running, if that is already"
-            + " passive");
-    status.ready();
+            + " To keep it warm, "
+            + GroupHealth.STOPPED_WARM_COMMAND_REMEDY);
+    status.readyWithCommandStopped(reason);
     return Optional.empty();
   }
 

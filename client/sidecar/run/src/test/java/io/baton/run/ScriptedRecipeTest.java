@@ -38,7 +38,7 @@ abstract class ScriptedRecipeTest extends RealGuardTest {
                 Containment.SUBREAPER,
                 null,
                 new RunSettings.Replicated(recipe, "127.0.0.1:1", startTimeout, true),
-                new RunSettings.Stop(Signal.TERM, Duration.ZERO, null),
+                new RunSettings.Stop(Signal.TERM, Duration.ZERO, null, false),
                 3,
                 Duration.ofMinutes(10),
                 null));

@@ -23,6 +23,7 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
   volatile Duration leaseRemaining = Duration.ofHours(1);
   volatile Duration demoteDeadline = Duration.ofMinutes(1);
   volatile boolean ready;
+  volatile boolean readyForVacancy;
   volatile boolean finished;
 
   SupervisorFixture(
@@ -42,7 +43,7 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
             Containment.SUBREAPER,
             warm,
             null,
-            new RunSettings.Stop(Signal.TERM, Duration.ZERO, stopGrace),
+            new RunSettings.Stop(Signal.TERM, Duration.ZERO, stopGrace, false),
             restarts,
             Duration.ofMinutes(10),
             null));
@@ -60,6 +61,10 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
 
   void promote() throws IOException, InterruptedException {
     awaitReady();
+    grant();
+  }
+
+  void grant() throws IOException, InterruptedException {
     listener.onActive(new TestLease());
   }
 
@@ -73,7 +78,18 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
   }
 
   @Override
+  public void readyWithCommandStopped(String reason) {
+    ready = true;
+  }
+
+  @Override
+  public void readyForVacancy(String reason) {
+    readyForVacancy = true;
+  }
+
+  @Override
   public void syncing(String reason) {
+    readyForVacancy = false;
     ready = false;
   }
 

@@ -33,12 +33,12 @@ final class WarmModeTest extends RealGuardTest {
 
   private void start(String script, String onActive, String onPassive, Duration startTimeout)
       throws Exception {
-    RunSettings.Warm warm = new RunSettings.Warm(onActive, onPassive, startTimeout);
+    RunSettings.Warm warm = new RunSettings.Warm(onActive, onPassive, startTimeout, false);
     command = new SupervisorFixture(guard, scripts.line(script), warm, null, 3);
   }
 
   private void startWithSignal(String script, String onActive) throws Exception {
-    RunSettings.Warm warm = new RunSettings.Warm(onActive, "SIGUSR2", TIMEOUT);
+    RunSettings.Warm warm = new RunSettings.Warm(onActive, "SIGUSR2", TIMEOUT, false);
     command = new SupervisorFixture(guard, scripts.line(script), warm, Duration.ofMillis(100), 3);
   }
 
@@ -79,6 +79,38 @@ final class WarmModeTest extends RealGuardTest {
     command.promote();
     assertThat(command.listener.isCommandRunning()).isTrue();
     assertThat(scripts.lines("roles")).containsExactly("active 7");
+  }
+
+  @Test
+  void aCommandWhoseHookFailsCanFillAVacancyAtOnce() throws Exception {
+    start(SERVICE, scripts.line(LOG_ACTIVE), "false", RunSettings.Warm.DEFAULT_START_TIMEOUT);
+    until(() -> command.readyForVacancy);
+
+    command.grant();
+
+    assertThat(command.listener.isCommandRunning()).isTrue();
+    assertThat(scripts.lines("roles")).containsExactly("active 7");
+  }
+
+  @Test
+  void aCommandThatIsDeclaredToStartSlowlyIsNotPromotedEarly() throws Exception {
+    start(SERVICE, "true", scripts.line("echo try >>tries; false"), Duration.ofMinutes(5));
+
+    until(() -> scripts.lines("tries").size() >= 2);
+
+    assertThat(command.readyForVacancy).isFalse();
+  }
+
+  @Test
+  void afterAFailedEarlyPromotionTheCommandGetsTimeToStart() throws Exception {
+    start(SERVICE, "false", "false", Duration.ofMillis(300));
+    until(() -> command.readyForVacancy);
+    assertThatThrownBy(command::grant).hasMessageContaining("--on-active");
+    assertThatThrownBy(command::demote).isInstanceOf(ForcedStopException.class);
+
+    command.awaitReady();
+
+    assertThat(command.readyForVacancy).isFalse();
   }
 
   @Test
@@ -167,7 +199,7 @@ final class WarmModeTest extends RealGuardTest {
 
   @Test
   void theWaitAfterASignalEndsBeforeTheHandoverWouldBeForced() throws Exception {
-    RunSettings.Warm warm = new RunSettings.Warm("true", "SIGCONT", TIMEOUT);
+    RunSettings.Warm warm = new RunSettings.Warm("true", "SIGCONT", TIMEOUT, false);
     command = new SupervisorFixture(guard, scripts.line(SERVICE), warm, null, 3);
     command.demoteDeadline = Duration.ofMillis(100);
     command.promote();

@@ -31,6 +31,13 @@ final class ActiveMembersView {
     return active;
   }
 
+  /** Returns whether the group is known to have a slot that no other member holds. */
+  boolean hasSlotFor(String member) {
+    return this != UNKNOWN
+        && active.stream().filter(each -> !each.member().equals(member)).count()
+            < Math.max(1, slots);
+  }
+
   /**
    * Returns the member that serves a key, or empty if no member does or the number of slots is
    * unknown.

@@ -63,7 +63,7 @@ public final class DrainCommand extends ClusterSubcommand {
   @Option(
       names = "--skip-host-check",
       description =
-          "Drain the host even if no member reports it, or if a lease holder reports no host.")
+          "Drain the host even if its name is unknown, or if a lease holder reports no host.")
   boolean skipHostCheck;
 
   @Option(

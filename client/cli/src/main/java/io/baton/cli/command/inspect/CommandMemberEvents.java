@@ -1,8 +1,8 @@
 package io.baton.cli.command.inspect;
 
+import io.baton.health.ReadinessCode;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
-import io.baton.run.job.CommandMember;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,7 +38,7 @@ final class CommandMemberEvents {
   }
 
   private static boolean identifiesMember(Event event) {
-    return event.getDetailsOrDefault("detail", "").equals(CommandMember.NOTE);
+    return ReadinessCode.COMMAND_MEMBER.isCodeOf(event.getDetailsOrDefault("detail", ""));
   }
 
   private static String key(Event event) {

@@ -93,13 +93,20 @@ public final class RunCommand implements Callable<Integer> {
   String onPassive = "";
 
   @Option(
+      names = "--starts-passive",
+      description =
+          "The warm command is always passive when it starts, even after a crash while it was"
+              + " active, so do not run --on-passive after a start.")
+  boolean startsPassive;
+
+  @Option(
       names = "--start-timeout",
       paramLabel = "DURATION",
       description =
           "How long --on-passive or --on-active is retried if it fails after the command has"
               + " started. With --recipe, how long a primary may take to recover from a crash"
               + " before the group fails over. Default: 30s.")
-  Duration startTimeout = Duration.ofSeconds(30);
+  Duration startTimeout = RunSettings.Warm.DEFAULT_START_TIMEOUT;
 
   @Option(
       names = "--linger",
@@ -123,6 +130,11 @@ public final class RunCommand implements Callable<Integer> {
               + " planned handover is also limited by the group's demote-deadline. Default: that"
               + " deadline, whose own default is 10s.")
   @Nullable Duration stopGrace;
+
+  @Option(
+      names = "--exit-on-sighup",
+      description = "Shut down on SIGHUP as on SIGTERM, instead of forwarding it to the command.")
+  boolean exitOnSighup;
 
   @Option(
       names = "--restarts",
@@ -197,15 +209,18 @@ public final class RunCommand implements Callable<Integer> {
       throw new CommandFailure(
           ExitCode.USAGE, "--warm, --on-active and --on-passive must be used together");
     }
+    if (startsPassive && !warm) {
+      throw new CommandFailure(ExitCode.USAGE, "--starts-passive needs --warm");
+    }
     return new RunSettings(
         group,
         member.id(context),
         command,
         forking,
         containment.level(),
-        warm ? new RunSettings.Warm(onActive, onPassive, startTimeout) : null,
+        warm ? new RunSettings.Warm(onActive, onPassive, startTimeout, startsPassive) : null,
         replicated,
-        new RunSettings.Stop(stopSignal(), linger, stopGrace),
+        new RunSettings.Stop(stopSignal(), linger, stopGrace, exitOnSighup),
         restarts,
         restartWindow,
         epochFile);

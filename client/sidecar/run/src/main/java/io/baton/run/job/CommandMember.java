@@ -5,6 +5,7 @@ import io.baton.agent.AgentBuilder;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.Readiness;
+import io.baton.health.ReadinessCode;
 import io.baton.run.SignalForwarder;
 import io.baton.run.guard.Containment;
 import io.baton.run.guard.GuardClient;
@@ -26,8 +27,6 @@ import java.util.function.Consumer;
  * takes a lease. It owns the agent and the guard, and handles the process's signals. Thread-safe.
  */
 public final class CommandMember implements AutoCloseable {
-  /** The readiness detail, by which {@code baton history} also recognizes such a member. */
-  public static final String NOTE = "runs a command under a lock, and takes no lease";
 
   private static final long LEAVE_TIMEOUT_SECONDS = 5;
 
@@ -64,7 +63,12 @@ public final class CommandMember implements AutoCloseable {
     this.onShutdown = onShutdown;
     this.log = log;
     agent = agentBuilder.readiness(Readiness.SYNCING).checksWhileActive(true).start();
-    agent.groups().forEach(group -> agent.setReadiness(group, Readiness.SYNCING, NOTE));
+    agent
+        .groups()
+        .forEach(
+            group ->
+                agent.setReadiness(
+                    group, Readiness.SYNCING, ReadinessCode.COMMAND_MEMBER.detail("")));
     try {
       guard = new GuardClient(inheritance, containment, "", log);
     } catch (IOException e) {

@@ -1,0 +1,33 @@
+package io.baton.health;
+
+/**
+ * The codes by which Baton's own members describe their state to other programs. A code is the part
+ * of a readiness detail before the first colon, which coordinators of every release store and
+ * compare. The rest is for people. Codes are in recorded histories, so their values never change.
+ */
+public enum ReadinessCode {
+  /** The member belongs to one invocation of {@code baton once} or {@code baton lock}. */
+  COMMAND_MEMBER("runs a command under a lock, and takes no lease"),
+
+  /** The member's {@code onActive} has failed or timed out. */
+  START_FAILED("could not be started"),
+
+  /** A member of {@code baton run --warm} is a candidate, but its command is not running. */
+  COMMAND_STOPPED("command-stopped");
+
+  private final String value;
+
+  ReadinessCode(String value) {
+    this.value = value;
+  }
+
+  /** Returns the readiness detail with this code and an explanation, which may be empty. */
+  public String detail(String explanation) {
+    return explanation.isEmpty() ? value : value + ": " + explanation;
+  }
+
+  /** Returns whether a readiness detail has this code. */
+  public boolean isCodeOf(String detail) {
+    return detail.equals(value) || detail.startsWith(value + ":");
+  }
+}
