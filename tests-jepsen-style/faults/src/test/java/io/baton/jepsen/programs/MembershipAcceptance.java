@@ -71,6 +71,24 @@ final class MembershipAcceptance {
     await("the command is killed").until(() -> !command.isAlive());
   }
 
+  @Test
+  void aRestartedSupervisorProvesTheDeathOfItsPredecessor() throws Exception {
+    scenario.spec().setTtlMillis(50_000);
+    String state = "--state-directory=" + scenario.file("state");
+    SupervisorProcess first = scenario.member("m1").options(state).startActive(IDLE);
+    ProcessHandle guard = first.guard();
+    first.supervisor().destroyForcibly();
+    await("the guard has exited").until(() -> guard.info().command().isEmpty());
+
+    scenario.member("m1").options(state).start(IDLE);
+
+    Handover handover =
+        await("the new supervisor has taken over")
+            .until(scenario.admin()::lastHandover, Optional::isPresent)
+            .orElseThrow();
+    assertThat(handover.getCause()).isEqualTo(Cause.CAUSE_PROVEN_DEAD);
+  }
+
   private MemberBuilder withPeerPort(String member) {
     return scenario
         .member(member)
