@@ -7,6 +7,7 @@ import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.identity.HostName;
 import io.baton.agent.internal.port.PeerSettings;
 import io.baton.agent.internal.runtime.AgentSettings;
+import io.baton.agent.internal.runtime.ExternalSwitch;
 import io.baton.agent.internal.runtime.GroupSettings;
 import io.baton.agent.internal.runtime.ListenerAdapter;
 import io.baton.agent.internal.runtime.RunningAgent;
@@ -63,6 +64,7 @@ public final class AgentBuilder {
   private boolean haltWhenStuck;
   private boolean expectRestart;
   private @Nullable Boolean activeDuringRelease;
+  private @Nullable Boolean locksFailFast;
   private boolean shutdownHook;
   private String peerBind = "";
   private String peerAddress = "";
@@ -543,6 +545,19 @@ public final class AgentBuilder {
   }
 
   /**
+   * Sets whether {@code tryLock} fails immediately once the coordinators have been unreachable for
+   * 5 s. If not, each request for a lock or a job waits 5 s for a response, as locks did in Baton
+   * 0.2.0.
+   *
+   * <p>The default is the system property {@code baton.locks-fail-fast}, or else the environment
+   * variable {@code BATON_LOCKS_FAIL_FAST}, or else true.
+   */
+  public AgentBuilder locksFailFast(boolean failFast) {
+    locksFailFast = failFast;
+    return this;
+  }
+
+  /**
    * Sets whether the process is expected to restart soon after the agent is closed, as in a rolling
    * restart. The cluster then reserves the member's slots in a sharded group: no other member gets
    * them until the group's {@code return-grace} has passed. Off by default. Requires feature level
@@ -603,8 +618,8 @@ public final class AgentBuilder {
             expectRestart,
             activeDuringRelease != null
                 ? activeDuringRelease
-                : SettingRules.externalSwitch(
-                    "activeDuringRelease", "baton.active-during-release", true),
+                : ExternalSwitch.ACTIVE_DURING_RELEASE.isOn(),
+            locksFailFast != null ? locksFailFast : ExternalSwitch.LOCKS_FAIL_FAST.isOn(),
             emergencyHook,
             haltWhenStuck,
             shutdownHook,

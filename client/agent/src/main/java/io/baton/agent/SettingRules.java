@@ -8,7 +8,6 @@ import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -37,21 +36,6 @@ final class SettingRules {
     } catch (IllegalArgumentException e) {
       throw new InvalidSettingException("endpoints", String.valueOf(e.getMessage()));
     }
-  }
-
-  /** Reads a switch from a system property, or else from the environment variable of that name. */
-  static boolean externalSwitch(String setting, String property, boolean fallback) {
-    String variable = property.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
-    String value = System.getProperty(property, System.getenv(variable));
-    return switch (value == null ? "" : value.strip().toLowerCase(Locale.ROOT)) {
-      case "" -> fallback;
-      case "true" -> true;
-      case "false" -> false;
-      default ->
-          throw new InvalidSettingException(
-              setting,
-              property + " or " + variable + " is '" + value + "'; set it to true or false");
-    };
   }
 
   static void crashWitnessMarker(@Nullable Path stateDirectory, String name) {

@@ -105,7 +105,7 @@ public final class FakeAgent implements Agent {
 
   /**
    * Sets whether the lease stays valid while {@link #resign} or {@link #close} waits for tasks. The
-   * default is true, as for a real agent.
+   * default is that of {@link io.baton.agent.AgentBuilder#activeDuringRelease}.
    *
    * @return this agent
    */

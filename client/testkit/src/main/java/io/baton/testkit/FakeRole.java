@@ -7,6 +7,7 @@ import io.baton.agent.Lease;
 import io.baton.agent.LeaseTask;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.RoleListener;
+import io.baton.agent.internal.runtime.ExternalSwitch;
 import io.baton.agent.internal.runtime.TaskGate;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ final class FakeRole {
   private @Nullable Grant current;
   private @Nullable String forcedStop;
   private long epoch;
-  private boolean activeDuringRelease = true;
+  private boolean activeDuringRelease = ExternalSwitch.ACTIVE_DURING_RELEASE.isOn();
   private volatile boolean closed;
 
   /** A lease from the call of {@code onActive} to the call of {@code onPassive}. */

@@ -78,12 +78,14 @@ final class LockGrant implements HeldLock {
   }
 
   /**
-   * Returns how much longer a response is worth waiting for. An outage that began before the call
-   * counts from its own start, so that callers do not each wait in vain during a long outage.
+   * Returns how much longer a response is worth waiting for. By default, an outage that began
+   * before the call counts from its own start, so that callers do not each wait in vain during a
+   * long outage.
    */
   long responseTimeLeft(long startNanos) {
     return RESPONSE_TIMEOUT_NANOS
-        - Math.max(System.nanoTime() - startNanos, engine.outageNanos(group));
+        - Math.max(
+            System.nanoTime() - startNanos, engine.locksFailFast() ? engine.outageNanos(group) : 0);
   }
 
   /** Returns why the claim was not granted. */

@@ -88,11 +88,13 @@ public final class AgentEngine {
   private Runnable afterInput = () -> {};
   private boolean stopped;
   private final boolean local;
+  private final boolean locksFailFast;
   private volatile @Nullable BiConsumer<AgentCore, AgentInstant> closeAction;
 
   AgentEngine(AgentSettings settings, SharedRuntime runtime, @Nullable StateDirectory directory) {
     this.runtime = runtime;
     this.directory = directory;
+    this.locksFailFast = settings.locksFailFast();
     this.local = settings.isLocal();
     this.housekeeping = new SerialExecutor(runtime.blocking(), runtime.log());
     String incarnation = directory == null ? UUID.randomUUID().toString() : directory.incarnation();
@@ -404,6 +406,11 @@ public final class AgentEngine {
 
   synchronized boolean isConnected() {
     return core.isConnected();
+  }
+
+  /** See {@link AgentSettings#locksFailFast}. */
+  public boolean locksFailFast() {
+    return locksFailFast;
   }
 
   /** See {@link AgentCore#outageNanos}. */

@@ -96,6 +96,7 @@ class AgentEngineTest {
         Duration.ofSeconds(5),
         false,
         true,
+        true,
         lease -> {},
         false,
         false,

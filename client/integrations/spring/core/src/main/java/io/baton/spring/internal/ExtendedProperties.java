@@ -21,6 +21,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     keeps its slots for it.
  * @param activeDuringRelease Whether the lease stays valid while a planned handover waits for
  *     guarded methods. If false, it ends when the handover begins, as in Baton 0.2.0.
+ * @param locksFailFast Whether a try-lock fails immediately once the coordinators have been
+ *     unreachable for 5 s. If false, each call waits 5 s, as in Baton 0.2.0.
  * @param detectDeadPredecessors Whether the state directory may prove that the previous process is
  *     dead. Turn it off if child processes can outlive the application.
  * @param crashWitness Whether to start a small process that reports a crash of this instance, so
@@ -44,6 +46,7 @@ public record ExtendedProperties(
     @Nullable Duration margin,
     boolean expectRestart,
     @DefaultValue("true") boolean activeDuringRelease,
+    @DefaultValue("true") boolean locksFailFast,
     @DefaultValue("true") boolean detectDeadPredecessors,
     boolean crashWitness,
     boolean checksWhileActive,

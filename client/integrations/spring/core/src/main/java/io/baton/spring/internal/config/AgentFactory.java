@@ -68,6 +68,7 @@ public final class AgentFactory {
     builder
         .zone(properties.zone())
         .haltWhenStuck(properties.haltWhenStuck())
+        .locksFailFast(extended.locksFailFast())
         .activeDuringRelease(extended.activeDuringRelease())
         .expectRestart(extended.expectRestart());
     Optional.ofNullable(extended.margin()).ifPresent(builder::margin);
