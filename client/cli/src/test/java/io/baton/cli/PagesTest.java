@@ -162,8 +162,24 @@ final class PagesTest {
   }
 
   @Test
+  void theIndexListsEveryPage() throws IOException {
+    Path docs = Page.ROOT.resolve("docs");
+    Page index = Page.of(docs.resolve("README.md"));
+
+    assertThat(
+            pages().stream()
+                .map(Page::path)
+                .filter(path -> path.startsWith(docs) && !path.equals(index.path())))
+        .isSubsetOf(index.links().stream().map(docs::resolve).toList());
+  }
+
+  @Test
   void theExampleGroupFilesAreValid() throws IOException, InvalidSettingsException {
-    List<String> files = Page.of(Page.ROOT.resolve("docs/guides/groups.md")).blocks("yaml");
+    List<String> files =
+        pages().stream()
+            .flatMap(page -> page.blocks("yaml").stream())
+            .filter(block -> block.startsWith("group:"))
+            .toList();
 
     assertThat(files).isNotEmpty();
     for (String file : files) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Verifies that the comparison table in the Spring guide has the actual line counts of these
+ * Verifies that the comparison table in the migration guide has the actual line counts of these
  * programs.
  */
 final class GlueTableTest {
@@ -18,7 +18,7 @@ final class GlueTableTest {
   void theGuideHasTheCurrentLineCount(String program) throws IOException {
     long glue = countLines(program) - countLines("WithoutCoordination");
 
-    assertThat(Files.readString(Path.of("../../docs/guides/spring.md")))
+    assertThat(Files.readString(Path.of("../../docs/guides/migration.md")))
         .contains(program + ".java) | " + glue + " |");
   }
 

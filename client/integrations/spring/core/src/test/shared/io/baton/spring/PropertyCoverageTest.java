@@ -58,10 +58,10 @@ final class PropertyCoverageTest {
         .toList();
   }
 
-  private static List<String> documentedKeys(String marker) throws IOException {
-    String page = Files.readString(Path.of("../../../../docs/guides/spring.md"));
-    return Pattern.compile("(?m)^\\| `([a-z.-]+)` " + marker)
-        .matcher(page.substring(page.indexOf("## Properties")))
+  private static List<String> documentedKeys(String linePrefix) throws IOException {
+    String page = Files.readString(Path.of("../../../../docs/reference/spring-properties.md"));
+    return Pattern.compile("(?m)^" + Pattern.quote(linePrefix) + "([a-z.-]+)`")
+        .matcher(page)
         .results()
         .map(row -> row.group(1))
         .toList();
@@ -83,8 +83,8 @@ final class PropertyCoverageTest {
 
   @Test
   void theManualListsEveryProperty() throws IOException {
-    assertThat(documentedKeys("")).containsExactlyInAnyOrderElementsOf(keys());
-    assertThat(documentedKeys("\\*"))
+    assertThat(documentedKeys("| `baton.")).containsExactlyInAnyOrderElementsOf(keys());
+    assertThat(documentedKeys("- `baton.groups.NAME."))
         .containsExactlyInAnyOrderElementsOf(keysOf(ExtendedProperties.Group.class, "").toList());
   }
 }
