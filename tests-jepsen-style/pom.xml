@@ -18,6 +18,7 @@
     <module>harness</module>
     <module>faults</module>
     <module>kubernetes</module>
+    <module>compat</module>
     <module>bench</module>
   </modules>
 </project>

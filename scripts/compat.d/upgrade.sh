@@ -14,22 +14,28 @@ find_release() {
     fail "unknown release '$1'; --help lists the releases."
 }
 
+# export_release VERSION COMMIT DIRECTORY: replaces the directory with the sources of that release.
+export_release() {
+  local top released_version=$1 released=$2 sources=$3
+  git -C "$root" cat-file -e "$released^{commit}" 2>/dev/null ||
+    fail "release $released_version is commit $released, which is not in this clone; run \"git fetch --unshallow\"."
+  # In a subdirectory of the clone, "git archive" would export only that subdirectory.
+  top=$(git -C "$root" rev-parse --show-toplevel)
+  rm -rf "$sources"
+  mkdir -p "$sources"
+  git -C "$top" archive "$released" | tar -x -m -C "$sources"
+}
+
 # build_released VERSION: sets old_home to the distribution of that release.
 build_released() {
-  local top sources line released module released_version=$1
+  local sources line released module released_version=$1
   line=$(find_release "$1")
   read -r _ released _ module <<<"$line"
   sources=$root/target/released-$released
   old_home=$sources/$module/target/baton
   [[ ! -e $sources/built ]] || return 0
-  git -C "$root" cat-file -e "$released^{commit}" 2>/dev/null ||
-    fail "release $released_version is commit $released, which is not in this clone; run \"git fetch --unshallow\"."
-  # In a subdirectory of the clone, "git archive" would export only that subdirectory.
-  top=$(git -C "$root" rev-parse --show-toplevel)
   echo "Building release $released_version (once) ..."
-  rm -rf "$sources"
-  mkdir -p "$sources"
-  git -C "$top" archive "$released" | tar -x -m -C "$sources"
+  export_release "$released_version" "$released" "$sources"
   (cd "$sources" && mvn -q -B -ntp -Dmaven.test.skip=true -pl "$module" -am package) ||
     fail "release $released_version could not be built."
   touch "$sources/built"
