@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -39,18 +40,10 @@ class StateComparisonTest {
   @Test
   void theLeaderOfABusyClusterFindsThatItsOwnStateIsWrong() {
     TestNode leader = cluster.leader();
+    keepBusyUntil(() -> leader.log.status().appliedIndex() > 50);
     corrupt(leader);
 
-    await()
-        .atMost(TestCluster.TIMEOUT)
-        .pollInterval(Duration.ofMillis(10))
-        .until(
-            () -> {
-              cluster.nodes.values().stream()
-                  .filter(TestNode::isReadyLeader)
-                  .forEach(node -> node.proposeRound(List.of(), List.of()));
-              return !leader.contradicted.isEmpty();
-            });
+    keepBusyUntil(() -> !leader.contradicted.isEmpty());
 
     leader.contradicted.clear();
     awaitVerdict(leader.config.self(), Kind.DIVERGED, 0);
@@ -87,6 +80,19 @@ class StateComparisonTest {
     for (String id : cluster.nodes.keySet()) {
       awaitVerdict(id, Kind.MATCHES, 400);
     }
+  }
+
+  private void keepBusyUntil(BooleanSupplier condition) {
+    await()
+        .atMost(TestCluster.TIMEOUT)
+        .pollInterval(Duration.ofMillis(10))
+        .until(
+            () -> {
+              cluster.nodes.values().stream()
+                  .filter(TestNode::isReadyLeader)
+                  .forEach(node -> node.proposeRound(List.of(), List.of()));
+              return condition.getAsBoolean();
+            });
   }
 
   /** Applies a round that is not in the log. */
