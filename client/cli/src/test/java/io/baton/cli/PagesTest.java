@@ -174,6 +174,22 @@ final class PagesTest {
   }
 
   @Test
+  void thePagesOutsideTheReferenceStayShort() throws IOException {
+    int total = 0;
+    for (Page page : pages()) {
+      if (page.toString().matches("docs.(?!reference|internals).*")) {
+        int words = page.text().strip().split("\\s+", -1).length;
+        assertThat(words)
+            .as("words in %s; move details to the reference", page)
+            .isLessThanOrEqualTo(2_500);
+        total += words;
+      }
+    }
+
+    assertThat(total).as("words outside the reference and the internals").isBetween(1, 50_000);
+  }
+
+  @Test
   void theExampleGroupFilesAreValid() throws IOException, InvalidSettingsException {
     List<String> files =
         pages().stream()

@@ -56,9 +56,9 @@ final class CoverageTest {
   }
 
   /**
-   * Every rule in docs/concepts/failover.md must decide an outcome under faults. The rule that
-   * counts leases in other groups is exempt because no member is in two groups here. The disaster
-   * recovery rules are exempt because no majority loses its disks.
+   * Every rule in docs/reference/failover-rules.md must decide an outcome under faults. The rule
+   * that counts leases in other groups is exempt because no member is in two groups here. The
+   * disaster recovery rules are exempt because no majority loses its disks.
    */
   @Test
   void everyFailoverRuleDecidesAnOutcome() {

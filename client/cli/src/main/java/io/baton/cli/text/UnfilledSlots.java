@@ -69,7 +69,8 @@ record UnfilledSlots(
   }
 
   /**
-   * Describes what the rule is waiting for. The rules are documented in docs/concepts/failover.md.
+   * Describes what the rule is waiting for. The rules are documented in
+   * docs/reference/failover-rules.md.
    */
   private static String advice(
       GetStatusResponse status, Group group, SortedSet<Integer> slots, String rule) {

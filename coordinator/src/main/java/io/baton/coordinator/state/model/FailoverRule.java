@@ -3,7 +3,7 @@ package io.baton.coordinator.state.model;
 /**
  * The rules that decide which member gets a lease. Rules of the same kind are evaluated in
  * declaration order. The first rule that matches decides, and is the one that an explanation
- * reports. The table in docs/concepts/failover.md must match this enum.
+ * reports. The table in docs/reference/failover-rules.md must match this enum.
  */
 public enum FailoverRule {
   // ------------------------------------------------------------------ rules that exclude a member

@@ -22,7 +22,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines which grants the rules in docs/concepts/failover.md definitely require now,
+ * Determines which grants the rules in docs/reference/failover-rules.md definitely require now,
  * independently of the production code. A result of false means only that the grant is not known to
  * be required.
  */
