@@ -29,6 +29,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StateDigestTest {
@@ -74,6 +75,7 @@ class StateDigestTest {
 
   /** The states of these logs are those that the releases held, and wrote to their snapshots. */
   @Test
+  @Tag("long")
   void theDigestOfAReleasedLogDoesNotDependOnWhereASnapshotWasTaken() throws IOException {
     try (DirectoryStream<Path> logs = Files.newDirectoryStream(RECORDED, "level-*.log")) {
       for (Path log : logs) {
