@@ -22,7 +22,8 @@ public record FeatureLevels(int current, int latest) {
   /** The highest feature level whose group settings this client knows. */
   static final int KNOWN = 3;
 
-  static FeatureLevels of(ClusterClient cluster) {
+  /** Asks the leader for the levels. */
+  public static FeatureLevels of(ClusterClient cluster) {
     GetStatusRequest request = GetStatusRequest.newBuilder().setWithoutGroups(true).build();
     GetStatusResponse status = cluster.read(false, stub -> stub.getStatus(request));
     // Version 0.1.0 reports neither level.

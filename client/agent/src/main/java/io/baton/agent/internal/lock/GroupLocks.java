@@ -32,6 +32,8 @@ public final class GroupLocks implements Locks {
   public Optional<HeldLock> acquire(LockRequest request) throws InterruptedException {
     long startNanos = System.nanoTime();
     long timeoutNanos = LockGrant.nanos(request.waitTimeout());
+    AgentProblem rejection = null;
+    long rejectedAfterNanos = 0;
     while (true) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
@@ -48,10 +50,17 @@ public final class GroupLocks implements Locks {
       }
       if (engine.isClosing()
           || (waited >= timeoutNanos && grant.responseTimeLeft(startNanos) <= 0)) {
-        AgentProblem failure = grant.failure();
+        // The last retry has too little time for a response, which must not look like an outage.
+        boolean cutShort =
+            refusal == null
+                && !engine.isClosing()
+                && waited - rejectedAfterNanos < LockGrant.RESPONSE_TIMEOUT_NANOS;
+        AgentProblem failure = rejection != null && cutShort ? rejection : grant.failure();
         throw new LocksUnavailableException(request.name(), failure.code(), failure.toString());
       }
       if (refusal != null) {
+        rejection = refusal.taken() ? null : grant.failure();
+        rejectedAfterNanos = waited;
         TimeUnit.NANOSECONDS.sleep(RETRY_NANOS);
       }
     }
@@ -66,10 +75,10 @@ public final class GroupLocks implements Locks {
     boolean held = false;
     try {
       grant.awaitResponse(GroupLocks::hasResponse, startNanos);
-      grant.reportResponse();
+      reportIfResponded(grant);
       grant.await(claim -> claim.phase() != LockClaim.Phase.OPEN, timeoutNanos, startNanos);
       // After an outage, the response arrives during the second wait.
-      grant.reportResponse();
+      reportIfResponded(grant);
       held = grant.claim().wasHeld();
     } finally {
       if (!held) {
@@ -77,6 +86,12 @@ public final class GroupLocks implements Locks {
       }
     }
     return held;
+  }
+
+  private static void reportIfResponded(LockGrant grant) {
+    if (hasResponse(grant.claim())) {
+      grant.reportResponse();
+    }
   }
 
   private static boolean hasResponse(LockClaim claim) {

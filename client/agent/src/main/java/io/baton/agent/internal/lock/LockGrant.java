@@ -17,7 +17,7 @@ final class LockGrant implements HeldLock {
   /**
    * How long a caller waits for a response, or for an outage to end. It is longer than an election.
    */
-  private static final long RESPONSE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+  static final long RESPONSE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final AgentEngine engine;
   private final String group;

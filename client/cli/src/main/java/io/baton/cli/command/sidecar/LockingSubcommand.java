@@ -1,12 +1,15 @@
 package io.baton.cli.command.sidecar;
 
 import io.baton.agent.Agent;
+import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.job.JobsUnavailableException;
 import io.baton.agent.lock.LocksUnavailableException;
 import io.baton.cli.command.CliContext;
 import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
+import io.baton.operator.internal.FeatureLevels;
 import io.baton.run.guard.Containment;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
@@ -142,7 +145,8 @@ abstract class LockingSubcommand implements Callable<Integer> {
   }
 
   private int run(CommandMember member, Work work, boolean daemon) {
-    MemberProblems problems = new MemberProblems(context::notice, member::leave, daemon);
+    MemberProblems problems =
+        new MemberProblems(context::notice, member::leave, daemon, createGroup.requested());
     member.observeProblem(problems);
     JobWarnings warnings = JobWarnings.redirectTo(this::onJobWarning);
     try (warnings) {
@@ -160,15 +164,35 @@ abstract class LockingSubcommand implements Callable<Integer> {
   }
 
   /** Returns the exit code for the signal that has ended the wait, or fails if there was none. */
-  private static int endedWaiting(
+  private int endedWaiting(
       CommandMember member, MemberProblems problems, ProblemCode code, Exception cause) {
-    CommandFailure failure =
-        problems
-            .failure()
-            .orElse(
-                new CommandFailure(
-                    MemberProblems.exitCode(code), String.valueOf(cause.getMessage())));
-    return ExitStatus.killedBy(member.shutdownSignal().orElseThrow(() -> failure)).shellCode();
+    if (member.shutdownSignal().isPresent()) {
+      return ExitStatus.killedBy(member.shutdownSignal().orElseThrow()).shellCode();
+    }
+    String message = String.valueOf(cause.getMessage());
+    AgentProblem problem =
+        member.agent().problems().stream()
+            .filter(each -> each.code() == code)
+            .findFirst()
+            .orElse(new AgentProblem(code, message));
+    boolean unsupported = code == ProblemCode.PRECONDITION && isAtLevel1();
+    throw problems
+        .failure()
+        .orElse(
+            new CommandFailure(
+                unsupported ? ExitCode.PRECONDITION : problems.exitCode(problem), message));
+  }
+
+  /**
+   * Asks for the level, because coordinators send the same error for a lock at level 1 as for a
+   * temporary block. If access control denies the request, the level is at least 2.
+   */
+  private boolean isAtLevel1() {
+    try (ClusterClient cluster = context.connect()) {
+      return FeatureLevels.of(cluster).current() == 1;
+    } catch (CommandFailure deniedOrUnreachable) {
+      return false;
+    }
   }
 
   /** Receives a warning of the agent about a job, such as a failed or missed run. */

@@ -1,9 +1,9 @@
 package io.baton.cli.command.sidecar;
 
 import io.baton.agent.AgentProblem;
-import io.baton.agent.ProblemCode;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
+import io.baton.proto.v1.GroupSpec;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -18,6 +18,11 @@ final class MemberProblems implements Consumer<Optional<AgentProblem>> {
 
   private static final int SAMPLES_TO_WARN = 10;
 
+  private static final String NEW_GROUP = "join.create_group";
+  private static final long MAX_DEMOTE_MILLIS_BELOW_LEVEL_3 = 3_600_000;
+  private static final long MAX_DEMOTE_MILLIS = 86_400_000;
+
+  private final GroupSpec requested;
   private final Consumer<String> log;
   private final Runnable giveUp;
   private final boolean daemon;
@@ -29,8 +34,10 @@ final class MemberProblems implements Consumer<Optional<AgentProblem>> {
    * Creates the observer.
    *
    * @param daemon whether the process runs a schedule, and so outlasts an exhausted quota
+   * @param requested the settings of the group that the member is to create
    */
-  MemberProblems(Consumer<String> log, Runnable giveUp, boolean daemon) {
+  MemberProblems(Consumer<String> log, Runnable giveUp, boolean daemon, GroupSpec requested) {
+    this.requested = requested;
     this.daemon = daemon;
     this.log = log;
     this.giveUp = giveUp;
@@ -45,7 +52,7 @@ final class MemberProblems implements Consumer<Optional<AgentProblem>> {
     samples = problem.isEmpty() ? 0 : samples + 1;
     rejections = problem.filter(this::endsWaiting).isPresent() ? rejections + 1 : 0;
     if (rejections == SAMPLES_TO_FAIL) {
-      failure = problem.map(each -> new CommandFailure(exitCode(each.code()), each.toString()));
+      failure = problem.map(each -> new CommandFailure(exitCode(each), each.toString()));
       giveUp.run();
     } else if (samples == SAMPLES_TO_WARN) {
       log.accept("still trying: " + problem.orElseThrow());
@@ -54,7 +61,8 @@ final class MemberProblems implements Consumer<Optional<AgentProblem>> {
 
   private boolean endsWaiting(AgentProblem problem) {
     return switch (problem.code()) {
-      case UNAUTHENTICATED, DENIED, GROUP_NOT_FOUND, INVALID, UNSUPPORTED -> true;
+      case UNAUTHENTICATED, DENIED, GROUP_NOT_FOUND, UNSUPPORTED -> true;
+      case INVALID -> problem.field().startsWith(NEW_GROUP);
       case LIMIT -> !daemon || problem.field().equals("limits.groups");
       default -> false;
     };
@@ -65,15 +73,32 @@ final class MemberProblems implements Consumer<Optional<AgentProblem>> {
     return failure;
   }
 
-  static ExitCode exitCode(ProblemCode code) {
-    return switch (code) {
+  ExitCode exitCode(AgentProblem problem) {
+    return switch (problem.code()) {
       case UNAUTHENTICATED, DENIED -> ExitCode.PERMISSION;
       case GROUP_NOT_FOUND -> ExitCode.NOT_FOUND;
-      case INVALID -> ExitCode.USAGE;
+      case INVALID -> exitCodeForInvalid(problem.field());
       case LIMIT -> ExitCode.FAILED;
-      case UNSUPPORTED, PRECONDITION, GROUP_NOT_REPLICATED -> ExitCode.PRECONDITION;
-      case UNAVAILABLE, WRONG_CLUSTER, MEMBER_ID_IN_USE, NOT_READY, CLOSED, UNKNOWN ->
+      case UNSUPPORTED -> ExitCode.PRECONDITION;
+      case UNAVAILABLE,
+          PRECONDITION,
+          GROUP_NOT_REPLICATED,
+          WRONG_CLUSTER,
+          MEMBER_ID_IN_USE,
+          NOT_READY,
+          CLOSED,
+          UNKNOWN ->
           ExitCode.UNREACHABLE;
     };
+  }
+
+  /** Coordinators call a demote deadline invalid even if only the feature level is too low. */
+  private ExitCode exitCodeForInvalid(String field) {
+    if (field.equals(NEW_GROUP + ".demote_millis")
+        && requested.getDemoteMillis() > MAX_DEMOTE_MILLIS_BELOW_LEVEL_3
+        && requested.getDemoteMillis() <= MAX_DEMOTE_MILLIS) {
+      return ExitCode.PRECONDITION;
+    }
+    return field.startsWith(NEW_GROUP) ? ExitCode.USAGE : ExitCode.UNREACHABLE;
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.operator.ExitCode;
+import io.baton.proto.v1.GroupSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.Test;
 final class MemberProblemsTest {
   private final List<String> effects = new ArrayList<>();
   private final MemberProblems problems =
-      new MemberProblems(effects::add, () -> effects.add("give up"), false);
+      new MemberProblems(
+          effects::add, () -> effects.add("give up"), false, GroupSpec.getDefaultInstance());
 
   @Test
   void aShortOutageIsSilentAndALongOneIsReportedOnce() {
@@ -49,12 +51,23 @@ final class MemberProblemsTest {
 
   @Test
   void aScheduleOutlastsAQuotaUnlessItsGroupCannotBeCreated() {
-    MemberProblems daemon = new MemberProblems(effects::add, () -> {}, true);
+    MemberProblems daemon =
+        new MemberProblems(effects::add, () -> {}, true, GroupSpec.getDefaultInstance());
     Collections.nCopies(3, limit("limits.jobs-per-account")).forEach(daemon);
     assertThat(daemon.failure()).isEmpty();
 
     Collections.nCopies(2, limit("limits.groups")).forEach(daemon);
     assertThat(daemon.failure().orElseThrow().code()).isEqualTo(ExitCode.FAILED);
+  }
+
+  @Test
+  void onlyAnInvalidSettingOfTheNewGroupIsAUsageError() {
+    observe(3, new AgentProblem(ProblemCode.INVALID, "g", "host", "any wording"));
+    assertThat(problems.failure()).isEmpty();
+
+    observe(
+        2, new AgentProblem(ProblemCode.INVALID, "g", "join.create_group.slots", "any wording"));
+    assertThat(problems.failure().orElseThrow().code()).isEqualTo(ExitCode.USAGE);
   }
 
   private static Optional<AgentProblem> limit(String key) {

@@ -1,0 +1,79 @@
+package io.baton.jepsen;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.backup.Backup;
+import io.baton.coordinator.backup.BackupFile;
+import io.baton.coordinator.backup.BackupRestorer;
+import io.baton.coordinator.backup.RestoreOptions;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.model.ClusterInfo;
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.OperatorShell;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests the released exit codes of {@code baton lock} in a cluster at feature level 2 that waits
+ * for an hour after a restore.
+ */
+@Tag("long")
+@Timeout(600)
+final class ShellJobsAtLevel2IT {
+  private static LocalCluster cluster;
+
+  @BeforeAll
+  static void restoreCoordinator() throws Exception {
+    ClusterState recorded =
+        BackupFile.read(Path.of("../../coordinator/src/test/resources/recorded/0.2.0.backup"))
+            .state();
+    ClusterInfo info = recorded.cluster();
+    ClusterInfo longWait = info.bootstrapped(info.id(), 3_600_000, 30_000, info.firstRevision());
+    ClusterState state =
+        ClusterState.restore(
+            recorded.entities().map(each -> each instanceof ClusterInfo ? longWait : each));
+    cluster = LocalCluster.prepared(ClusterPlan.of(1).withJvmOptions("-Xmx256m", "-Xshare:auto"));
+    BackupRestorer.restore(
+        new Backup("trials", 0, state, List.of(), "checksum"),
+        cluster.dataDirectory(0),
+        cluster.id(0),
+        RestoreOptions.DEFAULT);
+    cluster.startAll();
+    cluster.awaitServing();
+  }
+
+  @AfterAll
+  static void stopCoordinator() {
+    cluster.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "g, 10s, blocked by rule RESTORED, 3",
+    "shards, 10s, shares_out, 3",
+    "new, 2h, needs feature level 3, 5",
+    "new, 25h, is not between, 2"
+  })
+  void aRejectedLockExitsAsInRelease030(String group, String deadline, String cause, int code)
+      throws InterruptedException {
+    String lines =
+        """
+        set +e
+        echo '{group: %1$s, demote-deadline: %2$s}' >group.yaml
+        baton lock %1$s x --no-wait --timeout 20s --create-group group.yaml -- true
+        echo exit $?
+        """;
+
+    assertThat(OperatorShell.of(cluster).run(lines.formatted(group, deadline)))
+        .contains(cause)
+        .doesNotContain("no coordinator has responded")
+        .endsWith("exit " + code + "\n");
+  }
+}
