@@ -80,6 +80,15 @@ public final class BackupFormatter {
       lines.add(
           "Clock:     is behind the time of an earlier restore; correct it, or epochs may repeat");
     }
+    if (StateRestorer.skipsLockEpochs(state, unixSeconds * 1_000)) {
+      lines.add(
+          "Clock:     is behind the backup's lock epochs, so restoring it twice can repeat them;"
+              + " check the clock, and take a new backup after this restore");
+    } else if (StateRestorer.mayTrailEarlierRestore(state, unixSeconds * 1_000)) {
+      lines.add(
+          "Locks:     if this backup was already restored with Baton 0.3.0 or older, or with a wrong"
+              + " clock, wait until it is 70 minutes old, or lock epochs can decrease");
+    }
     lines.addAll(describeWait(backup, options));
     groups(state, group -> StateRestorer.needsPause(state, group))
         .ifPresent(

@@ -7,6 +7,7 @@ import io.baton.coordinator.service.SnapshotStore;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.LockEpoch;
 import io.baton.coordinator.storage.RocksStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ public final class BackupRestorer {
   /** Restores a backup into a directory that contains no data. */
   public static void restore(Backup backup, Path path, String coordinator, RestoreOptions options)
       throws IOException {
-    ClusterState seed = StateRestorer.seed(backup.state());
+    ClusterState seed = StateRestorer.seed(backup.state(), System.currentTimeMillis());
     Map<Entity.Key, Optional<Entity>> retentions = new HashMap<>();
     seed.historyRetentions()
         .values()
@@ -59,10 +60,12 @@ public final class BackupRestorer {
 
   /**
    * Returns the name by which the founders verify that they start from the same state. Releases
-   * before 0.4.0 drop all locks, so their state differs for the same backup.
+   * before 0.4.0 drop all locks, and the lock epoch differs if a founder's clock is behind.
    */
   private static String origin(Backup backup, ClusterState seed) {
     return backup.checksum()
-        + (seed.locks().claims().isEmpty() ? "" : " (restored by 0.4.0 or later)");
+        + (seed.entities().noneMatch(LockEpoch.class::isInstance)
+            ? ""
+            : " (restored by 0.4.0 or later, at lock epoch " + seed.locks().nextEpoch(0) + ")");
   }
 }

@@ -106,8 +106,10 @@ public final class StateRestorer {
    * Returns the initial state of the new coordinators. It has no sessions, members, leases or
    * coordinators, and of the locks only their minimum hold times. It has no cluster id either, so
    * that no client is served before {@link ClusterCommand.Restore} is applied.
+   *
+   * @param nowMillis the wall clock, which only decides {@link #skipsLockEpochs}
    */
-  public static ClusterState seed(ClusterState old) {
+  public static ClusterState seed(ClusterState old, long nowMillis) {
     ClusterInfo info = old.cluster();
     int level = Math.max(FeatureLevel.SECOND, info.featureLevel());
     List<Entity> kept = new ArrayList<>();
@@ -143,10 +145,28 @@ public final class StateRestorer {
     kept.addAll(minHoldTimes(old));
     LockEpoch epoch = old.locks().epoch();
     if (!epoch.equals(LockEpoch.NONE)) {
-      // From level 4 on, the restore command advances the epoch, because it knows the time.
-      kept.add(level >= FeatureLevel.FOURTH ? epoch : epoch.restored());
+      kept.add(skipsLockEpochs(old, nowMillis) ? epoch.restored() : epoch);
     }
     return ClusterState.restore(kept.stream());
+  }
+
+  /**
+   * Returns whether the seed skips a fixed number of lock epochs. Every restore of the backup would
+   * skip to the same epoch, so that is done only if the clock has not passed the backup's epochs.
+   * From level 4 on, the restore command advances the epoch instead.
+   */
+  public static boolean skipsLockEpochs(ClusterState old, long nowMillis) {
+    return old.cluster().featureLevel() < FeatureLevel.FOURTH
+        && old.locks().epoch().last() >= LockEpoch.NONE.next(nowMillis);
+  }
+
+  /**
+   * Returns whether an earlier restore of this state, if it skipped lock epochs, is still ahead of
+   * the clock. Releases before 0.4.0 always skipped them.
+   */
+  public static boolean mayTrailEarlierRestore(ClusterState old, long nowMillis) {
+    return old.cluster().featureLevel() < FeatureLevel.FOURTH
+        && old.locks().epoch().restored().last() >= LockEpoch.NONE.next(nowMillis);
   }
 
   /**

@@ -13,6 +13,7 @@ import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.LockClaimState;
+import io.baton.coordinator.state.model.LockEpoch;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSetting;
@@ -133,6 +134,49 @@ final class RecordedBackupTest {
         RocksStore store = new RocksStore(data.resolve("store"), disk, BackupRestorer.THROWING)) {
       assertThat(store.reload().locks().claims()).containsExactly(resting);
       assertThat(directory.restoredFrom()).isNotEqualTo("checksum");
+    }
+  }
+
+  @ParameterizedTest(name = "level {0}")
+  @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.THIRD})
+  void aSecondRestoreOfARecentBackupGrantsHigherLockEpochs(int level, @TempDir Path data)
+      throws IOException {
+    long now = System.currentTimeMillis();
+    Backup backup = withLastLockAt(level, now - 60_000);
+
+    long first = restore(backup, data.resolve("1")).locks().nextEpoch(now + 60_000);
+    long second = restore(backup, data.resolve("2")).locks().nextEpoch(now + 120_000);
+
+    assertThat(first).isGreaterThan(backup.state().locks().nextEpoch(now));
+    assertThat(second).isGreaterThan(first);
+  }
+
+  @ParameterizedTest(name = "level {0}")
+  @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.THIRD})
+  void lockEpochsThatAreAheadOfTheClockAreSkippedAndReported(int level, @TempDir Path data)
+      throws IOException {
+    long now = System.currentTimeMillis();
+    Backup backup = withLastLockAt(level, now + 3_600_000);
+
+    assertThat(restore(backup, data).locks().nextEpoch(now))
+        .isGreaterThan(backup.state().locks().nextEpoch(now + 7_200_000));
+    assertThat(BackupFormatter.describeRestoreEffects(backup, RestoreOptions.DEFAULT, now / 1_000))
+        .anyMatch(line -> line.contains("is behind the backup's lock epochs"));
+  }
+
+  private static Backup withLastLockAt(int level, long atMillis) throws IOException {
+    LockEpoch epoch = new LockEpoch(LockEpoch.NONE.next(atMillis));
+    ClusterState state =
+        ClusterState.restore(
+            read(level).state().entities().map(each -> each instanceof LockEpoch ? epoch : each));
+    return new Backup("prod", atMillis, state, List.of(), "checksum");
+  }
+
+  private static ClusterState restore(Backup backup, Path data) throws IOException {
+    BackupRestorer.restore(backup, data, "n1", RestoreOptions.DEFAULT);
+    try (DiskSpaceGuard disk = DiskSpaceGuard.of(data, DiskSpaceGuard.Bounds.DEFAULT);
+        RocksStore store = new RocksStore(data.resolve("store"), disk, BackupRestorer.THROWING)) {
+      return store.reload();
     }
   }
 }

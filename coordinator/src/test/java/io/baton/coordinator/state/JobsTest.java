@@ -190,7 +190,8 @@ final class JobsTest {
   @Test
   void aRestoreKeepsRecordsAndInterruptsRuns() {
     cluster.accept(claim(a, DUE, 1));
-    StateFixture restored = new StateFixture(StateRestorer.seed(cluster.state()));
+    StateFixture restored =
+        new StateFixture(StateRestorer.seed(cluster.state(), cluster.nextMillis()));
     restored.accept(new ClusterCommand.Restore("new", 1_000, List.of()));
     assertThat(restored.types()).contains(HistoryEvent.Type.JOB_INTERRUPTED);
     assertThat(restored.state().jobs().count(GROUP)).isEqualTo(new JobTable.Count(1, 0, 0, 1, 0));

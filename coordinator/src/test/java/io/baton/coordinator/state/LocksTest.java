@@ -248,7 +248,7 @@ final class LocksTest {
   void aRestoreDropsOrdinaryClaimsAndSkipsPastTheirEpochs() {
     cluster.accept(tryAcquire(a, 1));
 
-    ClusterState seed = StateRestorer.seed(cluster.state());
+    ClusterState seed = StateRestorer.seed(cluster.state(), 0);
 
     assertThat(seed.locks().claims()).isEmpty();
     assertThat(seed.locks().epoch().next(0)).isGreaterThan(head().epoch() + (1L << 32));
@@ -270,13 +270,14 @@ final class LocksTest {
         .containsExactly(head().inMinHold(StateLimits.DAY_MILLIS, head().restEndMillis()));
     restored.accept(new LockCommand.Rested(head().epoch()));
     assertThat(restored.state().locks().claims()).isEmpty();
-    assertThat(restored.state().locks().nextEpoch(0))
+    assertThat(restored.state().locks().nextEpoch(restored.nextMillis()))
         .isGreaterThan(cluster.state().locks().nextEpoch(0));
   }
 
-  @Test
-  void epochsIncreaseOverRepeatedRestoresWithinMinutes() {
-    raiseLevel(FeatureLevel.FOURTH);
+  @ParameterizedTest
+  @CsvSource({"2", "3", "4"})
+  void epochsIncreaseOverRepeatedRestoresWithinMinutes(int level) {
+    raiseLevel(level);
     cluster.accept(tryAcquire(a, 1));
     long now = cluster.nextMillis();
     StateFixture first = restore(cluster, now + 60_000);
@@ -310,7 +311,7 @@ final class LocksTest {
   }
 
   private static StateFixture restore(StateFixture backup, long atMillis) {
-    StateFixture restored = new StateFixture(StateRestorer.seed(backup.state()));
+    StateFixture restored = new StateFixture(StateRestorer.seed(backup.state(), atMillis));
     restored.setNextMillis(atMillis);
     restored.accept(new ClusterCommand.Restore("restored", atMillis / 1_000, List.of()));
     return restored;

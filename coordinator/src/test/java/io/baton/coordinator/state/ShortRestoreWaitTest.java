@@ -74,7 +74,7 @@ final class ShortRestoreWaitTest {
   }
 
   private void restore() {
-    cluster = new StateFixture(StateRestorer.seed(cluster.state()));
+    cluster = new StateFixture(StateRestorer.seed(cluster.state(), cluster.nextMillis()));
     cluster.accept(new ClusterCommand.Restore("c", 1_800_000_000, List.of(), "ann@b1"));
   }
 

@@ -30,7 +30,7 @@ final class StateRestorerTest {
   private StateFixture restored(String setting) {
     old.create("orders", SpecWords.spec(new ScenarioWords(setting), GroupSpec.DEFAULT));
     old.member("a");
-    StateFixture next = new StateFixture(StateRestorer.seed(old.state()));
+    StateFixture next = new StateFixture(StateRestorer.seed(old.state(), old.nextMillis()));
     next.accept(new ClusterCommand.Restore("c", NOW, List.of()));
     next.member("a");
     return next;
@@ -77,7 +77,8 @@ final class StateRestorerTest {
     StateFixture old = new StateFixture();
     old.accept(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
 
-    assertThat(StateRestorer.seed(old.state()).cluster().featureLevel()).isEqualTo(level);
+    assertThat(StateRestorer.seed(old.state(), old.nextMillis()).cluster().featureLevel())
+        .isEqualTo(level);
   }
 
   @ParameterizedTest
@@ -89,7 +90,7 @@ final class StateRestorerTest {
         SpecWords.spec(new ScenarioWords("set.CROSS_ZONE_FAILOVER=2"), GroupSpec.DEFAULT));
     joinInZone(old, "west");
     old.accept(new OperatorCommand.DrainZone("north", true));
-    StateFixture cluster = new StateFixture(StateRestorer.seed(old.state()));
+    StateFixture cluster = new StateFixture(StateRestorer.seed(old.state(), old.nextMillis()));
     cluster.accept(new ClusterCommand.Restore("c", NOW, List.of()));
     joinInZone(cluster, "east");
     joinInZone(cluster, "west");

@@ -25,9 +25,8 @@ public record LockEpoch(long last) implements Entity {
   }
 
   /**
-   * Returns the epoch to continue from after a restore, which is above the epoch in the backup
-   * (protocol rule 20). Only the wall clock can raise it above the epochs granted since the backup.
-   * A larger jump would outrun the clock, and a second restore would then repeat epochs.
+   * Returns the epoch to continue from after a restore if the wall clock is behind (protocol rule
+   * 20). The clock needs 70 minutes for this distance.
    */
   public LockEpoch restored() {
     return new LockEpoch(last + (1L << 32));
