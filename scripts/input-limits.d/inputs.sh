@@ -60,9 +60,9 @@ many_values() {
 }
 
 inputs_configuration() {
-  limit "configuration" "$MB" "$OK" "$TOO_LARGE" padded_configuration
-  limit "configuration, standard input" "$MB" "$OK" "$TOO_LARGE" piped_configuration
-  limit "configuration values" 10000 "unknown key" "keys and values" many_values
+  limit "configuration" $((17 * MB)) "$OK" "$TOO_LARGE" padded_configuration
+  limit "configuration, standard input" $((17 * MB)) "$OK" "$TOO_LARGE" piped_configuration
+  limit "configuration values" 45000 "unknown key" "keys and values" many_values
   try "endless configuration" "$TOO_LARGE" cli server --check --config /dev/zero
 }
 

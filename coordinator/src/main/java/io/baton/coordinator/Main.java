@@ -95,7 +95,7 @@ public final class Main {
     }
     try {
       boolean piped = file.equals("-");
-      InputLimit limit = InputLimit.SMALL_FILE;
+      InputLimit limit = InputLimit.ofHeap(5);
       String text = SavedText.decode(piped ? limit.read(System.in) : limit.read(Path.of(file)));
       return load(piped ? "stdin" : file, text, arguments.flags());
     } catch (IOException e) {

@@ -61,18 +61,14 @@ public final class Quantities {
     Set<BigDecimal> units = new HashSet<>();
     // 500ms 2s may be a range or a list, but 30s1m can only be a sum.
     boolean separated = !words.matches("[0-9a-z.]*");
+    boolean unordered = false;
     String problem = "";
     while (end < words.length()) {
       if (!part.region(end, words.length()).lookingAt()) {
         throw invalidDuration(text);
       }
       BigDecimal unit = unitMillis(text, part.group(2));
-      if (!units.add(unit) || (separated && unit.compareTo(previousUnit) > 0)) {
-        problem =
-            "'"
-                + text
-                + "' is more than one duration: write each unit once, largest first, as in 1m30s";
-      }
+      unordered |= !units.add(unit) || (separated && unit.compareTo(previousUnit) > 0);
       // Three decimals are usual for seconds, and text() writes them.
       if (unit.longValue() != 1_000 && GROUPED.matcher(part.group(1)).matches()) {
         problem = groupingProblem(text, part.group(1), part.group(2));
@@ -87,6 +83,12 @@ public final class Quantities {
     Duration duration = ofMillis(text, millis);
     if (!problem.isEmpty()) {
       ambiguity.report(problem, "as " + text(duration));
+    } else if (unordered) {
+      ambiguity.reportSum(
+          "'"
+              + text
+              + "' is more than one duration: write each unit once, largest first, as in 1m30s",
+          "as " + text(duration));
     }
     return duration;
   }
@@ -191,6 +193,7 @@ public final class Quantities {
     rejectComma(text, words);
     BigDecimal bytes = BigDecimal.ZERO;
     int previousPower = Integer.MAX_VALUE;
+    boolean unordered = false;
     String problem = "";
     for (String part : words.split("(?<=b) *+(?=[0-9.]++ *+[a-z])", -1)) {
       Matcher matcher = SIZE.matcher(part);
@@ -198,9 +201,7 @@ public final class Quantities {
         throw invalidSize(text);
       }
       int power = "kmgt".indexOf(matcher.group(2)) + (matcher.group(2).isEmpty() ? 0 : 1);
-      if (power >= previousPower) {
-        throw invalidSize(text);
-      }
+      unordered |= power >= previousPower;
       if (power <= 2 && GROUPED.matcher(matcher.group(1)).matches()) {
         problem = groupingProblem(text, matcher.group(1), part.substring(matcher.end(1)).strip());
       }
@@ -214,6 +215,10 @@ public final class Quantities {
     }
     if (!problem.isEmpty()) {
       ambiguity.report(problem, "as " + bytes.longValue() + " bytes");
+    } else if (unordered) {
+      ambiguity.reportSum(
+          "'" + text + "' is not a size: write each unit once, largest first",
+          "as " + bytes.longValue() + " bytes");
     }
     return bytes.longValue();
   }

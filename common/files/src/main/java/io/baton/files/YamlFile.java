@@ -97,7 +97,7 @@ public final class YamlFile {
       if (hasControlCharacters(text)) {
         return List.of();
       }
-      new YamlLimits(text, settings, maxNodes, this::reportTag).check();
+      new YamlLimits(text, settings, maxNodes, mistakes.isLenient(), this::reportTag).check();
       new Compose(settings).composeAllFromString(text).forEach(roots::add);
       roots.removeIf(YamlFile::isEmptyOrNull);
       return roots;
@@ -303,6 +303,13 @@ public final class YamlFile {
     return isEmptyOrNull(node) || expandsToNothing(node)
         ? Optional.empty()
         : text(path, node, rejected);
+  }
+
+  /** Returns the text of an unquoted {@code null} or {@code ~}, or empty for any other node. */
+  public Optional<Located> nullText(Node node) {
+    return node instanceof ScalarNode scalar && isEmptyOrNull(node) && !scalar.getValue().isEmpty()
+        ? Optional.of(new Located(scalar.getValue(), at(node)))
+        : Optional.empty();
   }
 
   /** Returns the expanded text of a scalar. The result is empty only if an error was recorded. */

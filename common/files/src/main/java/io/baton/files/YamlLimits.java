@@ -54,6 +54,7 @@ final class YamlLimits {
   private static final Size UNFINISHED = new Size(-1, -1);
 
   private final int maxNodes;
+  private final long maxValueChars;
   private final Consumer<Optional<Mark>> onTag;
   private final StreamReader input;
   private final Parser parser;
@@ -63,7 +64,14 @@ final class YamlLimits {
   private Size total = new Size(0, 0);
   private long writtenNodes;
 
-  YamlLimits(String text, LoadSettings settings, int maxNodes, Consumer<Optional<Mark>> onTag) {
+  YamlLimits(
+      String text,
+      LoadSettings settings,
+      int maxNodes,
+      boolean lenient,
+      Consumer<Optional<Mark>> onTag) {
+    // Release 0.2.0 read lines of any length. The scanner holds several copies, as code points.
+    this.maxValueChars = lenient ? heapBytes / 24 : MAX_VALUE_CHARS;
     this.onTag = onTag;
     this.maxNodes = maxNodes;
     this.input = new StreamReader(settings, new LookaheadLimit(text));
@@ -137,8 +145,8 @@ final class YamlLimits {
     total = new Size(total.nodes() + size.nodes(), total.chars() + size.chars());
   }
 
-  private static void requireShort(long chars, Optional<Mark> at) {
-    require(chars, MAX_VALUE_CHARS, "a value or comment is longer than %,d characters", at);
+  private void requireShort(long chars, Optional<Mark> at) {
+    require(chars, maxValueChars, "a value or comment is longer than %,d characters", at);
   }
 
   private static void require(long actual, long limit, String format, Optional<Mark> at) {

@@ -22,12 +22,14 @@ import org.snakeyaml.engine.v2.nodes.Node;
 
 /** The raw value of each configuration key, taken from the source with the highest precedence. */
 final class ConfigValues {
-  /** The maximum number of keys and values in the file, which fits in the smallest heap. */
-  private static final int MAX_NODES = 10_000;
+  /** The maximum number of keys and values in the file, which must fit in the heap. */
+  private static final int MAX_NODES =
+      (int) Math.min(Runtime.getRuntime().maxMemory() >> 11, 5_000_000);
 
   private final ConfigSources sources;
   private final Mistakes mistakes;
   private final Map<ConfigKey, Located> values = new EnumMap<>(ConfigKey.class);
+  private final Map<ConfigKey, Located> nulls = new EnumMap<>(ConfigKey.class);
   private final Set<ConfigKey> unreadable = EnumSet.noneOf(ConfigKey.class);
   private final Set<ConfigKey> inFile = EnumSet.noneOf(ConfigKey.class);
   private final Map<String, String> origins = new LinkedHashMap<>();
@@ -54,6 +56,7 @@ final class ConfigValues {
     values.readEnvironment();
     values.readFlags();
     values.defaultNodeId();
+    values.nulls.forEach(values::useNullIfRequired);
     return values;
   }
 
@@ -117,6 +120,7 @@ final class ConfigValues {
     Placeholders rejected =
         key == ConfigKey.HOOK_COMMAND ? Placeholders.IN_COMMAND : Placeholders.IN_SETTING;
     file.scalar(key.path(), entry.node(), rejected).ifPresent(value -> values.put(key, value));
+    file.nullText(entry.node()).ifPresent(text -> nulls.put(key, text));
     if (mistakes.count() > before) {
       unreadable.add(key);
     }
@@ -175,6 +179,24 @@ final class ConfigValues {
     if (coordinators.stream().anyMatch(c -> c.id().equals(sources.hostname()))) {
       values.putIfAbsent(ConfigKey.NODE_ID, new Located(sources.hostname(), "hostname"));
     }
+  }
+
+  /** Takes a null literally, as release 0.1.0 did, if the key would otherwise have no value. */
+  private void useNullIfRequired(ConfigKey key, Located text) {
+    if (!values.containsKey(key)) {
+      // In that release, ~ was not the home directory.
+      String prefix = key == ConfigKey.NODE_DATA_DIR ? "./" : "";
+      values.put(
+          key, warnOfNull(key.path(), new Located(prefix + text.value(), text.origin()), mistakes));
+    }
+  }
+
+  /** Warns that a null is read as the given value, and returns that value. */
+  static Located warnOfNull(String path, Located value, Mistakes mistakes) {
+    mistakes
+        .ambiguity(path, value.origin())
+        .report("is a YAML null, but a value is required", "as '" + value.value() + "'");
+    return value;
   }
 
   // Access to individual values

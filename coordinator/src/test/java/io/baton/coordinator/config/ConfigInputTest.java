@@ -56,6 +56,8 @@ class ConfigInputTest {
           node.data-dir              | ${CRLF}/data         | "/srv\\r/data"                | carriage return
           node.data-dir              | /<no value>          | /${D:-<}no value>            | template
           node.data-dir              | !path /data          | /data                        | YAML tag
+          node.data-dir              | null                 | ./null                       | YAML null
+          node.data-dir              | ~                    | ./~                          | YAML null
           node.data-dir              | "-"                  | ./-                          | standard input
           on-failover.command        | echo {{ .Values.a }} | echo ${D:-{}{ .Values.a }}   | template
           """)
@@ -94,6 +96,26 @@ class ConfigInputTest {
                 assertThat(variable)
                     .startsWith("environment BATON_BACKUP_INTERVAL")
                     .endsWith("it is read as 30m"));
+  }
+
+  @Test
+  void anUnquotedNullIsANameAsInRelease010() throws Exception {
+    ConfigLoader.LoadedConfig loaded = load(FILE.replaceAll("prod|n1", "null"), Map.of());
+
+    assertThat(loaded.config())
+        .isEqualTo(load(FILE.replaceAll("prod|n1", "'null'"), Map.of()).config());
+    assertThat(loaded.warnings()).hasSize(3);
+  }
+
+  @Test
+  void aNullStillMeansOmittedIfTheKeyHasAnotherValue() throws Exception {
+    String file = FILE.replace("n1, data-dir: /data", "null, data-dir: ~").replace("n1", "host");
+
+    ConfigLoader.LoadedConfig loaded =
+        load(file + "backup.dir: null", Map.of("BATON_NODE_DATA_DIR", "/data"));
+
+    assertThat(loaded.config()).isEqualTo(load(FILE.replace("n1", "host"), Map.of()).config());
+    assertThat(loaded.warnings()).isEmpty();
   }
 
   @Test

@@ -212,7 +212,7 @@ class ConfigLoaderTest {
 
     assertThat(config.lease().defaultTtl()).isEqualTo(Duration.ofSeconds(5));
     assertThat(config.timing().electionMin()).isEqualTo(Duration.ofMillis(300));
-    assertThat(problems(VALID.replace("cluster: prod", "cluster: null")))
+    assertThat(problems(VALID.replace("cluster: prod", "cluster:")))
         .containsExactly(
             "baton.yaml: cluster: is not set (set it in the file, or with BATON_CLUSTER or"
                 + " --cluster)");

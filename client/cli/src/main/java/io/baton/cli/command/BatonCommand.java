@@ -61,9 +61,11 @@ import io.baton.cli.command.sidecar.OnceCommand;
 import io.baton.cli.command.sidecar.ProxyCommand;
 import io.baton.cli.command.sidecar.RunCommand;
 import io.baton.cli.command.sidecar.WitnessCommand;
+import io.baton.cli.output.InputRules;
 import io.baton.cli.output.OutputFormat;
 import io.baton.cli.output.ProcessStreams;
 import io.baton.cli.text.TimeArgument;
+import io.baton.files.Ambiguity;
 import io.baton.files.Quantities;
 import io.baton.operator.internal.EnumNames;
 import io.baton.proto.v1.Cause;
@@ -198,19 +200,19 @@ public final class BatonCommand implements Runnable {
     if (!wantsHelp) {
       named.retainAll(words);
     }
-    CommandLine line = new CommandLine(root);
+    CommandLine line = new CommandLine(root, LongDurationConverter.factory(streams));
     for (String name : named.isEmpty() ? SUBCOMMANDS : named) {
       line.addSubcommand(name, createSubcommand(name, context, words));
     }
-    return configureParser(line)
+    return configureParser(line, InputRules.forFlags(streams))
         .setUsageHelpWidth(named.isEmpty() || wantsHelp ? helpWidth(streams) : MIN_HELP_WIDTH);
   }
 
-  private static CommandLine configureParser(CommandLine line) {
+  private static CommandLine configureParser(CommandLine line, Ambiguity ambiguity) {
     return line.setExpandAtFiles(false)
-        .registerConverter(Duration.class, BatonCommand::duration)
+        .registerConverter(Duration.class, text -> duration(text, ambiguity))
         .registerConverter(Path.class, FileArgument::parsePath)
-        .registerConverter(Instant.class, BatonCommand::instant)
+        .registerConverter(Instant.class, text -> instant(text, ambiguity))
         .registerConverter(OutputFormat.class, BatonCommand::format)
         .registerConverter(Cause.class, BatonCommand::cause);
   }
@@ -289,7 +291,7 @@ public final class BatonCommand implements Runnable {
     CommandLine listing =
         new CommandLine(new BatonCommand()).addSubcommand(new LocksCommand(context));
     try {
-      return configureParser(listing)
+      return configureParser(listing, (problem, reading) -> {})
           .parseArgs(words.toArray(String[]::new))
           .asCommandLineList()
           .stream()
@@ -329,7 +331,7 @@ public final class BatonCommand implements Runnable {
   }
 
   private static CommandLine certs(CliContext context) {
-    return new CommandLine(new CertsCommands())
+    return new CommandLine(new CertsCommands(), LongDurationConverter.factory(context.streams()))
         .addSubcommand("init", new CertsInitCommand(context))
         .addSubcommand("issue", new CertsIssueCommand(context));
   }
@@ -347,9 +349,9 @@ public final class BatonCommand implements Runnable {
         .addSubcommand("kubernetes", new KubernetesCommand(context));
   }
 
-  static Duration duration(String text) {
+  static Duration duration(String text, Ambiguity ambiguity) {
     try {
-      Duration duration = Quantities.duration(text);
+      Duration duration = Quantities.readDuration(text, ambiguity);
       if (duration.isZero()) {
         throw new CommandLine.TypeConversionException("'" + text + "' must be greater than zero");
       }
@@ -359,9 +361,9 @@ public final class BatonCommand implements Runnable {
     }
   }
 
-  private static Instant instant(String text) {
+  private static Instant instant(String text, Ambiguity ambiguity) {
     try {
-      return TimeArgument.parse(text, Instant.now());
+      return TimeArgument.parse(text, Instant.now(), ambiguity);
     } catch (IllegalArgumentException invalid) {
       throw new CommandLine.TypeConversionException(String.valueOf(invalid.getMessage()));
     }

@@ -2,6 +2,7 @@ package io.baton.cli.command;
 
 import io.baton.cli.command.inspect.StatusCommand;
 import io.baton.cli.output.ProcessStreams;
+import io.baton.files.Ambiguity;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -64,7 +65,7 @@ public final class StatusFastPath {
       switch (option) {
         case "--endpoints" -> global.endpoints = value;
         case "--output" -> global.output = BatonCommand.format(value);
-        case "--timeout" -> global.timeout = BatonCommand.duration(value);
+        case "--timeout" -> global.timeout = BatonCommand.duration(value, Ambiguity.REJECT);
         default -> {
           return false;
         }

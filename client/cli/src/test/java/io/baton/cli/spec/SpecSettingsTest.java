@@ -34,7 +34,6 @@ final class SpecSettingsTest {
       textBlock =
           """
           lock-delay         | 30.000 ms             | rejected: is ambiguous
-          lock-delay         | 5s 10s                | rejected: more than one duration
           lock-delay         | 1,5s                  | rejected: comma
           lock-delay         | 0.4ms                 | rejected: shorter than 1ms
           lock-delay         | 30s1m                 | 90s
@@ -56,7 +55,6 @@ final class SpecSettingsTest {
           checks.d.min-free  | 1.024 MB              | rejected: is ambiguous
           checks.d.min-free  | 1.024                 | rejected: is ambiguous
           checks.d.min-free  | 1 000 000             | rejected: is not a size
-          checks.d.min-free  | 1GB 2GB               | rejected: is not a size
           checks.d.interval  | 10 sec                | 10s
           checks.d.rise      | 2.0                   | 2
           max-lag            | 10_000                | 10000
@@ -88,6 +86,18 @@ final class SpecSettingsTest {
         assertThat(SpecSettings.of(reader.call())).containsEntry(key, meaning);
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lock-delay, 30s 1m, 90s",
+    "lock-delay, 5s 10s, 15s",
+    "checks.d.min-free, 512MB 1GB, 1536MB",
+    "checks.d.min-free, 1GB 2GB, 3GB"
+  })
+  void createGroupAddsPartsInAnyOrderAsInRelease030(String key, String value, String sum) {
+    assertThat(GroupSpecCodec.encode(Map.of(key, value)))
+        .isEqualTo(GroupSpecCodec.encode(Map.of(key, sum)));
   }
 
   /** Nests keys with dots, as the entries of a flow mapping. */

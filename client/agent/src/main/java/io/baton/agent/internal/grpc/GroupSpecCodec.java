@@ -106,7 +106,7 @@ public final class GroupSpecCodec {
       Message.Builder message, GroupKey.Section section, String key, String text) {
     WireField field = WireField.named(section, key);
     if (!text.isBlank()) {
-      field.read(message, text, Ambiguity.REJECT);
+      field.read(message, text, Ambiguity.ACCEPT_SUMS);
     }
   }
 
