@@ -22,7 +22,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,6 +76,55 @@ class RatisPitfallsTest {
             "createProxy",
             "channel",
             "hbChannel");
+  }
+
+  /** Ratis pitfall 41: as a later leader, the coordinator would send those entries to followers. */
+  @Test
+  void aSnapshotRemovesAllUncommittedEntriesThatItContradicts() throws Exception {
+    cluster.bootstrap("n1", "n2", "n3");
+    cluster.createGroups("before-", 1);
+    cluster.awaitEqualStates();
+    cluster.stop("n2");
+    cluster.stop("n3");
+    RaftServer.Division alone = cluster.nodes.get("n1").log.division();
+    await().atMost(TestCluster.TIMEOUT).until(() -> !alone.getInfo().isLeader());
+    TermIndex last = alone.getRaftLog().getLastEntryTermIndex();
+    List<LogEntryProto> uncommitted =
+        LongStream.rangeClosed(1, 1_000)
+            .mapToObj(
+                i ->
+                    LogEntryProto.newBuilder()
+                        .setTerm(last.getTerm())
+                        .setIndex(last.getIndex() + i)
+                        .setMetadataEntry(MetadataProto.getDefaultInstance())
+                        .build())
+            .toList();
+    alone.getRaftLog().append(uncommitted).forEach(CompletableFuture::join);
+    cluster.stop("n1");
+    cluster.start("n2");
+    cluster.start("n3");
+    cluster.createGroups("after-", 450);
+    await()
+        .atMost(TestCluster.TIMEOUT)
+        .until(
+            () -> {
+              cluster.leader().proposeRound(List.of(), List.of());
+              return cluster.nodes.values().stream()
+                  .allMatch(
+                      node ->
+                          node.log.division().getRaftLog().getStartIndex() > last.getIndex() + 1);
+            });
+
+    TestNode returned = cluster.start("n1");
+    cluster.createGroups("last-", 1);
+    cluster.awaitEqualStates();
+
+    assertThat(
+            uncommitted.stream()
+                .map(TermIndex::valueOf)
+                .filter(returned.log.division().getRaftLog()::contains))
+        .isEmpty();
+    assertThat(returned.faults).isEmpty();
   }
 
   /** Ratis pitfall 42: the leader has no entry to name as the predecessor of its first one. */
