@@ -34,7 +34,7 @@ final class RestartEndToEndTest {
       try (Agent agent =
           Agent.builder().endpoints(args[0]).stateDirectory(state).group("g").member("a").start()) {
         agent.ready();
-        agent.awaitActive(TTL).orElseThrow();
+        var unused = agent.awaitActive(TTL).orElseThrow();
         try (Stream<Path> files = Files.walk(state)) {
           for (Path file : files.filter(Files::isRegularFile).toList()) {
             Files.readAllBytes(file);

@@ -7,8 +7,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -40,7 +38,7 @@ final class DurabilityGuard implements RatisStateMachine.StorageListener {
   private final Object appendLock = new Object();
 
   /** Held while Ratis handles a snapshot offer, which ends with storing the leader's voters. */
-  private final Lock offerLock = new ReentrantLock();
+  private final Object offerLock = new Object();
 
   DurabilityGuard(
       RaftConfig config, DirectoryMarker marker, Supplier<RaftServer.Division> division) {
@@ -153,11 +151,8 @@ final class DurabilityGuard implements RatisStateMachine.StorageListener {
 
   private InstallSnapshotReplyProto offer(RaftServer server, InstallSnapshotRequestProto request)
       throws IOException {
-    offerLock.lock();
-    try {
+    synchronized (offerLock) {
       return server.installSnapshot(request);
-    } finally {
-      offerLock.unlock();
     }
   }
 
@@ -167,9 +162,11 @@ final class DurabilityGuard implements RatisStateMachine.StorageListener {
    * writes.
    */
   void awaitWritesBeforeSnapshot() {
-    offerLock.lock();
-    offerLock.unlock();
-    pending.whenWritten().join();
+    CompletableFuture<Void> written;
+    synchronized (offerLock) {
+      written = pending.whenWritten();
+    }
+    written.join();
   }
 
   /** Removes the entries from the index on, and blocks until they are gone from the disk. */

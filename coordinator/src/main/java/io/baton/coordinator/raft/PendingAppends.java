@@ -2,7 +2,6 @@ package io.baton.coordinator.raft;
 
 import java.io.IOException;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -15,7 +14,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
  */
 final class PendingAppends {
   private final Queue<Long> firstIndexes = new ConcurrentLinkedQueue<>();
-  private final Set<CompletableFuture<?>> submitted = ConcurrentHashMap.newKeySet();
+  private final Map<Object, CompletableFuture<?>> submitted = new ConcurrentHashMap<>();
 
   /** Passes entries to Ratis. */
   interface Append<T> {
@@ -38,14 +37,15 @@ final class PendingAppends {
               firstIndexes.remove(firstIndex);
               return result;
             });
-    submitted.add(written);
-    var unused = written.thenRun(() -> submitted.remove(written));
+    Object key = new Object();
+    submitted.put(key, written);
+    var unused = written.thenRun(() -> submitted.remove(key));
     return written;
   }
 
   /** Returns a future that completes when Ratis has answered all appends submitted so far. */
   CompletableFuture<Void> whenWritten() {
-    return CompletableFuture.allOf(submitted.toArray(CompletableFuture<?>[]::new));
+    return CompletableFuture.allOf(submitted.values().toArray(CompletableFuture<?>[]::new));
   }
 
   /** Returns an index up to which the synced log equals the log in memory. */

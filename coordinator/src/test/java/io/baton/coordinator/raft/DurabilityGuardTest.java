@@ -165,7 +165,8 @@ class DurabilityGuardTest {
     RaftLog log = division.getRaftLog();
     CompletableFuture<Boolean> stalled;
     do {
-      CompletableFuture<Boolean> onWriter = stalled = new CompletableFuture<>();
+      CompletableFuture<Boolean> onWriter = new CompletableFuture<>();
+      stalled = onWriter;
       var unused =
           log.appendEntry(entries(1, log.getNextIndex(), log.getNextIndex()).get(0))
               .thenRun(
