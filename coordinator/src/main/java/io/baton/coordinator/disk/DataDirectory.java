@@ -190,8 +190,8 @@ public final class DataDirectory implements Closeable {
 
   /** Returns instructions for replacing a coordinator whose directory can no longer be trusted. */
   public static String rejoinAdvice() {
-    return "To rejoin, empty the directory, start the server again, and run 'baton coordinator"
-        + " rejoin' while the other coordinators are running.";
+    return "To rejoin, empty the whole data directory (node.data-dir), start the server again, and run"
+        + " 'baton coordinator rejoin' while the other coordinators are running.";
   }
 
   /** Returns the directory's path. */

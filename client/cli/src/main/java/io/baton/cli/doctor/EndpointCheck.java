@@ -31,6 +31,10 @@ final class EndpointCheck {
               "start a coordinator (baton server), or specify other endpoints with -e or"
                   + " BATON_ENDPOINTS"));
     }
+    if (roster.status().isEmpty() && findings.isEmpty()) {
+      // Another check reports why the coordinators returned no status.
+      return new CheckReport("endpoints", "", findings);
+    }
     long inCluster = given.stream().filter(roster::isInCluster).count();
     return new CheckReport(
         "endpoints", inCluster + " of " + given.size() + " reach the cluster", findings);

@@ -141,8 +141,8 @@ final class QuorumCheck {
               id,
               "%s is running, but the leader has had no contact with it for %s"
                   .formatted(id, TimeFormats.span(coordinator.getLastContactMillis())),
-              "check that its Raft port %s is reachable, and check its log"
-                  .formatted(coordinator.getRaftAddress())));
+              "check that its Raft port %s is reachable, and check its log; %s"
+                  .formatted(coordinator.getRaftAddress(), lostDiskAdvice(id))));
     } else if (!coordinator.getVoter()) {
       findings.add(
           Finding.warning(
@@ -205,7 +205,12 @@ final class QuorumCheck {
                 coordinator.getApiAddress(),
                 reason,
                 replicating() == majority() ? "; one more failure would lose the quorum" : ""),
-        "restart it; if its disk is lost: baton coordinator replace " + id + " NEW");
+        "restart it; %s; if its machine is lost: baton coordinator replace %s NEW"
+            .formatted(lostDiskAdvice(id), id));
+  }
+
+  private static String lostDiskAdvice(String id) {
+    return "if its disk is lost: baton coordinator rejoin " + id;
   }
 
   private void checkVoterCount() {

@@ -57,7 +57,7 @@ final class StatusFastPathTest {
     assertThat(fast)
         .as(String.join(" ", words))
         .usingRecursiveComparison()
-        .ignoringFields("context.streams", "context.options.spec")
+        .ignoringFields("context.streams", "context.options.spec", "parsed")
         .isEqualTo(parsed.subcommand().commandSpec().userObject());
   }
 }

@@ -34,6 +34,26 @@ final class ReachabilityTest {
   }
 
   @Test
+  void namesTheRemedyForALostDiskWhetherOrNotTheCoordinatorRuns() {
+    cluster.coordinator(3).setRaftRole("UNREACHABLE");
+    assertThat(cluster.onlyFindingText()).contains("baton coordinator rejoin n3");
+
+    cluster.kill(3);
+    assertThat(cluster.onlyFindingText()).contains("baton coordinator rejoin n3");
+  }
+
+  @Test
+  void endpointsAreNotOkIfNoneReturnsAStatus() {
+    cluster.endpoints.forEach(address -> cluster.failContact(address, ContactFailure.Kind.DENIED));
+    cluster.roundMicros = List.of();
+
+    assertThat(cluster.assessment().subjects())
+        .filteredOn(check -> check.name().equals("endpoints"))
+        .extracting(CheckReport::result)
+        .containsExactly("SKIPPED");
+  }
+
+  @Test
   void withoutAMajorityThereIsNoQuorum() {
     cluster.kill(2);
     cluster.kill(3);
