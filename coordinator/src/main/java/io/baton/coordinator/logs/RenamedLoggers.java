@@ -4,7 +4,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import java.util.Map;
 
-/** Keeps a logback file working that names the loggers of version 0.1.0 or 0.2.0. */
+/** Keeps a logback file working that names the loggers of an earlier release. */
 final class RenamedLoggers {
   private static final String PACKAGE = "io.baton.coordinator.";
 
@@ -15,12 +15,14 @@ final class RenamedLoggers {
           Map.entry("backup.BackupSchedule", "backup.BackupScheduler"),
           Map.entry("ops.ReadinessWatch", "ops.ReadinessMonitor"),
           Map.entry("raft.Bootstrap", "raft.ClusterBootstrapper"),
-          Map.entry("raft.CommitMark", "raft.CommitIndexFile"),
+          Map.entry("raft.CommitMark", "raft.durability.CommitIndexFile"),
+          Map.entry("raft.CommitIndexFile", "raft.durability.CommitIndexFile"),
           Map.entry("raft.Proposer", "raft.RoundProposer"),
           Map.entry("raft.RatisMembership", "raft.RatisVoterChanges"),
           Map.entry("raft.RoundMachine", "raft.RatisStateMachine"),
           Map.entry("raft.SegmentCheck", "raft.segment.SegmentCheck"),
           Map.entry("raft.Succession", "raft.FastElection"),
+          Map.entry("raft.VoteFile", "raft.durability.VoteFile"),
           Map.entry("rpc.AccessGate", "rpc.auth.AuthInterceptor"));
 
   private RenamedLoggers() {}

@@ -1,5 +1,6 @@
 package io.baton.coordinator.raft;
 
+import io.baton.coordinator.raft.durability.DurabilityGuard;
 import io.baton.coordinator.raft.tuning.EagerCommitAppender;
 import io.baton.tls.Credentials;
 import java.util.List;

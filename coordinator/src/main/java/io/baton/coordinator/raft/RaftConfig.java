@@ -111,12 +111,12 @@ public record RaftConfig(
   }
 
   /** Returns the directory in which Ratis keeps its log and vote. */
-  Path raftDirectory() {
+  public Path raftDirectory() {
     return directory.resolve("raft");
   }
 
   /** Returns Ratis's subdirectory for the Raft group with the given id. */
-  Path groupDirectory(String group) {
+  public Path groupDirectory(String group) {
     return raftDirectory().resolve(group);
   }
 }

@@ -1,6 +1,9 @@
 package io.baton.coordinator.raft;
 
 import io.baton.coordinator.disk.DataDirectory;
+import io.baton.coordinator.raft.durability.CommitIndexFile;
+import io.baton.coordinator.raft.durability.DurabilityGuard;
+import io.baton.coordinator.raft.durability.RaftDirectory;
 import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.service.LogListener;
 import io.baton.coordinator.service.LogStatus;

@@ -1,5 +1,6 @@
 package io.baton.coordinator.raft;
 
+import io.baton.coordinator.raft.durability.CommitIndexFile;
 import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.service.LogListener;
 import java.io.IOException;

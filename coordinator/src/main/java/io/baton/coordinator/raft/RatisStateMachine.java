@@ -2,6 +2,7 @@ package io.baton.coordinator.raft;
 
 import io.baton.coordinator.codec.CorruptDataException;
 import io.baton.coordinator.codec.LogCodec;
+import io.baton.coordinator.raft.durability.StorageListener;
 import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.service.LogListener;
 import io.baton.coordinator.service.SnapshotStore;
@@ -95,15 +96,6 @@ final class RatisStateMachine extends BaseStateMachine {
      * Does not block.
      */
     CompletableFuture<Position> fetch(RaftPeerProto leader, long minIndex);
-  }
-
-  /** Is called where Ratis is about to rely on its files, and may block on the disk. */
-  interface StorageListener {
-    /** Called after this coordinator has won an election, and before it acts as the leader. */
-    default void elected(long term) {}
-
-    /** Called after Ratis has tried to store a configuration entry. */
-    default void votersChanged(LogEntryProto entry) {}
   }
 
   RatisStateMachine(

@@ -1,5 +1,6 @@
 package io.baton.coordinator.raft;
 
+import io.baton.coordinator.raft.durability.DurabilityGuard;
 import io.baton.coordinator.service.SnapshotStore;
 import io.baton.coordinator.service.SnapshotStore.Position;
 import java.io.IOException;

@@ -27,7 +27,7 @@ public record VoterId(String name, int generation, String directory) {
     return new VoterId(coordinator.id(), coordinator.generation(), coordinator.directory());
   }
 
-  static VoterId of(DirectoryMarker marker) {
+  public static VoterId of(DirectoryMarker marker) {
     return new VoterId(marker.coordinator(), marker.generation(), marker.directory());
   }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.baton.coordinator.raft.durability.CommitIndexFile;
+import io.baton.coordinator.raft.durability.DurabilityGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.baton.coordinator.raft.durability.StorageListener;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -225,7 +226,7 @@ class RatisPitfallsTest {
             node.store,
             (leader, minIndex) -> new CompletableFuture<>(),
             firstInLog -> true,
-            new RatisStateMachine.StorageListener() {},
+            new StorageListener() {},
             Runnable::run,
             (message, cause) -> {
               faults.add(message);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.coordinator.disk.Disks;
+import io.baton.coordinator.raft.durability.StorageListener;
 import io.baton.coordinator.service.SnapshotStore.Position;
 import io.baton.coordinator.storage.RocksStore;
 import java.io.IOException;
@@ -47,7 +48,7 @@ class RatisStateMachineTest {
               return CompletableFuture.completedFuture(SNAPSHOT);
             },
             firstInLog -> true,
-            new RatisStateMachine.StorageListener() {},
+            new StorageListener() {},
             Runnable::run,
             IllegalStateException::new);
     machine.getLifeCycle().startAndTransition(() -> {});

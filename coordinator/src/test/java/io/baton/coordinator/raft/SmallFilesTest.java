@@ -3,6 +3,8 @@ package io.baton.coordinator.raft;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.raft.durability.CommitIndexFile;
+import io.baton.coordinator.raft.durability.VoteFile;
 import java.util.List;
 import java.util.UUID;
 import org.apache.ratis.server.protocol.TermIndex;

@@ -3,6 +3,8 @@ package io.baton.coordinator.raft;
 import com.google.protobuf.ByteString;
 import io.baton.coordinator.disk.DiskSpaceGuard;
 import io.baton.coordinator.disk.DurableFiles;
+import io.baton.coordinator.raft.durability.CommitIndexFile;
+import io.baton.coordinator.raft.durability.VoteFile;
 import io.baton.coordinator.raft.segment.SegmentCheck;
 import io.baton.coordinator.raft.segment.SegmentRecords;
 import io.baton.coordinator.storage.RocksStore;

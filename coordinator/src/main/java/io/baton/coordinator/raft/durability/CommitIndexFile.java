@@ -1,9 +1,10 @@
-package io.baton.coordinator.raft;
+package io.baton.coordinator.raft.durability;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.baton.coordinator.raft.RaftConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * the log has an entry with that term and index, which proves that all entries up to it are the
  * committed ones. Files of releases up to 0.3.0 have no term, and are ignored. Thread-safe.
  */
-final class CommitIndexFile implements AutoCloseable {
+public final class CommitIndexFile implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CommitIndexFile.class);
   private static final int BYTES = 4 * Long.BYTES + Integer.BYTES;
 
@@ -43,7 +44,7 @@ final class CommitIndexFile implements AutoCloseable {
     this.group = group;
   }
 
-  static CommitIndexFile open(RaftConfig config, UUID group) throws IOException {
+  public static CommitIndexFile open(RaftConfig config, UUID group) throws IOException {
     return new CommitIndexFile(
         FileChannel.open(path(config), CREATE, WRITE), group, read(config, group));
   }
@@ -63,13 +64,13 @@ final class CommitIndexFile implements AutoCloseable {
   }
 
   /** Commits the log up to the saved entry, if the log has that entry. */
-  void restore(RaftLog log) {
+  public void restore(RaftLog log) {
     atStartup
         .filter(log::contains)
         .ifPresent(entry -> log.updateCommitIndex(entry.getIndex(), entry.getTerm(), false));
   }
 
-  static byte[] encode(UUID group, TermIndex committed) {
+  public static byte[] encode(UUID group, TermIndex committed) {
     ByteBuffer content =
         ByteBuffer.allocate(BYTES)
             .putLong(group.getMostSignificantBits())
@@ -82,7 +83,7 @@ final class CommitIndexFile implements AutoCloseable {
   }
 
   /** Returns the saved entry, or empty if the bytes are corrupt or belong to another Raft group. */
-  static Optional<TermIndex> decode(UUID group, byte[] content) {
+  public static Optional<TermIndex> decode(UUID group, byte[] content) {
     if (content.length != BYTES) {
       return Optional.empty();
     }
@@ -95,7 +96,7 @@ final class CommitIndexFile implements AutoCloseable {
   }
 
   /** Writes the current commit index if it has advanced. Write errors are logged and ignored. */
-  synchronized void write(RaftLog log) {
+  public synchronized void write(RaftLog log) {
     long index = log.getLastCommittedIndex();
     TermIndex committed = index > savedIndex && log.isOpened() ? log.getTermIndex(index) : null;
     if (committed == null) {

@@ -1,4 +1,4 @@
-package io.baton.coordinator.raft;
+package io.baton.coordinator.raft.durability;
 
 import java.io.IOException;
 import java.util.Map;

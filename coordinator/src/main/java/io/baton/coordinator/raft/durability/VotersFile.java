@@ -1,9 +1,10 @@
-package io.baton.coordinator.raft;
+package io.baton.coordinator.raft.durability;
 
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.disk.UnusableDirectoryException;
+import io.baton.coordinator.raft.RaftConfig;
 import io.baton.files.InputLimit;
 import java.io.IOException;
 import java.nio.file.Files;

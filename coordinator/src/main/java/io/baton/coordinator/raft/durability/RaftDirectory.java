@@ -1,9 +1,10 @@
-package io.baton.coordinator.raft;
+package io.baton.coordinator.raft.durability;
 
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.disk.UnusableDirectoryException;
+import io.baton.coordinator.raft.RaftConfig;
 import io.baton.coordinator.raft.segment.LogAlignment;
 import io.baton.coordinator.raft.segment.Segment;
 import io.baton.coordinator.raft.segment.SegmentCheck;
@@ -24,12 +25,12 @@ import org.apache.ratis.server.storage.StorageImplUtils;
  * step, and is fully durable before the marker moves to the MEMBER phase. From then on, a missing
  * log or vote file means data loss, and is never treated as a first start.
  */
-final class RaftDirectory {
+public final class RaftDirectory {
   private static final Position NO_SNAPSHOT = new Position(0, -1);
 
   private RaftDirectory() {}
 
-  static void prepare(
+  public static void prepare(
       RaftConfig config,
       DataDirectory directory,
       RaftProperties properties,

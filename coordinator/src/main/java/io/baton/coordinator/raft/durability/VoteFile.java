@@ -1,9 +1,11 @@
-package io.baton.coordinator.raft;
+package io.baton.coordinator.raft.durability;
 
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.disk.UnusableDirectoryException;
+import io.baton.coordinator.raft.RaftConfig;
+import io.baton.coordinator.raft.VoterId;
 import io.baton.files.InputLimit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * more above the copy's. A restored file skips all those terms, so the coordinator cannot vote
  * twice in one of them. Thread-safe.
  */
-final class VoteFile {
+public final class VoteFile {
   private static final Logger LOG = LoggerFactory.getLogger(VoteFile.class);
 
   private static final long TERMS_SKIPPED = 1_000;
@@ -38,7 +40,7 @@ final class VoteFile {
   private final String self;
   private volatile @Nullable RaftStorageMetadata secured;
 
-  VoteFile(RaftConfig config, DirectoryMarker marker) {
+  public VoteFile(RaftConfig config, DirectoryMarker marker) {
     this.original = config.groupDirectory(marker.group()).resolve("current").resolve("raft-meta");
     this.copy = config.directory().resolve("raft-meta.copy");
     this.self = VoterId.of(marker).toString();
@@ -50,7 +52,7 @@ final class VoteFile {
    *
    * @param stored what Ratis has last written successfully
    */
-  void secure(RaftStorageMetadata stored) throws IOException {
+  public void secure(RaftStorageMetadata stored) throws IOException {
     if (!stored.equals(secured)) {
       sync(stored.getTerm());
       secured = stored;
@@ -110,7 +112,7 @@ final class VoteFile {
    * Returns the term in the file, or empty if it has none. Guessing a term could lead to a double
    * vote.
    */
-  static OptionalLong parseTerm(byte[] file) {
+  public static OptionalLong parseTerm(byte[] file) {
     Matcher term = TERM.matcher(new String(file, StandardCharsets.ISO_8859_1));
     return term.find() ? OptionalLong.of(Long.parseLong(term.group(1))) : OptionalLong.empty();
   }

@@ -1,6 +1,7 @@
-package io.baton.coordinator.raft;
+package io.baton.coordinator.raft.durability;
 
 import io.baton.coordinator.disk.DirectoryMarker;
+import io.baton.coordinator.raft.RaftConfig;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -28,7 +29,7 @@ import org.apache.ratis.util.ProtoUtils;
  * its disk. Ratis gets ahead of the disk in several places, and continues after some failed writes
  * (Ratis pitfalls 37 and 39 to 41). Thread-safe.
  */
-final class DurabilityGuard implements RatisStateMachine.StorageListener {
+public final class DurabilityGuard implements StorageListener {
   private final Supplier<RaftServer.Division> division;
   private final VoteFile voteFile;
   private final VotersFile votersFile;
@@ -40,7 +41,7 @@ final class DurabilityGuard implements RatisStateMachine.StorageListener {
   /** Held while Ratis handles a snapshot offer, which ends with storing the leader's voters. */
   private final Object offerLock = new Object();
 
-  DurabilityGuard(
+  public DurabilityGuard(
       RaftConfig config, DirectoryMarker marker, Supplier<RaftServer.Division> division) {
     this.division = division;
     this.voteFile = new VoteFile(config, marker);
@@ -48,7 +49,7 @@ final class DurabilityGuard implements RatisStateMachine.StorageListener {
   }
 
   /** Returns a proxy for the server that guards the requests of other coordinators. */
-  RaftServer wrap(RaftServer server) {
+  public RaftServer wrap(RaftServer server) {
     return (RaftServer)
         Proxy.newProxyInstance(
             RaftServer.class.getClassLoader(),
@@ -161,7 +162,7 @@ final class DurabilityGuard implements RatisStateMachine.StorageListener {
    * does not contain them. So must the entries, because an installation drops Ratis's queued
    * writes.
    */
-  void awaitWritesBeforeSnapshot() {
+  public void awaitWritesBeforeSnapshot() {
     CompletableFuture<Void> written;
     synchronized (offerLock) {
       written = pending.whenWritten();
@@ -170,7 +171,7 @@ final class DurabilityGuard implements RatisStateMachine.StorageListener {
   }
 
   /** Removes the entries from the index on, and blocks until they are gone from the disk. */
-  void truncate(long index) {
+  public void truncate(long index) {
     RaftLog log = division.get().getRaftLog();
     // Ratis reports most failed truncations as successful, but then keeps its flush index.
     Throwable failure = log.truncate(index).handle((end, error) -> error).join();

@@ -1,4 +1,4 @@
-package io.baton.coordinator.raft;
+package io.baton.coordinator.raft.durability;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
