@@ -143,7 +143,8 @@ public final class AgentEngine {
                 settings.closeNanos(),
                 settings.expectsRestart(),
                 settings.activeDuringRelease()),
-            new SplittableRandom(),
+            // Only for jitter. Seeding it from the clock makes a run in simulated time repeatable.
+            new SplittableRandom(runtime.clock().nanos()),
             effects);
     this.alarm = runtime.watchdog().alarm(this::wake);
     this.accessWatch = new PortAccessWatch(runtime, this::leader);
