@@ -44,7 +44,7 @@ final class DigestRecorder implements LogListener {
     return recent;
   }
 
-  /** Hashes the state if the log stands still. Must be called on the core thread. */
+  /** Hashes the state if the log is idle. Must be called on the core thread. */
   void tick(long appliedIndex) {
     if (schedule.isDueAtTick(appliedIndex)) {
       capture(appliedIndex);

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  *
  * <ul>
  *   <li>the first round of each interval, by the leader's timestamp in the round;
- *   <li>the last entry, if the log stands still.
+ *   <li>the last entry, if the log is idle.
  * </ul>
  *
  * <p>A coordinator that skips an index only misses one comparison. Not thread-safe.
