@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
+import io.baton.agent.Cause;
 import io.baton.agent.InvalidSettingException;
 import io.baton.agent.Lease;
+import io.baton.agent.RoleListener;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -39,13 +41,24 @@ final class GracePeriodTest {
 
   private Agent startLooping(Duration demoteDeadline) {
     cluster.createGroup(GROUP, TestGroup.activePassive().deadlines(TIMEOUT, demoteDeadline));
-    Agent agent = cluster.agent(GROUP, "a").start();
+    Agent agent = cluster.agent(GROUP, "a").listener(new PassiveRecorder()).start();
     cluster.awaitActive(GROUP, "a");
     cluster.agent(GROUP, "b").start();
     cluster.awaitReady(GROUP, "b");
     threads.execute(() -> agent.runIfActive(this::loop));
     assertThat(lease).succeedsWithin(TIMEOUT);
     return agent;
+  }
+
+  /** Spoils the outcome if {@code onPassive} does not wait for the task. */
+  private final class PassiveRecorder implements RoleListener {
+    @Override
+    public void onActive(Lease granted) {}
+
+    @Override
+    public void onPassive(Cause cause) {
+      outcome.complete("onPassive ran before the task had ended");
+    }
   }
 
   private void loop(Lease held) {

@@ -562,12 +562,22 @@ class AgentCorePropertiesTest {
       assertThat(running).as("one callback at a time").isNull();
       assertThat(open).as("callbacks are paired").isSameAs(lease);
       assertThat(lease.isValidAt(nanos)).as("invalid before onPassive").isFalse();
-      if (lease.isRenewed() && lease.forcedReason() == null) {
+      if (lease.isRenewed()
+          && lease.forcedReason() == null
+          && !isInLastSecondOfResignation(lease)) {
         assertThat(tasks).as("a graceful stop waits for tasks").doesNotContain(lease.epoch());
       }
       passive.add(lease.epoch());
       running = lease;
       runningType = CallbackType.ON_PASSIVE;
+    }
+
+    /** The manual lets the lease end then. The runtime still holds the listener back for tasks. */
+    private boolean isInLastSecondOfResignation(LeaseLifecycle lease) {
+      LeaseRelease release = lease.release();
+      return release != null
+          && release.byHolder()
+          && nanos >= release.sinceNanos() + lease.demoteNanos() - NanoTimes.SECOND;
     }
 
     @Override
