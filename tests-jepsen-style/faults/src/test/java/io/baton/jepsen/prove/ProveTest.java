@@ -69,7 +69,7 @@ final class ProveTest {
         .contains("mutants quick", "mutants real");
 
     write("docs/page.md", "A page.");
-    write("README.md", "Another.");
+    write("CHANGELOG.md", "Another.");
     commit();
     assertThat(prove().status()).isZero();
     assertThat(drainExecutedChecks()).isEmpty();
