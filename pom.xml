@@ -111,7 +111,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
 
     <!-- Surefire and Failsafe skip tests with these JUnit tags; see the profile "long" and scripts/spring-listeners. -->
-    <excludedGroups>long,brokers</excludedGroups>
+    <excludedGroups>gate,soak,benchmark,long,brokers</excludedGroups>
 
     <!-- Filled by jacoco under -Pcoverage; must exist for the @{argLine} below. -->
     <argLine />

@@ -25,7 +25,7 @@ public final class FixedSeeds implements AroundPropertyHook {
   public PropertyExecutionResult aroundProperty(
       PropertyLifecycleContext context, PropertyExecutor property) {
     if (context.attributes().seed().isEmpty()) {
-      context.attributes().setSeed(System.getProperty("baton.seed", "1"));
+      context.attributes().setSeed(Long.toString(Seed.get()));
     }
     return property.execute();
   }

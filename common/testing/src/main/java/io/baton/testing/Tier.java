@@ -1,0 +1,18 @@
+package io.baton.testing;
+
+/**
+ * The JUnit tags that take a test out of {@code mvn verify}. Such a test has exactly one of these
+ * tags, and one {@link Area}. A test without a tier belongs to the tier "verify".
+ */
+public final class Tier {
+  /** Runs once before a release. The result must depend neither on luck nor on timings. */
+  public static final String GATE = "gate";
+
+  /** Runs on a schedule, for a long time and with a fresh {@linkplain Seed seed}. */
+  public static final String SOAK = "soak";
+
+  /** Measures a time, or compares Baton with another product. {@code scripts/bench} runs it. */
+  public static final String BENCHMARK = "benchmark";
+
+  private Tier() {}
+}
