@@ -1,63 +1,88 @@
 package io.baton.simulation;
 
 import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.fault.Fault;
-import java.util.EnumMap;
+import java.util.Arrays;
 import java.util.Formatter;
-import java.util.Objects;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
- * Counts how often each fault was injected, each coverage case occurred, and each failover rule
- * decided an outcome.
+ * Counts how many runs had each feature, and how often each fault, coverage case, failover rule and
+ * type of event occurred.
  */
 public final class Coverage {
-  private final EnumMap<CoverageCase, Long> cases = new EnumMap<>(CoverageCase.class);
-  private final EnumMap<FailoverRule, Long> rules = new EnumMap<>(FailoverRule.class);
-  private final EnumMap<Fault.Kind, Long> faults = new EnumMap<>(Fault.Kind.class);
+  private final Map<Enum<?>, Long> counts = new HashMap<>();
+
+  void recordFeature(Feature feature) {
+    increment(feature);
+  }
 
   void recordCase(CoverageCase coverageCase) {
-    cases.merge(coverageCase, 1L, Long::sum);
+    increment(coverageCase);
+  }
+
+  void recordEvent(HistoryEvent.Type type) {
+    increment(type);
   }
 
   /** Records that a failover rule decided an outcome. */
   public void recordRule(FailoverRule rule) {
-    rules.merge(rule, 1L, Long::sum);
+    increment(rule);
   }
 
   public void recordFault(Fault.Kind kind) {
-    faults.merge(kind, 1L, Long::sum);
+    increment(kind);
+  }
+
+  private void increment(Enum<?> key) {
+    counts.merge(key, 1L, Long::sum);
   }
 
   void add(Coverage other) {
-    other.cases.forEach((coverageCase, count) -> cases.merge(coverageCase, count, Long::sum));
-    other.rules.forEach((rule, count) -> rules.merge(rule, count, Long::sum));
-    other.faults.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
+    other.counts.forEach((key, count) -> counts.merge(key, count, Long::sum));
   }
 
-  long count(CoverageCase coverageCase) {
-    return cases.getOrDefault(coverageCase, 0L);
-  }
-
-  long count(FailoverRule rule) {
-    return rules.getOrDefault(rule, 0L);
-  }
-
-  private long count(Fault.Kind kind) {
-    return faults.getOrDefault(kind, 0L);
+  long count(Enum<?> key) {
+    return counts.getOrDefault(key, 0L);
   }
 
   /** Returns the total number of injected faults. */
   long faults() {
-    return faults.values().stream().mapToLong(Long::longValue).sum();
+    return Arrays.stream(Fault.Kind.values()).mapToLong(this::count).sum();
+  }
+
+  /** Returns the failover rules that never decided an outcome, except for the retired ones. */
+  List<FailoverRule> missingRules() {
+    return missing(currentRules());
+  }
+
+  List<HistoryEvent.Type> missingEvents() {
+    return missing(List.of(HistoryEvent.Type.values()));
+  }
+
+  <E extends Enum<E>> List<E> missing(List<E> keys) {
+    return keys.stream().filter(each -> count(each) == 0).toList();
+  }
+
+  private static List<FailoverRule> currentRules() {
+    return Arrays.stream(FailoverRule.values()).filter(each -> !each.isRetired()).toList();
   }
 
   /**
-   * Lists the faults, and then the coverage cases grouped by invariant. Entries that never occurred
-   * are listed with a count of 0.
+   * Lists all counts, with the coverage cases grouped by invariant, and then names the rules and
+   * events that never occurred.
    */
   @Override
   public String toString() {
     try (Formatter text = new Formatter()) {
+      text.format("runs with each feature%n");
+      for (Feature each : Feature.values()) {
+        text.format("%9d  %s%n", count(each), each.keyword());
+      }
       text.format("faults%n");
       for (Fault.Kind kind : Fault.Kind.values()) {
         text.format("%9d  %s%n", count(kind), kind.keyword());
@@ -70,26 +95,33 @@ public final class Coverage {
         }
         text.format("%9d  %s%n", count(each), each);
       }
-      if (!rules.isEmpty()) {
-        text.format("failover rules%n");
-        for (FailoverRule rule : FailoverRule.values()) {
-          text.format("%9d  %s%n", count(rule), rule);
-        }
+      text.format("failover rules%n");
+      for (FailoverRule rule : currentRules()) {
+        text.format("%9d  %s%n", count(rule), rule);
       }
+      text.format("events%n");
+      for (HistoryEvent.Type type : HistoryEvent.Type.values()) {
+        text.format("%9d  %s%n", count(type), type);
+      }
+      text.format("failover rules that never occurred: %s%n", names(missingRules()));
+      text.format("events that never occurred: %s%n", names(missingEvents()));
       return text.toString();
     }
   }
 
+  private static String names(List<? extends Enum<?>> keys) {
+    return keys.isEmpty()
+        ? "none"
+        : keys.stream().map(Enum::name).collect(Collectors.joining(", "));
+  }
+
   @Override
   public boolean equals(Object other) {
-    return other instanceof Coverage coverage
-        && cases.equals(coverage.cases)
-        && rules.equals(coverage.rules)
-        && faults.equals(coverage.faults);
+    return other instanceof Coverage coverage && counts.equals(coverage.counts);
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(cases, rules, faults);
+    return counts.hashCode();
   }
 }

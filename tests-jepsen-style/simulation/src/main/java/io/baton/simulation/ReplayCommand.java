@@ -1,6 +1,5 @@
 package io.baton.simulation;
 
-import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.fault.FaultSchedule;
 
 /**
@@ -10,18 +9,6 @@ import io.baton.simulation.fault.FaultSchedule;
 public record ReplayCommand(Scenario scenario, long seed, FaultSchedule schedule) {
   @Override
   public String toString() {
-    String option = scenario.option().isEmpty() ? "" : " " + scenario.option();
-    String rounds = scenario.rounds() == 0 ? "" : " --rounds " + scenario.rounds();
-    String level = scenario.level() == FeatureLevel.LATEST ? "" : " --level " + scenario.level();
-    return "scripts/simulate"
-        + option
-        + (scenario.witnesses() ? " --witnesses" : "")
-        + rounds
-        + level
-        + " --seed "
-        + seed
-        + " --schedule '"
-        + schedule
-        + "'";
+    return "scripts/simulate " + scenario + " --seed " + seed + " --schedule '" + schedule + "'";
   }
 }

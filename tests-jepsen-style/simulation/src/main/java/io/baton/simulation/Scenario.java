@@ -1,79 +1,61 @@
 package io.baton.simulation;
 
+import static io.baton.simulation.Feature.DISK_LOSS;
+import static io.baton.simulation.Feature.MODES;
+import static io.baton.simulation.Feature.OLD_AGENTS;
+import static io.baton.simulation.Feature.UPGRADES;
+import static io.baton.simulation.Feature.WITNESSES;
+
 import io.baton.coordinator.service.InFlightLimit;
 import io.baton.coordinator.state.spec.FeatureLevel;
-import io.baton.simulation.fault.Fault;
 import io.baton.simulation.fault.FaultMix;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * The configuration of a simulated cluster and of the faults that are injected into it.
+ * The configuration of a simulated cluster and of the faults that are injected into it. It is
+ * either drawn by a {@link FeatureMix}, or one of the named scenarios. Regression tests and mutants
+ * rely on the exact run that a seed produces in a named scenario.
  *
- * @param option the command-line option that selects the scenario, or empty for the default
- *     scenario
- * @param driftPermille the maximum difference between the rates of two clocks, in permille
- * @param meanFaultMillis the mean time between faults
- * @param oneAtATime whether each fault ends, and the cluster has time to recover, before the next
- *     fault starts
- * @param shapes the modes and policies of the groups
+ * @param option the command-line option that selects a named scenario, or empty for a drawn one
  * @param rounds the maximum number of rounds in flight, or 0 to derive it from the seed
  * @param level the feature level of the newest release that takes part
- * @param witnesses whether the members have crash witnesses
  */
-public record Scenario(
-    String option,
-    int coordinators,
-    int agents,
-    int groups,
-    long ttlMillis,
-    int driftPermille,
-    long meanFaultMillis,
-    boolean oneAtATime,
-    FaultMix mix,
-    GroupShapes shapes,
-    int rounds,
-    int level,
-    boolean witnesses) {
+public record Scenario(String option, Setup setup, Set<Feature> features, int rounds, int level) {
   /**
    * The clock drift that Baton is guaranteed to tolerate, in permille: the rates of two clocks
    * differ by at most 1%.
    */
-  private static final int DRIFT_BOUND_PERMILLE = 10;
+  private static final int DRIFT_BOUND = 10;
+
+  /**
+   * The part of a scenario that does not depend on its features.
+   *
+   * @param driftPermille the maximum difference between the rates of two clocks, in permille
+   * @param meanFaultMillis the mean time between faults
+   * @param faults the kinds of fault, to which the features add their own
+   */
+  public record Setup(
+      int coordinators,
+      int agents,
+      int groups,
+      long ttlMillis,
+      int driftPermille,
+      long meanFaultMillis,
+      FaultMix faults) {
+    static Setup of(int agents, int groups, long meanFaultMillis) {
+      return new Setup(3, agents, groups, 3_000, DRIFT_BOUND, meanFaultMillis, FaultMix.ALL);
+    }
+  }
 
   /** Three coordinators and three agents in one group, with a TTL of 3 s and a fault every 10 s. */
-  public static final Scenario STANDARD =
-      new Scenario(
-          "",
-          3,
-          3,
-          1,
-          3_000,
-          DRIFT_BOUND_PERMILLE,
-          10_000,
-          false,
-          FaultMix.ALL,
-          GroupShapes.PLAIN,
-          0,
-          FeatureLevel.LATEST,
-          false);
+  public static final Scenario STANDARD = named("--basic", Setup.of(3, 1, 10_000));
 
   /** Five coordinators and twelve agents in two groups, with a fault every 2 s. */
   public static final Scenario STORMY =
-      new Scenario(
-          "--stormy",
-          5,
-          12,
-          2,
-          2_000,
-          DRIFT_BOUND_PERMILLE,
-          2_000,
-          false,
-          FaultMix.ALL,
-          GroupShapes.PLAIN,
-          0,
-          FeatureLevel.LATEST,
-          false);
+      named("--stormy", new Setup(5, 12, 2, 2_000, DRIFT_BOUND, 2_000, FaultMix.ALL));
 
   /**
    * Uses the safe TTL and injects faults only into coordinators, either one at a time or all at
@@ -81,20 +63,7 @@ public record Scenario(
    * 10).
    */
   public static final Scenario AGENTS_WELL =
-      new Scenario(
-          "--agents-well",
-          3,
-          3,
-          1,
-          3_500,
-          DRIFT_BOUND_PERMILLE,
-          10_000,
-          true,
-          FaultMix.COORDINATORS,
-          GroupShapes.PLAIN,
-          0,
-          FeatureLevel.LATEST,
-          false);
+      named("--agents-well", new Setup(3, 3, 1, 3_500, DRIFT_BOUND, 10_000, FaultMix.COORDINATORS));
 
   /**
    * Occasionally cuts the leader off from all twelve agents, while the other coordinators remain
@@ -102,239 +71,93 @@ public record Scenario(
    * (protocol rule 10).
    */
   public static final Scenario AGENTS_UNHEARD =
-      new Scenario(
+      named(
           "--agents-unheard",
-          3,
-          12,
-          2,
-          3_500,
-          DRIFT_BOUND_PERMILLE,
-          20_000,
-          true,
-          FaultMix.LEADERS_LINKS,
-          GroupShapes.PLAIN,
-          0,
-          FeatureLevel.LATEST,
-          false);
+          new Setup(3, 12, 2, 3_500, DRIFT_BOUND, 20_000, FaultMix.LEADERS_LINKS));
 
   /**
    * Lets clocks drift far beyond the supported bound. Several members may consider themselves
    * active at once, and only fencing is guaranteed to hold.
    */
   public static final Scenario BEYOND_DRIFT =
-      new Scenario(
-          "--beyond-drift",
-          3,
-          3,
-          1,
-          3_000,
-          600,
-          10_000,
-          false,
-          FaultMix.ALL,
-          GroupShapes.PLAIN,
-          0,
-          FeatureLevel.LATEST,
-          false);
+      named("--beyond-drift", new Setup(3, 3, 1, 3_000, 600, 10_000, FaultMix.ALL));
 
-  /**
-   * Seven agents in two groups with random modes and policies, and operators who issue commands.
-   */
   public static final Scenario EVERY_MODE =
-      new Scenario(
-          "--every-mode",
-          3,
-          7,
-          2,
-          3_000,
-          DRIFT_BOUND_PERMILLE,
-          5_000,
-          false,
-          FaultMix.OPERATED,
-          GroupShapes.ANY,
-          0,
-          FeatureLevel.LATEST,
-          false);
-
-  /** Like {@link #EVERY_MODE}, but every member also acquires and releases a few named locks. */
+      named("--every-mode", Setup.of(7, 2, 5_000), MODES, UPGRADES);
   public static final Scenario LOCKS =
-      new Scenario(
-          "--locks",
-          3,
-          7,
-          2,
-          3_000,
-          DRIFT_BOUND_PERMILLE,
-          5_000,
-          false,
-          FaultMix.OPERATED,
-          GroupShapes.ANY,
-          0,
-          FeatureLevel.LATEST,
-          false);
-
-  /** Like {@link #EVERY_MODE}, with many planned handovers that operators force or abort. */
+      named("--locks", Setup.of(7, 2, 5_000), MODES, Feature.LOCKS);
   public static final Scenario HANDOVERS =
-      new Scenario(
-          "--handovers",
-          3,
-          7,
-          2,
-          3_000,
-          DRIFT_BOUND_PERMILLE,
-          4_000,
-          false,
-          FaultMix.HANDOVERS,
-          GroupShapes.ANY,
-          0,
-          FeatureLevel.LATEST,
-          false);
-
-  /**
-   * Like {@link #LOCKS}, with four agents in one group, scheduled jobs, skewed wall clocks and
-   * operators who release locks.
-   */
+      named("--handovers", Setup.of(7, 2, 4_000), MODES, UPGRADES, Feature.HANDOVERS);
   public static final Scenario JOBS =
-      new Scenario(
-          "--jobs",
-          3,
-          4,
-          1,
-          3_000,
-          DRIFT_BOUND_PERMILLE,
-          5_000,
-          false,
-          FaultMix.OPERATED,
-          GroupShapes.ANY,
-          0,
-          FeatureLevel.LATEST,
-          false);
-
-  /** A group of three and a group of two members, each with a replicated model database. */
+      named("--jobs", Setup.of(4, 1, 5_000), MODES, Feature.LOCKS, Feature.JOBS);
   public static final Scenario REPLICATION =
-      new Scenario(
-          "--replication",
-          3,
-          5,
-          2,
-          3_000,
-          DRIFT_BOUND_PERMILLE,
-          3_000,
-          false,
-          FaultMix.REPLICATION,
-          GroupShapes.REPLICATED,
-          0,
-          FeatureLevel.LATEST,
-          false);
+      named("--replication", Setup.of(5, 2, 3_000), Feature.REPLICATION);
+  public static final Scenario ZONES =
+      named("--zones", Setup.of(7, 2, 5_000), MODES, Feature.ZONES);
+  public static final Scenario REPLICATED_ZONES =
+      named("--replicated-zones", Setup.of(5, 2, 3_000), Feature.REPLICATION, Feature.ZONES);
+  public static final Scenario REJOIN = named("--rejoin", Setup.of(3, 1, 4_000), DISK_LOSS);
 
-  /** Like {@link #EVERY_MODE}, with zone drains, and mostly with manual cross-zone failover. */
-  public static final Scenario ZONES = EVERY_MODE.withZones("--zones");
+  static final List<Scenario> NAMED =
+      List.of(
+          STANDARD,
+          STORMY,
+          AGENTS_WELL,
+          AGENTS_UNHEARD,
+          BEYOND_DRIFT,
+          EVERY_MODE,
+          LOCKS,
+          HANDOVERS,
+          JOBS,
+          REPLICATION,
+          ZONES,
+          REPLICATED_ZONES,
+          REJOIN);
 
-  /** Like {@link #REPLICATION}, with zone drains, and mostly with manual cross-zone failover. */
-  public static final Scenario REPLICATED_ZONES = REPLICATION.withZones("--replicated-zones");
+  public Scenario {
+    features = Set.copyOf(features);
+  }
 
-  /** Like {@link #STANDARD}, with coordinators that lose their disks and get old disks back. */
-  public static final Scenario REJOIN =
-      new Scenario(
-          "--rejoin",
-          3,
-          3,
-          1,
-          3_000,
-          DRIFT_BOUND_PERMILLE,
-          4_000,
-          false,
-          FaultMix.DISK_LOSS,
-          GroupShapes.PLAIN,
-          0,
-          FeatureLevel.LATEST,
-          false);
+  /** Creates a named scenario. All of them have old agents. */
+  private static Scenario named(String option, Setup setup, Feature... features) {
+    return new Scenario(option, setup, EnumSet.of(OLD_AGENTS, features), 0, FeatureLevel.LATEST);
+  }
+
+  /** Returns a scenario with two groups, a fault every 4 s, and exactly the given features. */
+  static Scenario mixed(Set<Feature> features) {
+    Setup setup = Setup.of(features.contains(MODES) ? 7 : 5, 2, 4_000);
+    return new Scenario("", setup, features, 0, FeatureLevel.LATEST);
+  }
 
   /** Returns the scenario that a command-line option selects. */
   static Scenario of(String option) {
-    for (Scenario each :
-        List.of(
-            STORMY,
-            AGENTS_WELL,
-            AGENTS_UNHEARD,
-            BEYOND_DRIFT,
-            EVERY_MODE,
-            LOCKS,
-            HANDOVERS,
-            JOBS,
-            ZONES,
-            REPLICATED_ZONES,
-            REJOIN,
-            REPLICATION)) {
-      if (each.option.equals(option)) {
-        return each;
-      }
-    }
-    throw new IllegalArgumentException("unknown option " + option);
+    return NAMED.stream()
+        .filter(each -> each.option.equals(option))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("unknown option " + option));
   }
 
-  /**
-   * Returns a copy with a fixed limit on the rounds in flight, instead of a limit derived from the
-   * seed.
-   */
+  /** Returns a copy with the given limit on rounds in flight, or with the seed's if that is 0. */
   Scenario withRounds(int maxRounds) {
-    return with(maxRounds, level, witnesses);
+    return new Scenario(option, setup, features, maxRounds, level);
   }
 
   /** Returns a copy that excludes releases newer than the given feature level. */
   Scenario withLevel(int maxLevel) {
-    int minLevel =
-        isHandoverScenario() || usesZones() || usesJobs() || usesReplication() || losesDisks()
-            ? FeatureLevel.THIRD
-            : usesLocks() ? FeatureLevel.SECOND : FeatureLevel.FIRST;
+    int minLevel = features.stream().mapToInt(Feature::level).max().orElse(FeatureLevel.FIRST);
     if (maxLevel < minLevel || maxLevel > FeatureLevel.LATEST) {
       throw new IllegalArgumentException(
-          "this scenario needs a level from %d to %d, not %d"
+          "--level: this scenario needs a level from %d to %d, not %d"
               .formatted(minLevel, FeatureLevel.LATEST, maxLevel));
     }
-    return with(rounds, maxLevel, witnesses);
+    return new Scenario(option, setup, features, rounds, maxLevel);
   }
 
   /** Returns a copy in which the members have crash witnesses. */
   Scenario withWitnesses() {
-    if (level < FeatureLevel.THIRD) {
-      throw new IllegalArgumentException("--witnesses has no effect below level 3");
-    }
-    return with(rounds, level, true);
-  }
-
-  private Scenario withZones(String newOption) {
-    return new Scenario(
-        newOption,
-        coordinators,
-        agents,
-        groups,
-        ttlMillis,
-        driftPermille,
-        meanFaultMillis,
-        oneAtATime,
-        mix.withZoneDrains(),
-        shapes,
-        rounds,
-        level,
-        witnesses);
-  }
-
-  private Scenario with(int maxRounds, int maxLevel, boolean withWitnesses) {
-    return new Scenario(
-        option,
-        coordinators,
-        agents,
-        groups,
-        ttlMillis,
-        driftPermille,
-        meanFaultMillis,
-        oneAtATime,
-        mix,
-        shapes,
-        maxRounds,
-        maxLevel,
-        withWitnesses);
+    Set<Feature> more = EnumSet.of(WITNESSES);
+    more.addAll(features);
+    return new Scenario(option, setup, more, rounds, level);
   }
 
   /**
@@ -352,39 +175,53 @@ public record Scenario(
         };
   }
 
-  /**
-   * Returns whether clock drift stays within the bound that guarantee 1 (at most one holder)
-   * assumes.
-   */
+  public boolean has(Feature feature) {
+    return features.contains(feature);
+  }
+
+  /** Returns whether an administrator looks after the groups, which some features require. */
+  public boolean hasAdministrator() {
+    return has(MODES) || has(Feature.HANDOVERS) || has(Feature.REPLICATION) || has(Feature.ZONES);
+  }
+
+  /** Returns the modes and policies of the group with the given index. */
+  GroupShapes shapes(int group) {
+    if (has(Feature.REPLICATION) && (group == 0 || !has(MODES))) {
+      return GroupShapes.REPLICATED;
+    }
+    return has(MODES) ? GroupShapes.ANY : GroupShapes.PLAIN;
+  }
+
+  /** Returns the kinds of fault, including those of the features. */
+  public FaultMix mix() {
+    return setup.faults.with(features);
+  }
+
+  /** Returns whether clock drift stays within the bound that guarantee 1 assumes. */
   boolean isWithinDriftBound() {
-    return driftPermille <= DRIFT_BOUND_PERMILLE;
+    return setup.driftPermille <= DRIFT_BOUND;
   }
 
-  public boolean usesLocks() {
-    return option.equals(LOCKS.option) || usesJobs();
-  }
-
-  public boolean usesZones() {
-    return mix.kinds().contains(Fault.Kind.DRAIN_ZONE);
-  }
-
-  public boolean usesJobs() {
-    return option.equals(JOBS.option);
-  }
-
-  public boolean usesReplication() {
-    return shapes == GroupShapes.REPLICATED;
-  }
-
-  public boolean losesDisks() {
-    return option.equals(REJOIN.option);
-  }
-
-  public boolean isHandoverScenario() {
-    return option.equals(HANDOVERS.option);
-  }
-
+  /**
+   * Returns whether faults target agents. If not, each fault ends, and the cluster has time to
+   * recover, before the next fault starts.
+   */
   public boolean hasAgentFaults() {
-    return mix.hasAgentFaults();
+    return setup.faults.hasAgentFaults();
+  }
+
+  /** Returns the options of {@code scripts/simulate} that select this scenario for any seed. */
+  @Override
+  public String toString() {
+    Set<Feature> absent = EnumSet.allOf(Feature.class);
+    absent.removeAll(features);
+    String selection =
+        option.isEmpty()
+            ? (features.isEmpty() ? "" : "--with " + Feature.keywords(features))
+                + (absent.isEmpty() ? "" : " --without " + Feature.keywords(absent))
+            : option + (has(WITNESSES) ? " --witnesses" : "");
+    return selection.strip()
+        + (rounds == 0 ? "" : " --rounds " + rounds)
+        + (level == FeatureLevel.LATEST ? "" : " --level " + level);
   }
 }

@@ -56,10 +56,6 @@ final class SeedRunner {
    *
    * @param firstSeed the first seed; later runs use consecutive seeds
    */
-  SeedRunner(Scenario scenario, long firstSeed, long nanos, double hours) {
-    this(seed -> Simulation.run(scenario, seed, SimulationTrace.OFF), firstSeed, nanos, hours);
-  }
-
   SeedRunner(
       LongFunction<Simulation.RunResult> simulation, long firstSeed, long nanos, double hours) {
     this.simulation = simulation;

@@ -100,12 +100,12 @@ public final class SimulatedCluster {
     this.random = new SplittableRandom(seed);
     this.rounds = scenario.roundsInFlight(seed);
     this.upgrades = new RollingUpgrades(this, scenario, seed);
-    int nodes = scenario.coordinators() + 2 * scenario.agents();
+    int nodes = scenario.setup().coordinators() + 2 * scenario.setup().agents();
     this.links = new SimLinks(scheduler, random, nodes, scenario.hasAgentFaults());
     this.wallClocks = new WallClocks(scheduler, nodes);
-    this.jobs = new JobWorkload(this, scenario.usesJobs());
-    this.replication = new ReplicationWorkload(this, scenario.usesReplication());
-    this.witnesses = new SimWitnesses(this, scenario.witnesses());
+    this.jobs = new JobWorkload(this);
+    this.replication = new ReplicationWorkload(this);
+    this.witnesses = new SimWitnesses(this);
     this.network = new SimNetwork(this);
     this.raft = new SimRaft(this);
     this.diskLosses = new DiskLosses(this);
@@ -113,10 +113,10 @@ public final class SimulatedCluster {
     this.operator = new SimOperator(this, scenario);
     this.administrator = new SimAdministrator(this);
     this.observer = new SimulationObserver(this, !scenario.hasAgentFaults());
-    for (int i = 0; i < scenario.coordinators(); i++) {
+    for (int i = 0; i < scenario.setup().coordinators(); i++) {
       coordinators.add(new SimCoordinator(this, i, randomClock()));
     }
-    for (int g = 1; g <= scenario.groups(); g++) {
+    for (int g = 1; g <= scenario.setup().groups(); g++) {
       groups.add("group-" + g);
     }
     createAgents();
@@ -137,12 +137,13 @@ public final class SimulatedCluster {
    * running.
    */
   private void createAgents() {
-    for (int i = 0; i < 2 * scenario.agents(); i++) {
-      int number = i % scenario.agents();
-      boolean twin = i >= scenario.agents();
+    for (int i = 0; i < 2 * scenario.setup().agents(); i++) {
+      int number = i % scenario.setup().agents();
+      boolean twin = i >= scenario.setup().agents();
       String member = "m" + (number + 1);
       String id = twin ? member + "-twin" : member;
       String group = groups.get(number % groups.size());
+      boolean anyMode = shapes(group) == GroupShapes.ANY;
       boolean keepsDirectory = twin || random.nextBoolean();
       SimAgent.MemberSetup memberSetup =
           new SimAgent.MemberSetup(
@@ -150,10 +151,11 @@ public final class SimulatedCluster {
               member,
               keepsDirectory ? "dir-" + id : "",
               location(number, id),
-              scenario.shapes() == GroupShapes.ANY && random.nextBoolean(),
-              scenario.shapes() == GroupShapes.ANY && random.nextInt(4) == 0);
+              anyMode && random.nextBoolean(),
+              anyMode && random.nextInt(4) == 0);
+      upgrades.addAgent(id, isReplicated(group));
       SimAgent agent =
-          new SimAgent(this, scenario.coordinators() + i, id, memberSetup, randomClock());
+          new SimAgent(this, scenario.setup().coordinators() + i, id, memberSetup, randomClock());
       if (twin) {
         agent.crash();
       }
@@ -161,18 +163,30 @@ public final class SimulatedCluster {
     }
   }
 
-  public boolean usesZones() {
-    return scenario.usesZones();
+  public boolean has(Feature feature) {
+    return scenario.has(feature);
+  }
+
+  public boolean hasAdministrator() {
+    return scenario.hasAdministrator();
+  }
+
+  public GroupShapes shapes(String group) {
+    return scenario.shapes(groups.indexOf(group));
+  }
+
+  public boolean isReplicated(String group) {
+    return shapes(group) == GroupShapes.REPLICATED;
   }
 
   private ReportedLocation location(int number, String id) {
-    if (scenario.usesZones()) {
+    if (has(Feature.ZONES)) {
       // Each host is in one zone, and the seventh agent reports no zone.
       String zone = number == 6 ? "" : "z" + number / groups.size() % 2;
       return new ReportedLocation(
           zone + "h" + number % 3, zone, number < 4 ? 1 : 2, peerAddress(id));
     }
-    return scenario.shapes() == GroupShapes.PLAIN
+    return !hasAdministrator()
         ? ReportedLocation.UNKNOWN
         : new ReportedLocation(
             "h" + number % 3,
@@ -183,7 +197,7 @@ public final class SimulatedCluster {
 
   /** Creates a clock with a random rate, which is often at the limit of the scenario's drift. */
   private DriftingClock randomClock() {
-    double bound = scenario.driftPermille() / 2000.0;
+    double bound = scenario.setup().driftPermille() / 2000.0;
     double rateOffset = random.nextBoolean() ? 2 * random.nextDouble() - 1 : random.nextInt(3) - 1;
     return new DriftingClock(scheduler, 1 + random.nextLong(1L << 40), 1 + bound * rateOffset);
   }
@@ -192,18 +206,20 @@ public final class SimulatedCluster {
    * Runs the schedule, lets the cluster settle without faults, and checks that it has recovered.
    */
   void run(FaultSchedule schedule) {
+    scenario.features().forEach(coverage::recordFeature);
     jobs.begin(schedule.endMillis());
     coordinators.forEach(SimCoordinator::begin);
     operator.begin();
-    if (scenario.shapes() == GroupShapes.ANY) {
+    if (hasAdministrator()) {
       administrator.begin();
+    }
+    if (has(Feature.MODES)) {
       new SimPositions(this).begin();
     }
-    if (scenario.usesReplication()) {
-      administrator.begin();
+    if (has(Feature.REPLICATION)) {
       replication.begin();
     }
-    if (scenario.losesDisks()) {
+    if (has(Feature.DISK_LOSS)) {
       diskLosses.begin();
     }
     agents.stream().filter(a -> !isTwin(a)).forEach(SimAgent::start);
@@ -221,7 +237,7 @@ public final class SimulatedCluster {
     long finalRevision = history.newest();
     scheduler.runUntil(end + SETTLE_NANOS);
     Optional<String> damage = diskLosses.findDamage();
-    if (scenario.losesDisks() && damage.isPresent()) {
+    if (has(Feature.DISK_LOSS) && damage.isPresent()) {
       throw progressFailure(damage.get());
     }
     jobs.tracker().checkAtEnd();
@@ -335,11 +351,11 @@ public final class SimulatedCluster {
 
   /** Returns whether services should keep requesting locks. */
   public boolean wantsLocks() {
-    return scenario.usesLocks() && !settling;
+    return has(Feature.LOCKS) && !settling;
   }
 
   public int coordinatorCount() {
-    return scenario.coordinators();
+    return scenario.setup().coordinators();
   }
 
   public List<SimCoordinator> coordinators() {
@@ -379,15 +395,15 @@ public final class SimulatedCluster {
   }
 
   public boolean isTwin(SimAgent agent) {
-    return agent.index() >= scenario.coordinators() + scenario.agents();
+    return agent.index() >= scenario.setup().coordinators() + scenario.setup().agents();
   }
 
   public SimAgent originalOf(SimAgent twin) {
-    return agents.get(twin.index() - scenario.coordinators() - scenario.agents());
+    return agents.get(twin.index() - scenario.setup().coordinators() - scenario.setup().agents());
   }
 
   public SimAgent twinOf(SimAgent agent) {
-    return agents.get(agent.index() - scenario.coordinators() + scenario.agents());
+    return agents.get(agent.index() - scenario.setup().coordinators() + scenario.setup().agents());
   }
 
   public List<String> groups() {
@@ -439,7 +455,8 @@ public final class SimulatedCluster {
     replicas.onEntryApplied(coordinator, previousRevision);
     while (historySeen < history.newest()) {
       HistoryEvent event = history.event(++historySeen);
-      observer.onEvent(Objects.requireNonNull(event), coordinator);
+      coverage.recordEvent(Objects.requireNonNull(event).type());
+      observer.onEvent(event, coordinator);
       witnesses.onEvent(event);
       jobs.tracker().onEvent(event);
       replication.tracker().onEvent(event, coordinator.state());
@@ -533,9 +550,12 @@ public final class SimulatedCluster {
       throw progressFailure(
           "all locks were released, but claims remain: " + leader.state().locks().claims());
     }
-    if (leader.state().sessions().size() != scenario.agents()) {
+    if (leader.state().sessions().size() != scenario.setup().agents()) {
       throw progressFailure(
-          "found " + leader.state().sessions().size() + " sessions, expected " + scenario.agents());
+          "found "
+              + leader.state().sessions().size()
+              + " sessions, expected "
+              + scenario.setup().agents());
     }
   }
 

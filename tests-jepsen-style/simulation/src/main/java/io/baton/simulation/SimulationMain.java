@@ -64,10 +64,11 @@ public final class SimulationMain {
   }
 
   private void runSingleSeed(long seed) {
-    Scenario scenario = options.scenario();
+    Scenario scenario = options.scenarios().apply(seed);
     FaultSchedule given = options.schedule();
     FaultSchedule schedule =
         given != null ? given : FaultSchedule.generate(scenario, seed, Simulation.RUN_MILLIS);
+    out.println("scenario: " + scenario);
     out.println("seed " + seed + ": " + schedule);
     SimulationTrace trace =
         options.trace()
@@ -85,7 +86,10 @@ public final class SimulationMain {
     long start = System.nanoTime();
     SeedRunner runner =
         new SeedRunner(
-            options.scenario(), firstSeed, limit, hours != null ? hours : Double.MAX_VALUE);
+            seed -> Simulation.run(options.scenarios().apply(seed), seed, SimulationTrace.OFF),
+            firstSeed,
+            limit,
+            hours != null ? hours : Double.MAX_VALUE);
     SeedRunner.Totals totals = runner.run(options.threads());
     out.print(totals.coverage());
     out.print(runner.report(totals, System.nanoTime() - start));

@@ -1,11 +1,15 @@
 package io.baton.simulation;
 
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.fault.FaultSchedule;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -15,13 +19,14 @@ import picocli.CommandLine.Unmatched;
  * The parsed command line of {@code scripts/simulate}. Options that would have no effect are
  * rejected.
  *
+ * @param scenarios returns the scenario of a seed
  * @param seed the only seed to run or the first of several, or null to choose a new seed
  * @param schedule the fault schedule, or null to generate it from the seed
  * @param nanos the limit on real time when running several seeds, or null if none was given
  * @param hours the limit on simulated hours when running several seeds, or null if none was given
  */
 record SimulationOptions(
-    Scenario scenario,
+    LongFunction<Scenario> scenarios,
     @Nullable Long seed,
     @Nullable FaultSchedule schedule,
     boolean trace,
@@ -48,13 +53,15 @@ record SimulationOptions(
     Arguments given = new Arguments();
     new CommandLine(given).setSeparator(" ").setExpandAtFiles(false).parseArgs(args);
     given.checkRanges();
-    Scenario scenario = given.scenario();
+    LongFunction<Scenario> scenarios = given.scenarios();
+    // This also rejects a level that is too low for the required features.
+    Scenario first = scenarios.apply(Objects.requireNonNullElse(given.seed, 0L));
     SimulationOptions options =
         new SimulationOptions(
-            scenario,
+            scenarios,
             given.seed,
             convert(
-                "--schedule", given.schedule, text -> FaultSchedule.parse(text).validate(scenario)),
+                "--schedule", given.schedule, text -> FaultSchedule.parse(text).validate(first)),
             given.trace,
             given.nanos(),
             given.hours,
@@ -115,6 +122,12 @@ record SimulationOptions(
     @Option(names = "--witnesses")
     boolean witnesses;
 
+    @Option(names = "--with", split = ",")
+    List<String> with = new ArrayList<>();
+
+    @Option(names = "--without", split = ",")
+    List<String> without = new ArrayList<>();
+
     /** All other arguments. Each must be the option of a {@link Scenario}. */
     @Unmatched List<String> others = new ArrayList<>();
 
@@ -136,17 +149,31 @@ record SimulationOptions(
           option + ": must be between 1 and " + MAX_COUNT + ", but was " + count);
     }
 
-    Scenario scenario() {
+    LongFunction<Scenario> scenarios() {
       List<Scenario> named = others.stream().map(Scenario::of).toList();
       if (named.size() > 1) {
         throw new IllegalArgumentException(
             "only one scenario is allowed, but " + others.get(1) + " was also given");
       }
-      Scenario chosen = named.isEmpty() ? Scenario.STANDARD : named.get(0);
-      Scenario limited =
-          Objects.requireNonNullElse(convert("--level", level, chosen::withLevel), chosen);
-      Scenario witnessed = witnesses ? limited.withWitnesses() : limited;
-      return rounds == null ? witnessed : witnessed.withRounds(rounds);
+      int maxLevel = Objects.requireNonNullElse(level, FeatureLevel.LATEST);
+      int maxRounds = Objects.requireNonNullElse(rounds, 0);
+      if (named.isEmpty()) {
+        Set<Feature> required = features(with);
+        if (witnesses) {
+          required.add(Feature.WITNESSES);
+        }
+        FeatureMix mix = new FeatureMix(required, features(without), maxLevel);
+        return each -> mix.draw(each).withRounds(maxRounds);
+      }
+      require(
+          with.isEmpty() && without.isEmpty(),
+          "--with and --without cannot be combined with " + others.get(0));
+      Scenario chosen = witnesses ? named.get(0).withWitnesses() : named.get(0);
+      return each -> chosen.withLevel(maxLevel).withRounds(maxRounds);
+    }
+
+    private static Set<Feature> features(List<String> keywords) {
+      return new HashSet<>(keywords.stream().map(Feature::of).toList());
     }
 
     @Nullable Long nanos() {

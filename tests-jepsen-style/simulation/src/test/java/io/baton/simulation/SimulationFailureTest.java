@@ -60,7 +60,9 @@ final class SimulationFailureTest {
 
   @Test
   void runnerFailsIfNoScheduleWasRun() {
-    SeedRunner runner = new SeedRunner(Scenario.STANDARD, 7, -1, 1);
+    SeedRunner runner =
+        new SeedRunner(
+            seed -> Simulation.run(Scenario.STANDARD, seed, SimulationTrace.OFF), 7, -1, 1);
 
     assertThatThrownBy(() -> runner.run(1)).hasMessage("no schedule was run");
   }

@@ -44,6 +44,10 @@ final class SimulationMainTest {
         "--seed 1 --trace --trace       | option '--trace' should be specified only once",
         "--rounds 1001                  | --rounds: must be between 1 and 1000, but was 1001",
         "--level 0                      | --level: this scenario needs a level from 1 to",
+        "--with jobs --level 2          | --level: this scenario needs a level from 3 to",
+        "--with jobs,calm               | unknown feature calm; choose from modes,locks,",
+        "--with jobs --without jobs     | jobs is both required and excluded",
+        "--stormy --with jobs           | --with and --without cannot be combined with --stormy",
         "--calm                         | unknown option --calm",
         "--seed=1                       | unknown option --seed=1",
       })
@@ -70,8 +74,20 @@ final class SimulationMainTest {
 
   @Test
   void seedsRunUntilTheSimulatedHoursAreReached() {
-    assertThat(run("--seed", "1", "--hours", "0.2", "--threads", "1")).isZero();
+    assertThat(run("--basic", "--seed", "1", "--hours", "0.2", "--threads", "1")).isZero();
     assertThat(text(out)).contains("seeds 1 to 2").contains("2 schedules");
+  }
+
+  @Test
+  void thePrintedFeaturesSelectTheSameScenarioForAnySeed() {
+    for (long seed = 1; seed <= 50; seed++) {
+      Scenario drawn =
+          SimulationOptions.parse("--with", "jobs", "--without", "zones").scenarios().apply(seed);
+
+      assertThat(drawn.features()).contains(Feature.JOBS).doesNotContain(Feature.ZONES);
+      assertThat(SimulationOptions.parse(drawn.toString().split(" ")).scenarios().apply(0))
+          .isEqualTo(drawn);
+    }
   }
 
   private int run(String... args) {

@@ -1,6 +1,6 @@
 package io.baton.simulation.fault;
 
-import io.baton.simulation.GroupShapes;
+import io.baton.simulation.Feature;
 import io.baton.simulation.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -154,8 +154,8 @@ public record Fault(Kind kind, String target, long amount) {
      * chosen more often.
      */
     List<String> targets(Scenario scenario) {
-      List<String> coordinators = names("n", scenario.coordinators());
-      List<String> agents = names("m", scenario.agents());
+      List<String> coordinators = names("n", scenario.setup().coordinators());
+      List<String> agents = names("m", scenario.setup().agents());
       List<String> all = new ArrayList<>();
       switch (targetType) {
         case NONE -> all.add("");
@@ -172,7 +172,7 @@ public record Fault(Kind kind, String target, long amount) {
           if (scenario.hasAgentFaults()) {
             addAgentLinks(agents, coordinators, all);
           }
-          if (scenario.shapes() == GroupShapes.ANY) {
+          if (scenario.has(Feature.MODES)) {
             all.addAll(List.of("holder-agents", "holder>agents", "agents>holder"));
           }
           all.addAll(List.of("agents-leader", "agents>leader"));
@@ -231,7 +231,7 @@ public record Fault(Kind kind, String target, long amount) {
     long amount =
         switch (kind.unit) {
           case NONE -> 0;
-          case MILLIS -> permille * scenario.ttlMillis() * kind.maxTtls / 1000;
+          case MILLIS -> permille * scenario.setup().ttlMillis() * kind.maxTtls / 1000;
           case TTL -> 1_000L * (1 + permille % 5);
           case TIMES -> 1 + permille % 12;
         };

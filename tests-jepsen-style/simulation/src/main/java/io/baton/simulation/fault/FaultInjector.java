@@ -89,7 +89,7 @@ public final class FaultInjector {
       case RESET -> cluster.network().reset(agent(fault.target()));
       case LAG -> cluster.links().lag(nanos);
       case STALL -> coordinator(fault.target()).disk().stall(nanos);
-      case TWIN -> twin(cluster.twinOf(agent(fault.target())), nanos);
+      case TWIN -> twin(cluster.twinOf(agent(fault, false)), nanos);
       case SWITCHOVER -> cluster.operator().switchover();
       case TTL -> changeTtl(fault.amount());
       case RECREATE -> cluster.operator().recreateGroup(fault.amount());
@@ -292,7 +292,18 @@ public final class FaultInjector {
   }
 
   private SimDatabase database(Fault fault) {
-    return cluster.replication().database(agent(fault.target()).member());
+    return cluster.replication().database(agent(fault, true).member());
+  }
+
+  /** Returns the fault's target, or a neighbor if the target is in the wrong kind of group. */
+  private SimAgent agent(Fault fault, boolean replicated) {
+    SimAgent target = agent(fault.target());
+    if (cluster.isReplicated(target.group()) == replicated) {
+      return target;
+    }
+    // Agents alternate between the two groups.
+    int number = cluster.agents().indexOf(target);
+    return cluster.agents().get(number == 0 ? 1 : number - 1);
   }
 
   private static boolean isAgent(String name) {

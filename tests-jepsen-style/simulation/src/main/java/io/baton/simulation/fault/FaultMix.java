@@ -1,9 +1,11 @@
 package io.baton.simulation.fault;
 
+import io.baton.simulation.Feature;
 import io.baton.simulation.fault.Fault.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 /** The kinds of fault in a scenario. A kind is repeated to make it more frequent. */
 public record FaultMix(List<Kind> kinds) {
@@ -33,10 +35,6 @@ public record FaultMix(List<Kind> kinds) {
           List.of(Kind.RECREATE, Kind.TRANSFER, Kind.DEPOSE, Kind.LOSE_CLOCK, Kind.STARVE),
           List.of(Kind.RESIGN, Kind.CLOSE, Kind.BLACKOUT));
 
-  /** Everything in {@link #ALL}, plus lost and returning disks of coordinators. */
-  public static final FaultMix DISK_LOSS =
-      of(ALL.kinds, Collections.nCopies(5, Kind.WIPE_DISK), Collections.nCopies(3, Kind.OLD_DISK));
-
   /** Faults that affect only coordinators. Agents and their links stay healthy. */
   public static final FaultMix COORDINATORS =
       of(
@@ -46,38 +44,39 @@ public record FaultMix(List<Kind> kinds) {
   /** Faults that separate the leader from all agents. */
   public static final FaultMix LEADERS_LINKS = of(List.of(Kind.UNPLUG, Kind.UNPLUG, Kind.TRANSFER));
 
-  /**
-   * Everything in {@link #ALL}, plus operator commands and readiness changes for groups of any
-   * mode.
-   */
-  public static final FaultMix OPERATED =
-      of(
-          ALL.kinds,
-          List.of(Kind.UNFIT, Kind.CATCH_UP, Kind.DRAIN, Kind.DRAIN_HOST, Kind.HOLD_STILL),
-          List.of(Kind.UNFIT, Kind.CATCH_UP, Kind.DRAIN, Kind.FAILOVER, Kind.REVOKE, Kind.POLICY),
-          List.of(Kind.POLICY, Kind.RECREATE, Kind.SWITCHOVER, Kind.RESIGN, Kind.UNFIT_ALL));
+  /** Returns this mix with the faults of the given features added. */
+  public FaultMix with(Set<Feature> features) {
+    List<Kind> all = new ArrayList<>(kinds);
+    if (features.contains(Feature.REPLICATION) && !features.contains(Feature.MODES)) {
+      // Every group is replicated, and a database belongs to one agent and one group.
+      all.removeAll(List.of(Kind.TWIN, Kind.RECREATE));
+    }
+    features.stream().sorted().forEach(each -> all.addAll(faultsOf(each).kinds));
+    return of(all);
+  }
 
-  /** Everything in {@link #OPERATED}, with planned handovers making up half of the faults. */
-  public static final FaultMix HANDOVERS =
-      of(OPERATED.kinds, PLANNED, PLANNED, PLANNED, PLANNED, List.of(Kind.FAIL, Kind.FAIL));
-
-  /**
-   * Faults of processes, links and databases, and planned handovers. There are no twins and no
-   * re-created groups, because a database belongs to one agent and one group.
-   */
-  public static final FaultMix REPLICATION =
-      of(
-          ALL.kinds.stream().filter(kind -> kind != Kind.TWIN && kind != Kind.RECREATE).toList(),
-          PLANNED,
-          List.of(Kind.SWITCHOVER, Kind.SWITCHOVER, Kind.FAILOVER, Kind.REVOKE, Kind.POLICY),
-          List.of(Kind.FAIL, Kind.UNFIT, Kind.HOLD_STILL, Kind.REPLICATION_MODE),
-          List.of(Kind.STALL_REPLICA, Kind.STALL_REPLICA, Kind.STALL_REPLICA, Kind.STALL_REPLICA),
-          List.of(Kind.ISOLATE, Kind.ISOLATE, Kind.CRASH_DATABASE, Kind.CRASH_DATABASE),
-          List.of(Kind.WIPE, Kind.WIPE));
-
-  /** Returns this mix with zone drains added. */
-  public FaultMix withZoneDrains() {
-    return of(kinds, List.of(Kind.DRAIN_ZONE, Kind.DRAIN_ZONE, Kind.DRAIN_ZONE, Kind.DRAIN_ZONE));
+  private static FaultMix faultsOf(Feature feature) {
+    return switch (feature) {
+      case MODES ->
+          of(
+              List.of(Kind.UNFIT, Kind.CATCH_UP, Kind.DRAIN, Kind.DRAIN_HOST, Kind.HOLD_STILL),
+              List.of(
+                  Kind.UNFIT, Kind.CATCH_UP, Kind.DRAIN, Kind.FAILOVER, Kind.REVOKE, Kind.POLICY),
+              List.of(Kind.POLICY, Kind.RECREATE, Kind.SWITCHOVER, Kind.RESIGN, Kind.UNFIT_ALL));
+      case HANDOVERS -> of(PLANNED, PLANNED, PLANNED, PLANNED, List.of(Kind.FAIL, Kind.FAIL));
+      case REPLICATION ->
+          of(
+              PLANNED,
+              List.of(Kind.SWITCHOVER, Kind.SWITCHOVER, Kind.FAILOVER, Kind.REVOKE, Kind.POLICY),
+              List.of(Kind.FAIL, Kind.UNFIT, Kind.HOLD_STILL, Kind.REPLICATION_MODE),
+              Collections.nCopies(4, Kind.STALL_REPLICA),
+              List.of(Kind.ISOLATE, Kind.ISOLATE, Kind.CRASH_DATABASE, Kind.CRASH_DATABASE),
+              List.of(Kind.WIPE, Kind.WIPE));
+      case ZONES -> of(Collections.nCopies(4, Kind.DRAIN_ZONE));
+      case DISK_LOSS ->
+          of(Collections.nCopies(5, Kind.WIPE_DISK), Collections.nCopies(3, Kind.OLD_DISK));
+      case LOCKS, JOBS, WITNESSES, OLD_AGENTS, UPGRADES -> of();
+    };
   }
 
   /** Returns whether the mix includes faults that target agents. */

@@ -39,11 +39,11 @@ public record FaultSchedule(List<TimedFault> faults) {
     SplittableRandom random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L);
     List<Fault.Kind> kinds = scenario.mix().kinds();
     List<TimedFault> generated = new ArrayList<>();
-    double mean = scenario.meanFaultMillis();
+    double mean = scenario.setup().meanFaultMillis();
+    boolean oneAtATime = !scenario.hasAgentFaults();
     double at = 0;
     while (true) {
-      boolean overlapping =
-          !generated.isEmpty() && !scenario.oneAtATime() && random.nextInt(6) == 0;
+      boolean overlapping = !generated.isEmpty() && !oneAtATime && random.nextInt(6) == 0;
       at += overlapping ? random.nextInt(1_500) : 0.4 * mean + 1.6 * mean * random.nextDouble();
       if (at >= millis) {
         return new FaultSchedule(generated);
@@ -51,7 +51,7 @@ public record FaultSchedule(List<TimedFault> faults) {
       Fault.Kind kind = kinds.get(random.nextInt(kinds.size()));
       Fault fault = Fault.of(kind, scenario, random.nextInt(1 << 16), 20 + random.nextInt(1_000));
       generated.add(new TimedFault((long) at, fault));
-      if (scenario.oneAtATime()) {
+      if (oneAtATime) {
         at += fault.durationMillis();
       }
     }

@@ -13,7 +13,7 @@ import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.CoverageCase;
-import io.baton.simulation.GroupShapes;
+import io.baton.simulation.Feature;
 import io.baton.simulation.Scenario;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.invariant.Invariant;
@@ -70,8 +70,8 @@ public final class RollingUpgrades {
   private final OldCoordinatorsStayCompatible compatibility = new OldCoordinatorsStayCompatible();
   private final Map<String, Integer> supportedLevel = new HashMap<>();
 
-  /** The level of the oldest release that an agent may run. */
-  private final int oldest;
+  /** The lowest level at which the cluster supports all workloads. */
+  private final int lowest;
 
   /** The level of the newest release that any process may run. */
   private final int newest;
@@ -88,25 +88,24 @@ public final class RollingUpgrades {
   public RollingUpgrades(SimulatedCluster cluster, Scenario scenario, long seed) {
     this.cluster = cluster;
     this.random = new SplittableRandom(seed ^ 0x5deece66dL);
-    this.oldest =
-        scenario.usesReplication()
-            ? FeatureLevel.THIRD
-            : scenario.usesLocks() ? FeatureLevel.SECOND : FeatureLevel.FIRST;
+    this.lowest =
+        scenario.features().stream()
+            .filter(each -> each != Feature.HANDOVERS && each != Feature.WITNESSES)
+            .mapToInt(Feature::level)
+            .max()
+            .orElse(FeatureLevel.FIRST);
     this.newest = scenario.level();
     this.plan = choosePlan(scenario);
     this.bootstrapLevel =
         switch (plan) {
           case OLD -> FeatureLevel.FIRST;
           case NEW ->
-              scenario.isHandoverScenario()
-                      || scenario.usesZones()
-                      || scenario.usesJobs()
-                      || scenario.usesReplication()
-                      || scenario.losesDisks()
-                  ? randomLevel(newest, FeatureLevel.THIRD)
-                  : randomLevel(newest, FeatureLevel.SECOND);
-          case UPGRADED ->
-              hasThirdRelease() ? random.nextInt(FeatureLevel.FIRST, newest) : FeatureLevel.FIRST;
+              randomLevel(
+                  newest,
+                  Math.max(
+                      lowest,
+                      scenario.has(Feature.HANDOVERS) ? FeatureLevel.THIRD : FeatureLevel.SECOND));
+          case UPGRADED -> hasThirdRelease() ? random.nextInt(lowest, newest) : lowest;
         };
     this.from = bootstrapLevel;
     this.to =
@@ -117,17 +116,16 @@ public final class RollingUpgrades {
     UpgradePlan candidate = UpgradePlan.values()[random.nextInt(UpgradePlan.values().length)];
     if (newest == FeatureLevel.FIRST) {
       return UpgradePlan.OLD;
-    } else if (scenario.usesLocks()
-        || scenario.usesZones()
-        || scenario.losesDisks()
-        || scenario.usesReplication()
-        || (scenario.isHandoverScenario() && candidate == UpgradePlan.OLD)) {
-      return UpgradePlan.NEW;
-    } else if (scenario.shapes() == GroupShapes.ANY) {
+    } else if (candidate == UpgradePlan.UPGRADED
+        && scenario.has(Feature.UPGRADES)
+        && lowest < newest) {
       return candidate;
+    } else if (lowest > FeatureLevel.FIRST || scenario.has(Feature.HANDOVERS)) {
+      return UpgradePlan.NEW;
     }
-    // An upgrade restarts processes, which some of the plain scenarios must not do.
-    return candidate == UpgradePlan.OLD || !hasThirdRelease() ? UpgradePlan.OLD : UpgradePlan.NEW;
+    boolean staysOld =
+        candidate == UpgradePlan.OLD || (!hasThirdRelease() && !scenario.has(Feature.MODES));
+    return staysOld ? UpgradePlan.OLD : UpgradePlan.NEW;
   }
 
   /**
@@ -147,12 +145,19 @@ public final class RollingUpgrades {
     return compatibility;
   }
 
+  /** Chooses the release with which an agent begins. */
+  public void addAgent(String id, boolean replicated) {
+    int oldest =
+        replicated
+            ? FeatureLevel.THIRD
+            : cluster.has(Feature.LOCKS) ? FeatureLevel.SECOND : FeatureLevel.FIRST;
+    int mixed = hasThirdRelease() ? randomLevel(newest, oldest) : bootstrapLevel;
+    supportedLevel.put(id, cluster.has(Feature.OLD_AGENTS) ? mixed : newest);
+  }
+
   /** Returns the highest feature level that a process supports. */
   public int supportedLevel(String id) {
-    return supportedLevel.computeIfAbsent(
-        id,
-        unused ->
-            id.startsWith("m") && hasThirdRelease() ? randomLevel(newest, oldest) : bootstrapLevel);
+    return supportedLevel.getOrDefault(id, bootstrapLevel);
   }
 
   /** Returns the highest feature level that any coordinator has applied. */
@@ -213,7 +218,7 @@ public final class RollingUpgrades {
         chosen.put(setting, randomValue(setting));
       }
     }
-    if (cluster.usesZones() && GroupSetting.CROSS_ZONE_FAILOVER.appliesTo(spec.mode())) {
+    if (cluster.has(Feature.ZONES) && GroupSetting.CROSS_ZONE_FAILOVER.appliesTo(spec.mode())) {
       chosen.put(GroupSetting.CROSS_ZONE_FAILOVER, random.nextInt(5) == 0 ? 1L : 2L);
     }
     return spec.withSettings(chosen);
@@ -277,7 +282,7 @@ public final class RollingUpgrades {
     SimAgent agent = cluster.agents().get(random.nextInt(cluster.agents().size() / 2));
     boolean rollBack = !raising && random.nextInt(4) == 0;
     if (random.nextBoolean()) {
-      replace(agent.id(), agent, rollBack ? from : newest);
+      replace(agent.id(), agent, rollBack && cluster.has(Feature.OLD_AGENTS) ? from : newest);
     } else if (isUpgraded(coordinator) == rollBack) {
       replace(coordinator.id(), coordinator, rollBack ? from : to);
     } else if (cluster.coordinators().stream().allMatch(this::isUpgraded)) {

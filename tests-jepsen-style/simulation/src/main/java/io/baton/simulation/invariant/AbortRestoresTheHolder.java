@@ -55,7 +55,7 @@ public final class AbortRestoresTheHolder extends Invariant {
         boolean stopped = lease != null && lease.aborted && event.cause() == ChangeCause.STOPPED;
         // With replication, the lease returns later, once the holder has reported its position.
         awaitingRegrant =
-            stopped && !cluster.replication().isEnabled() && !ineligible.contains(member)
+            stopped && !cluster.isReplicated(event.group()) && !ineligible.contains(member)
                 ? lease
                 : null;
       }

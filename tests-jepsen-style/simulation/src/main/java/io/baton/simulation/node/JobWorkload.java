@@ -6,6 +6,7 @@ import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.invariant.InvariantFailure;
@@ -19,8 +20,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The workload of the jobs scenario: members run jobs, while an operator releases locks and deletes
- * run records. In other scenarios it schedules nothing and draws no random numbers.
+ * The workload of {@link Feature#JOBS}: members run jobs, while an operator releases locks and
+ * deletes run records. Without that feature, it schedules nothing and draws no random numbers.
  */
 public final class JobWorkload {
   private static final long RECOVERY_NANOS = 60 * SimScheduler.SECOND;
@@ -32,10 +33,10 @@ public final class JobWorkload {
   private final LockWaitsForRemainingTime remaining = new LockWaitsForRemainingTime();
   private boolean running;
 
-  public JobWorkload(SimulatedCluster cluster, boolean enabled) {
+  public JobWorkload(SimulatedCluster cluster) {
     this.cluster = cluster;
     this.tracker = new JobTracker(cluster);
-    this.running = enabled;
+    this.running = cluster.has(Feature.JOBS);
   }
 
   public JobTracker tracker() {

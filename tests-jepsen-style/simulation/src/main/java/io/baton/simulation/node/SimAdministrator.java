@@ -11,6 +11,7 @@ import io.baton.coordinator.state.policy.DrainOrder;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
+import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.SimScheduler;
 import java.util.List;
@@ -141,7 +142,7 @@ public final class SimAdministrator {
   }
 
   private void drainZone(String zone, boolean drained) {
-    if (cluster.usesZones() && !zone.isEmpty()) {
+    if (cluster.has(Feature.ZONES) && !zone.isEmpty()) {
       cluster.operator().sendWithRetries(new OperatorCommand.DrainZone(zone, drained));
     }
   }

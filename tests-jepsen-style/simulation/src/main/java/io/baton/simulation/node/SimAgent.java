@@ -216,7 +216,7 @@ public final class SimAgent implements SimMachine {
 
   public void start() {
     cluster.witnesses().onStarted(this, incarnation);
-    if (cluster.replication().isEnabled()) {
+    if (cluster.isReplicated(group())) {
       replica = new SimReplicaDriver(cluster, this, clock);
       callbacks.surroundWith(replica.callbackSteps());
     }

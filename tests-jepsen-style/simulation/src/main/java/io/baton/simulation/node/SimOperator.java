@@ -11,7 +11,6 @@ import io.baton.coordinator.state.command.RequestId;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.CoverageCase;
-import io.baton.simulation.GroupShapes;
 import io.baton.simulation.Scenario;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.invariant.AcknowledgedIsInHistory;
@@ -52,7 +51,6 @@ public final class SimOperator {
   private @Nullable SimCoordinator lastReader;
   private long sequence;
   private final TreeSet<Long> unanswered = new TreeSet<>();
-  private final GroupShapes shapes;
   private final Map<String, GroupSpec> specs = new HashMap<>();
   private final Set<String> groupsWithDisconnectGrace = new HashSet<>();
   private long ttlMillis;
@@ -61,8 +59,7 @@ public final class SimOperator {
     this.cluster = cluster;
     this.scheduler = cluster.scheduler();
     this.random = cluster.random();
-    this.shapes = scenario.shapes();
-    this.ttlMillis = scenario.ttlMillis();
+    this.ttlMillis = scenario.setup().ttlMillis();
     this.historyCheck = new AcknowledgedIsInHistory(cluster.history());
   }
 
@@ -121,7 +118,8 @@ public final class SimOperator {
   // ------------------------------------------------------------------ commands
 
   private GroupSpec spec(String group) {
-    GroupSpec spec = specs.computeIfAbsent(group, g -> shapes.randomSpec(random, members(g)));
+    GroupSpec spec =
+        specs.computeIfAbsent(group, g -> cluster.shapes(g).randomSpec(random, members(g)));
     if (spec.failover().disconnectGraceMillis() > 0) {
       groupsWithDisconnectGrace.add(group);
     }
@@ -147,7 +145,7 @@ public final class SimOperator {
   }
 
   public void switchover() {
-    if (shapes != GroupShapes.PLAIN) {
+    if (cluster.hasAdministrator()) {
       cluster.administrator().switchover(false);
     } else {
       sendWithRetries(new OperatorCommand.Switchover(randomGroup(), 0, "", "", 0));
@@ -161,12 +159,12 @@ public final class SimOperator {
 
   public void changePolicy() {
     String group = randomGroup();
-    specs.put(group, shapes.withRandomPolicy(spec(group), random, members(group)));
+    specs.put(group, cluster.shapes(group).withRandomPolicy(spec(group), random, members(group)));
     update(group);
   }
 
   public void switchReplicationMode() {
-    String group = randomGroup();
+    String group = pick(cluster.replication().groups());
     cluster.replication().switchMode(group);
     update(group);
   }
@@ -177,7 +175,7 @@ public final class SimOperator {
 
   public void recreateGroup(long millis) {
     ttlMillis = millis;
-    String group = randomGroup();
+    String group = pick(cluster.groups().stream().filter(g -> !cluster.isReplicated(g)).toList());
     specs.remove(group);
     sendWithRetries(new GroupCommand.DeleteGroup(group, 0), outcome -> createWhenFree(group));
   }
@@ -200,7 +198,11 @@ public final class SimOperator {
   }
 
   private String randomGroup() {
-    return cluster.groups().get(random.nextInt(cluster.groups().size()));
+    return pick(cluster.groups());
+  }
+
+  private String pick(List<String> groups) {
+    return groups.get(random.nextInt(groups.size()));
   }
 
   /** Sends a command with retries, and ignores the response. */

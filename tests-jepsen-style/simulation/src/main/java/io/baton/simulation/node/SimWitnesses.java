@@ -5,6 +5,7 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
+import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.invariant.OnlyTheDeadAreReported;
@@ -25,13 +26,11 @@ public final class SimWitnesses {
   private static final long MAX_DELAY_NANOS = 6 * SimScheduler.SECOND;
 
   private final SimulatedCluster cluster;
-  private final boolean enabled;
   private final OnlyTheDeadAreReported invariant = new OnlyTheDeadAreReported();
   private final Set<String> watched = new HashSet<>();
 
-  public SimWitnesses(SimulatedCluster cluster, boolean enabled) {
+  public SimWitnesses(SimulatedCluster cluster) {
     this.cluster = cluster;
-    this.enabled = enabled;
   }
 
   public Invariant invariant() {
@@ -47,7 +46,8 @@ public final class SimWitnesses {
 
   void onStarted(SimAgent agent, String agentId) {
     invariant.onStarted(agentId, agent.process());
-    if (enabled && cluster.upgrades().supportedLevel(agent.id()) >= FeatureLevel.THIRD) {
+    if (cluster.has(Feature.WITNESSES)
+        && cluster.upgrades().supportedLevel(agent.id()) >= FeatureLevel.THIRD) {
       watched.add(agentId);
     }
   }

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * Runs a model database for each member, and clients that write to every database that accepts
- * writes. Does nothing unless the scenario has replication.
+ * Runs a model database for each member of a replicated group, and clients that write to every
+ * database that accepts writes. Does nothing unless the scenario has replication.
  */
 public final class ReplicationWorkload {
   private static final int MAX_TICK_MILLIS = 200;
@@ -27,21 +27,20 @@ public final class ReplicationWorkload {
   private static final int MEAN_TICKS_BETWEEN_STALLS = 50;
 
   private final SimulatedCluster cluster;
-  private final boolean enabled;
   private final ReplicationTracker tracker;
   private final Map<String, SimDatabase> databases = new TreeMap<>();
   private final Map<String, Map<GroupSetting, Long>> settings = new HashMap<>();
   private final Map<String, WriteLog> acknowledgedWhenSettled = new TreeMap<>();
   private boolean idle;
 
-  public ReplicationWorkload(SimulatedCluster cluster, boolean enabled) {
+  public ReplicationWorkload(SimulatedCluster cluster) {
     this.cluster = cluster;
-    this.enabled = enabled;
     this.tracker = new ReplicationTracker(cluster);
   }
 
-  public boolean isEnabled() {
-    return enabled;
+  /** Returns the replicated groups. */
+  public List<String> groups() {
+    return cluster.groups().stream().filter(cluster::isReplicated).toList();
   }
 
   public ReplicationTracker tracker() {
@@ -53,7 +52,7 @@ public final class ReplicationWorkload {
   }
 
   public void begin() {
-    for (String group : cluster.groups()) {
+    for (String group : groups()) {
       List<SimDatabase> members =
           cluster.agents().stream()
               .filter(agent -> agent.group().equals(group) && !cluster.isTwin(agent))
@@ -85,7 +84,7 @@ public final class ReplicationWorkload {
 
   /** Adds the group's replication settings to a spec. Only the mode changes during a run. */
   public GroupSpec withSettings(String group, GroupSpec spec) {
-    if (!enabled) {
+    if (!cluster.isReplicated(group)) {
       return spec;
     }
     Map<GroupSetting, Long> all = new EnumMap<>(settingsOf(group));
@@ -126,12 +125,8 @@ public final class ReplicationWorkload {
 
   /** Notes the acknowledged writes, some time before {@link #checkAtEnd}. */
   public void onSettled() {
-    if (enabled) {
-      cluster
-          .groups()
-          .forEach(
-              group -> acknowledgedWhenSettled.put(group, tracker.ledger(group).acknowledged()));
-    }
+    groups()
+        .forEach(group -> acknowledgedWhenSettled.put(group, tracker.ledger(group).acknowledged()));
   }
 
   /**

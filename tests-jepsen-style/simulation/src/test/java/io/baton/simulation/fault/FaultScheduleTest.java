@@ -3,6 +3,7 @@ package io.baton.simulation.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.baton.simulation.Feature;
 import io.baton.simulation.Scenario;
 import io.baton.simulation.Simulation;
 import java.util.EnumSet;
@@ -135,23 +136,8 @@ final class FaultScheduleTest {
   }
 
   @Test
-  void groupsOfEveryModeAreExposedToEveryKindOfFault() {
-    Set<Fault.Kind> kinds = new HashSet<>(Scenario.EVERY_MODE.mix().kinds());
-    // Only the handover scenario, which has the same groups, adds these four kinds.
-    kinds.addAll(
-        Set.of(Fault.Kind.FORCE, Fault.Kind.ABORT, Fault.Kind.FORCE_SWITCHOVER, Fault.Kind.FAIL));
-
-    assertThat(Set.copyOf(Scenario.HANDOVERS.mix().kinds())).isEqualTo(kinds);
-    assertThat(Scenario.HANDOVERS.shapes()).isEqualTo(Scenario.EVERY_MODE.shapes());
-
-    // These kinds need a database.
-    Set<Fault.Kind> dataKinds =
-        EnumSet.range(Fault.Kind.STALL_REPLICA, Fault.Kind.REPLICATION_MODE);
-    assertThat(Scenario.REPLICATION.mix().kinds()).containsAll(dataKinds);
-    kinds.addAll(dataKinds);
-    assertThat(Scenario.ZONES.mix().kinds()).contains(Fault.Kind.DRAIN_ZONE);
-    kinds.add(Fault.Kind.DRAIN_ZONE);
-    kinds.addAll(Scenario.REJOIN.mix().kinds());
-    assertThat(kinds).containsExactlyInAnyOrder(Fault.Kind.values());
+  void everyKindOfFaultBelongsToAFeatureOrToAllRuns() {
+    assertThat(FaultMix.ALL.with(EnumSet.allOf(Feature.class)).kinds())
+        .contains(Fault.Kind.values());
   }
 }

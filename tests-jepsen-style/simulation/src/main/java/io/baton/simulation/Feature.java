@@ -1,0 +1,88 @@
+package io.baton.simulation;
+
+import io.baton.coordinator.state.spec.FeatureLevel;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * A part of Baton, or a kind of trouble, that a run either has or lacks. Any features can be
+ * combined in one cluster. The comments name the combinations that cannot occur in one group.
+ *
+ * <p>Add new features at the end, so that each seed keeps the features that it draws today.
+ */
+public enum Feature {
+  /**
+   * Groups have random modes and policies, which change. Services become unhealthy, and operators
+   * drain members, pause groups and approve failovers.
+   */
+  MODES(FeatureLevel.FIRST),
+
+  /** Every member acquires and releases a few named locks. */
+  LOCKS(FeatureLevel.SECOND),
+
+  /** Members run scheduled jobs, wall clocks are skewed, and operators release locks. */
+  JOBS(FeatureLevel.THIRD),
+
+  /** There are many planned handovers, which operators force or abort. */
+  HANDOVERS(FeatureLevel.THIRD),
+
+  /**
+   * Each member has a model database, which is replicated asynchronously or synchronously.
+   * Replication requires the mode active-passive, so with {@link #MODES} only the first group is
+   * replicated. A replicated group is never re-created, and its members have no twins.
+   */
+  REPLICATION(FeatureLevel.THIRD),
+
+  /** Operators drain zones, and most groups have manual cross-zone failover. */
+  ZONES(FeatureLevel.THIRD),
+
+  /** Members have crash witnesses, whose reports are delayed, duplicated and lost. */
+  WITNESSES(FeatureLevel.THIRD),
+
+  /** Coordinators lose their disks and rejoin, and old disks come back. */
+  DISK_LOSS(FeatureLevel.THIRD),
+
+  /**
+   * Some agents run older releases. An agent is never too old for the locks or the replication that
+   * its own service uses.
+   */
+  OLD_AGENTS(FeatureLevel.FIRST),
+
+  /**
+   * In one run of three, the cluster begins at an older feature level and is upgraded during the
+   * faults. It begins no lower than its workloads require.
+   */
+  UPGRADES(FeatureLevel.FIRST);
+
+  private final int level;
+
+  Feature(int level) {
+    this.level = level;
+  }
+
+  /** Returns the feature level of the first release that has this feature. */
+  public int level() {
+    return level;
+  }
+
+  /** Returns the name on the command line. */
+  String keyword() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  static Feature of(String keyword) {
+    for (Feature each : values()) {
+      if (each.keyword().equals(keyword)) {
+        return each;
+      }
+    }
+    throw new IllegalArgumentException(
+        "unknown feature " + keyword + "; choose from " + keywords(Arrays.asList(values())));
+  }
+
+  static String keywords(Collection<Feature> features) {
+    return features.stream().sorted().map(Feature::keyword).collect(Collectors.joining(","));
+  }
+}

@@ -1,0 +1,42 @@
+package io.baton.simulation;
+
+import io.baton.coordinator.state.spec.FeatureLevel;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/**
+ * Gives each seed its own scenario, by drawing every feature independently with probability 1/2.
+ *
+ * @param with the features that every seed has
+ * @param without the features that no seed has
+ * @param level the feature level of the newest release; features of later releases are not drawn
+ */
+record FeatureMix(Set<Feature> with, Set<Feature> without, int level) {
+  /** Draws all features. */
+  static final FeatureMix ANY = new FeatureMix(Set.of(), Set.of(), FeatureLevel.LATEST);
+
+  /** Separates the draws from the other random streams that are derived from a seed. */
+  private static final long STREAM = 0x6665617475726573L;
+
+  FeatureMix {
+    for (Feature each : with) {
+      if (without.contains(each)) {
+        throw new IllegalArgumentException(each.keyword() + " is both required and excluded");
+      }
+    }
+  }
+
+  Scenario draw(long seed) {
+    SplittableRandom random = new SplittableRandom(seed ^ STREAM);
+    Set<Feature> features = EnumSet.noneOf(Feature.class);
+    for (Feature each : Feature.values()) {
+      if (random.nextBoolean() && each.level() <= level) {
+        features.add(each);
+      }
+    }
+    features.addAll(with);
+    features.removeAll(without);
+    return Scenario.mixed(features).withLevel(level);
+  }
+}
