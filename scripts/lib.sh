@@ -122,7 +122,7 @@ package() {
   touch -r "$started_at" "$@"
   rm -f "$started_at"
   # Create the AppCDS archive now. Otherwise the coordinators would create it during their first start, and slow it down.
-  "$baton" server --prepare || true
+  [[ ! -x $baton ]] || "$baton" server --prepare || true
 }
 
 # Builds the distribution and the scheduler example if they are missing or out of date.
@@ -139,13 +139,13 @@ build_tests_if_needed() {
   local tests=$root/tests-jepsen-style
   find_java
   if ! is_built || [[ ! -e $tests/target/built || $example/built -nt $tests/target/built ]] ||
-    is_newer "$tests/target/built" "$tests"/{simulation,harness,faults}; then
+    is_newer "$tests/target/built" "$tests"/{simulation,machines,harness,faults} "$root/common/testing"; then
     check_build_tools
     echo "Building Baton and its test programs (the first build downloads dependencies and takes a few minutes) ..."
     mkdir -p "$tests/target"
     package :baton-tests-simulation,:baton-tests-faults,examples/scheduler "$example/built" "$tests/target/built"
   fi
-  tests_classpath=$(printf '%s:' "$tests"/{simulation,harness,faults}/target/classes)
+  tests_classpath=$(printf '%s:' {"$tests"/{simulation,machines,harness,faults},"$root/common/testing"}/target/classes)
   tests_classpath+="$(libraries "$root/deploy/target/baton"):$tests/faults/target/lib/*"
 }
 

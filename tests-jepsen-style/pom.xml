@@ -15,10 +15,12 @@
 
   <modules>
     <module>simulation</module>
+    <module>machines</module>
     <module>harness</module>
     <module>faults</module>
     <module>kubernetes</module>
     <module>compat</module>
     <module>bench</module>
+    <module>prove</module>
   </modules>
 </project>

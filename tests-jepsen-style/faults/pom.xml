@@ -111,7 +111,6 @@
     <dependency>
       <groupId>io.baton</groupId>
       <artifactId>baton-testing</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>

@@ -15,11 +15,24 @@
   <dependencies>
     <dependency>
       <groupId>io.baton</groupId>
+      <artifactId>baton-tests-machines</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-operator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.baton</groupId>
       <artifactId>baton-agent-unshaded</artifactId>
     </dependency>
     <dependency>
       <groupId>io.baton</groupId>
       <artifactId>baton-fence-jdbc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-testing</artifactId>
     </dependency>
     <dependency>
       <groupId>com.h2database</groupId>
@@ -40,11 +53,6 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.baton</groupId>
-      <artifactId>baton-testing</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

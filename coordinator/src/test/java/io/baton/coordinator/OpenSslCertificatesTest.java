@@ -9,7 +9,9 @@ import io.baton.metrics.CertificateExpiryGauge;
 import io.baton.metrics.MeterGroup;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.HelloRequest;
+import io.baton.testing.Area;
 import io.baton.testing.OpenSsl;
+import io.baton.testing.Tier;
 import io.baton.tls.Credentials;
 import io.baton.tls.Dialer;
 import io.baton.tls.TlsOrPlain;
@@ -34,7 +36,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which certificates from OpenSSL 3 are accepted, and that the accepted ones work. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.COORDINATORS)
 @Timeout(300)
 final class OpenSslCertificatesTest {
   private static final String CURVE = "ec -pkeyopt ec_paramgen_curve:";

@@ -7,6 +7,8 @@ import io.baton.cli.output.PlainYaml;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Noted;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +30,8 @@ final class ControlCharactersTest {
   private static final String TEXT = "a\u001b[2J\u009b\u0007\u202e\r\nforged";
   private static final String CONTROL = "[\\p{Cc}\\x{202E}&&[^\n]]|\nforged";
 
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.OPERATIONS)
   @ParameterizedTest
   @ValueSource(strings = {"table", "wide", "json", "json=v2", "yaml"})
   void noFieldOfAResponseControlsTheTerminal(String format) throws IOException {

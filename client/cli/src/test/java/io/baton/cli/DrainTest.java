@@ -15,6 +15,8 @@ import io.baton.proto.v1.Member;
 import io.baton.proto.v1.MemberName;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Site;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * leases. An undrain reports any other drain that still applies.
  */
 @Timeout(30)
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.OPERATIONS)
 final class DrainTest {
   private static final DrainResponse ACCEPTED = DrainResponse.getDefaultInstance();
 

@@ -3,6 +3,8 @@ package io.baton.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.proto.v1.ErrorCode;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,7 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(30)
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.OPERATIONS)
 class ExitCodesTest {
   private final FakeCoordinator coordinator = new FakeCoordinator();
 

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.baton.cli.output.ProcessStreams;
 import io.baton.proto.v1.Mode;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs a real HAProxy with the shipped configuration, in front of two services that also respond
  * while they are passive. The system property {@code haproxy} selects another executable.
  */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.NETWORK)
 @Timeout(180)
 final class HaproxyTest {
   private static final String HAPROXY = System.getProperty("haproxy", "/usr/sbin/haproxy");

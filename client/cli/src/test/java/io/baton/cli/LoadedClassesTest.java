@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Member;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import io.baton.tls.Credentials;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +19,8 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Checks in a new JVM that {@code baton status} initializes nothing expensive that it does not use.
  */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.OPERATIONS)
 @Timeout(120)
 final class LoadedClassesTest {
   @Test

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
 import io.baton.proto.v1.Mode;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -71,7 +73,8 @@ final class ProxyCommandTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.NETWORK)
   void balancesOverThePassivesWithinTheLagLimit() throws IOException {
     createGroup(Mode.MODE_ACTIVE_PASSIVE);
     join("a").position(100);
@@ -95,7 +98,8 @@ final class ProxyCommandTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.NETWORK)
   void balancesOverAllActivesAndSkipsOneThatRefusesConnections() throws IOException {
     createGroup(Mode.MODE_ALL_ACTIVE);
     join("a");

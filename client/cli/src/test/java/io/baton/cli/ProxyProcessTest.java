@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.proto.v1.Mode;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -28,7 +30,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code baton proxy} in its own JVM, with a private hosts file and 512 file descriptors. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.NETWORK)
 @EnabledOnOs(OS.LINUX)
 @Timeout(180)
 final class ProxyProcessTest {

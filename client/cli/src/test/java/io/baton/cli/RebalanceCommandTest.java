@@ -7,6 +7,8 @@ import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import io.baton.proto.v1.Mode;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -77,21 +79,24 @@ final class RebalanceCommandTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.OPERATIONS)
   void stopsIfTheNextMoveIsNoLongerAllowed() {
     whenBStarts = () -> cluster.baton("pause g2 --reason test");
     assertStopsAfterTheFirstMove(5, "DONE", "it is paused");
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.OPERATIONS)
   void stopsIfTheTargetFailsToStart() {
     whenBStarts = RebalanceCommandTest::throwDiskFull;
     assertStopsAfterTheFirstMove(1, "FAILED", "not b");
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.OPERATIONS)
   void stopsIfTheHolderDoesNotStopCleanly() {
     whenAStops = RebalanceCommandTest::throwDiskFull;
     assertStopsAfterTheFirstMove(1, "FORCED", "was forced");

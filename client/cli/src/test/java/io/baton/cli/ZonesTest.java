@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Agent;
 import io.baton.proto.v1.Mode;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests zone drains and manual cross-zone failover with a real coordinator and real agents. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.OPERATIONS)
 final class ZonesTest {
   @AutoClose private final LiveCluster cluster = new LiveCluster();
   private final Agent east;

@@ -11,6 +11,8 @@ import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.AccessRole;
 import io.baton.proto.v1.Account;
 import io.baton.proto.v1.Lease;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +21,8 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests real agents that create their group in a real coordinator. */
 @Timeout(120)
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.OPERATIONS)
 final class CreateGroupOnJoinTest {
   @AutoClose
   private final InProcessCluster cluster =

@@ -14,6 +14,8 @@ import io.baton.agent.Role;
 import io.baton.agent.RoleListener;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LocksUnavailableException;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
  * coordinator.
  */
 @Timeout(120)
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.MEMBERS)
 final class SlowHandoverTest {
   private static final String GROUP = "reports";
   private static final Duration TTL = Duration.ofSeconds(30);

@@ -14,6 +14,8 @@ import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.spec.StateLimits;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -75,7 +77,8 @@ class StateDigestTest {
 
   /** The states of these logs are those that the releases held, and wrote to their snapshots. */
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.COORDINATORS)
   void theDigestOfAReleasedLogDoesNotDependOnWhereASnapshotWasTaken() throws IOException {
     try (DirectoryStream<Path> logs = Files.newDirectoryStream(RECORDED, "level-*.log")) {
       for (Path log : logs) {

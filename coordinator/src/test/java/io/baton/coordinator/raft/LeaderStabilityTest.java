@@ -3,6 +3,8 @@ package io.baton.coordinator.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -45,7 +47,8 @@ class LeaderStabilityTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.COORDINATORS)
   void followersConnectToEachOtherAndReplaceOnlyFailedConnections() throws Exception {
     cluster.bootstrap("n1", "n2", "n3");
     TestNode leader = cluster.leader();

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.COORDINATORS)
 class LeadershipTransferTest {
   private static final RaftConfig.Preferences TIEBREAKER =
       new RaftConfig.Preferences(false, true, false);

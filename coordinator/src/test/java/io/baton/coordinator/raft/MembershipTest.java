@@ -10,6 +10,8 @@ import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.COORDINATORS)
 class MembershipTest {
   @TempDir Path root;
   private TestCluster cluster;

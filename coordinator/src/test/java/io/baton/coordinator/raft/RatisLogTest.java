@@ -9,6 +9,8 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.COORDINATORS)
 class RatisLogTest {
   @TempDir Path root;
   private TestCluster cluster;

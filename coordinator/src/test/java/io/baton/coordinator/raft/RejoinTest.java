@@ -9,6 +9,8 @@ import io.baton.coordinator.service.VoterChanges;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.COORDINATORS)
 class RejoinTest {
   @TempDir Path root;
   private TestCluster cluster;

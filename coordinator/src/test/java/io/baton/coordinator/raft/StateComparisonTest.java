@@ -10,6 +10,8 @@ import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +52,8 @@ class StateComparisonTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.COORDINATORS)
   void anIdleCoordinatorIsOnlyReportedUntilAMajorityContradictsIt() throws Exception {
     cluster.stop("n3");
     cluster.createGroups("g-", 1);
@@ -68,7 +71,8 @@ class StateComparisonTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.COORDINATORS)
   void statesMatchAfterARestartAndAfterASnapshotInstallation() throws Exception {
     cluster.stop("n3");
     cluster.createGroups("g-", 400);

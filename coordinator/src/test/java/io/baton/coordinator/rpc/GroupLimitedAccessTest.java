@@ -34,6 +34,8 @@ import io.baton.proto.v1.Site;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.WatchRequest;
 import io.baton.proto.v1.WatchServiceGrpc;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import io.grpc.ManagedChannel;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -133,7 +135,8 @@ final class GroupLimitedAccessTest extends SecuredApiFixture {
     }
   }
 
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.COORDINATORS)
   @Test
   void openWatchesFollowAChangeOfTheAccount() {
     var watches = WatchServiceGrpc.newBlockingStub(team);

@@ -11,6 +11,8 @@ import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.invariants.RandomWalk;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.util.List;
 import java.util.UUID;
 import net.jqwik.api.ForAll;
@@ -22,7 +24,8 @@ import net.jqwik.api.constraints.Size;
  * Checks that every view that the feed marks as complete equals the group's state at that revision,
  * under any interleaving of rounds, slow readers, reconnects and snapshots.
  */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.FUZZING)
 final class GroupFeedPropertyTest {
   /** The steps that a run is generated from. */
   enum Action {

@@ -10,6 +10,8 @@ import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.HistoryRetention;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -35,7 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Compares the store with an in-memory model under random writes and reads. Snapshots are taken
  * concurrently on another thread, and the store occasionally restarts from the newest one.
  */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.FUZZING)
 class HistoryModelTest {
   private static final FaultHandler FAULTS = IllegalStateException::new;
   private static final HardLinks NO_LINKS =

@@ -16,6 +16,8 @@ import io.baton.coordinator.state.model.Account;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.http.HttpServerPort;
 import io.baton.http.PageAuthorizer;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import io.baton.tls.Audit;
 import io.baton.tls.Credentials;
 import io.baton.tls.Dialer;
@@ -124,7 +126,8 @@ final class StatusPageTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.OPERATIONS)
   void eachStreamShowsOnlyTheCurrentGroupsOfItsAccount() throws Exception {
     leader.apply(new GroupCommand.CreateGroup("mail", GroupSpec.DEFAULT));
     leader.apply(grantTeam("web"));

@@ -12,9 +12,11 @@ import io.baton.agent.Role;
 import io.baton.agent.ShardListener;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LocksUnavailableException;
-import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.cluster.ChildProcess;
-import io.baton.jepsen.cluster.FreePorts;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.testing.Area;
+import io.baton.testing.FreePorts;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -31,7 +33,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code baton server --dev} from the distribution with real agents. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.OPERATIONS)
 @Timeout(300)
 final class DevServerIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);

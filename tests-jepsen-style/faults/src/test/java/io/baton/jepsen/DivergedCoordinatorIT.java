@@ -8,6 +8,8 @@ import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.proto.v1.Coordinator;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -26,7 +28,8 @@ import org.junit.jupiter.api.Timeout;
 
 /** Gives one of three real coordinators a wrong state, and follows the printed remedy. */
 @Timeout(900)
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.COORDINATORS)
 final class DivergedCoordinatorIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final int SEGMENT_HEADER_BYTES = 8;

@@ -3,13 +3,15 @@ package io.baton.jepsen;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.jepsen.cluster.ChildProcess;
 import io.baton.jepsen.cluster.ClusterPlan;
-import io.baton.jepsen.cluster.FreePorts;
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.machine.ChildProcess;
 import io.baton.jepsen.supervised.GroupOperator;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Replication;
+import io.baton.testing.Area;
+import io.baton.testing.FreePorts;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,7 +31,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the Python service and recipe in {@code examples/recipe} with the distribution. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.DATABASES)
 @Timeout(600)
 final class ExampleRecipeIT {
   private static final ClusterPlan PLAN =

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.health.v1.HealthCheckRequest;
@@ -24,7 +26,8 @@ import org.junit.jupiter.api.Timeout;
 
 /** Checks the options that restore the behavior of version 0.1.0, against real coordinators. */
 @Timeout(600)
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.UPGRADES)
 final class FirstReleaseOptionsIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 

@@ -12,6 +12,8 @@ import io.baton.agent.Role;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +26,8 @@ import org.junit.jupiter.api.Timeout;
 
 /** Checks docs/operations/logging.md against a real coordinator. */
 @Timeout(300)
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.PROGRAMS)
 final class LogsAndHooksIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

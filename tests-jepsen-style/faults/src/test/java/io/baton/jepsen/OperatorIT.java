@@ -9,7 +9,6 @@ import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
 import io.baton.agent.lock.HeldLock;
 import io.baton.jepsen.cluster.ClusterPlan;
-import io.baton.jepsen.cluster.FreePorts;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.operator.ExitCode;
@@ -21,6 +20,9 @@ import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.LockClaim;
+import io.baton.testing.Area;
+import io.baton.testing.FreePorts;
+import io.baton.testing.Tier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +42,8 @@ import org.junit.jupiter.api.Timeout;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(180)
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.OPERATIONS)
 final class OperatorIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final GroupSpec SPEC = GroupSpec.newBuilder().setTtlMillis(30_000).build();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,7 +15,8 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Tests the distribution's CLI in shell pipelines, and on a terminal that {@code script} provides.
  */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.PROGRAMS)
 @Timeout(600)
 final class PipesIT {
   private final LocalCluster cluster = LocalCluster.started(ClusterPlan.of(1));

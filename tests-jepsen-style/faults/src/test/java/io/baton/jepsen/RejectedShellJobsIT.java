@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import io.baton.tls.Credentials;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -16,7 +18,8 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Tests that {@code baton once} and {@code baton lock} do not mistake a rejection for an outage.
  */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.JOBS)
 @Timeout(600)
 final class RejectedShellJobsIT {
   private static LocalCluster cluster;

@@ -3,12 +3,14 @@ package io.baton.jepsen;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.jepsen.cluster.ChildProcess;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.jepsen.machine.ChildProcess;
 import io.baton.jepsen.supervised.GroupOperator;
 import io.baton.proto.v1.GroupSpec;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +27,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests command lines of {@code baton run} that were written for 0.2.0. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.UPGRADES)
 @Timeout(400)
 final class ReleasedRunIT {
   private static final ClusterPlan PLAN =

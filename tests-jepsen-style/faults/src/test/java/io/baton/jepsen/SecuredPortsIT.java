@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.baton.agent.Agent;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.jepsen.cluster.ClusterPlan;
-import io.baton.jepsen.cluster.FreePorts;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.proto.v1.AgreeRequest;
 import io.baton.proto.v1.PeerServiceGrpc;
+import io.baton.testing.Area;
+import io.baton.testing.FreePorts;
+import io.baton.testing.Tier;
 import io.baton.tls.Credentials;
 import io.baton.tls.Dialer;
 import io.baton.tls.Keys;
@@ -40,7 +42,8 @@ import org.junit.jupiter.api.Timeout;
  * ports.
  */
 @Timeout(300)
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.COORDINATORS)
 final class SecuredPortsIT {
   private final LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(1));
   private final OperatorShell admin =

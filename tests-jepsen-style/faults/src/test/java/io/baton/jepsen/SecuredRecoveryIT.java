@@ -12,6 +12,8 @@ import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.HelloRequest;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import io.baton.tls.Credentials;
 import io.baton.tls.Dialer;
 import io.grpc.CallOptions;
@@ -34,7 +36,8 @@ import org.junit.jupiter.api.Timeout;
  * disk.
  */
 @Timeout(300)
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.COORDINATORS)
 final class SecuredRecoveryIT {
   @AfterEach
   void forgetCredentials() {

@@ -11,6 +11,8 @@ import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -24,7 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests the released exit codes of {@code baton lock} in a cluster at feature level 2 that waits
  * for an hour after a restore.
  */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.JOBS)
 @Timeout(600)
 final class ShellJobsAtLevel2IT {
   private static LocalCluster cluster;

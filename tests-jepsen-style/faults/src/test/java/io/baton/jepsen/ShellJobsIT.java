@@ -3,11 +3,13 @@ package io.baton.jepsen;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.jepsen.cluster.ChildProcess;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.machine.ChildProcess;
 import io.baton.jepsen.supervised.GroupOperator;
 import io.baton.proto.v1.GroupSpec;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +27,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code baton once} and {@code baton lock} from the distribution, in cron's environment. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.JOBS)
 @Timeout(300)
 final class ShellJobsIT {
   private static final ClusterPlan PLAN =

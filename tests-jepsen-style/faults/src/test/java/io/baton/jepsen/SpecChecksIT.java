@@ -6,9 +6,11 @@ import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.cli.Main;
 import io.baton.cli.output.ProcessStreams;
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.machine.Await;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
  * coordinators and two in-process agents, of which only one allows command checks from the spec.
  */
 @Timeout(180)
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.PROGRAMS)
 final class SpecChecksIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

@@ -98,7 +98,7 @@ final class ModuleLayoutTest {
   private static boolean isAllowed(String from, String to) {
     if (from.startsWith("tests-jepsen-style")) {
       // The suites may use any product module, but share only the harness with each other.
-      return !to.startsWith("tests-jepsen-style") || to.equals("tests-jepsen-style/harness");
+      return !to.startsWith("tests-jepsen-style") || to.matches(".*/(harness|machines)");
     }
     String layer =
         new TreeMap<>(ALLOWED)

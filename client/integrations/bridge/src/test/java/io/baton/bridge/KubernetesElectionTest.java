@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.baton.bridge.OldElection.Candidacy;
 import io.baton.bridge.RenewedCandidacy.LeaderRecord;
+import io.baton.testing.Area;
 import io.baton.testing.KubernetesApiServer;
 import io.baton.testing.KubernetesRole;
+import io.baton.testing.Tier;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.client.Config;
@@ -37,7 +39,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the election against a real API server with RBAC, and beside a real client-go elector. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.KUBERNETES)
 @Timeout(600)
 final class KubernetesElectionTest {
   /** The default lease duration of kube-scheduler. */

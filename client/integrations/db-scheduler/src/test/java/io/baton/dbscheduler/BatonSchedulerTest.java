@@ -9,6 +9,8 @@ import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import io.baton.agent.Agent;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.Locks;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import io.baton.testkit.BatonExtension;
 import io.baton.testkit.TestCluster;
 import io.baton.testkit.TestGroup;
@@ -37,7 +39,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * db-scheduler's defaults, with which it would take half an hour to detect a dead node.
  */
 @ExtendWith(BatonExtension.class)
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.FRAMEWORKS)
 final class BatonSchedulerTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final String UNAVAILABLE_DATABASE_URL = "jdbc:h2:mem:gone;IFEXISTS=TRUE";

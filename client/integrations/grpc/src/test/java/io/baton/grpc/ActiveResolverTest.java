@@ -7,6 +7,8 @@ import io.baton.agent.ActiveMember;
 import io.baton.agent.watch.GroupListener;
 import io.baton.agent.watch.GroupSnapshot;
 import io.baton.agent.watch.GroupWatch;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import io.grpc.ManagedChannel;
 import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
@@ -228,7 +230,8 @@ class ActiveResolverTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.NETWORK)
   void callsFailIfNoCoordinatorResponds() throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       String endpoint = "127.0.0.1:" + silent.getLocalPort();

@@ -3,7 +3,9 @@ package io.baton.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.baton.testing.Area;
 import io.baton.testing.KubernetesApiServer;
+import io.baton.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the Helm chart and the examples with Helm and a real API server. No pod runs. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.KUBERNETES)
 @Timeout(300)
 final class ChartTest {
   private static final String DIST = "../../../deploy/src/main/dist";

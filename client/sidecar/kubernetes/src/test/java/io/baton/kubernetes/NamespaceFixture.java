@@ -3,8 +3,10 @@ package io.baton.kubernetes;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.baton.testing.Area;
 import io.baton.testing.KubernetesApiServer;
 import io.baton.testing.KubernetesRole;
+import io.baton.testing.Tier;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -25,7 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Gives each test a namespace in a real API server, and a client with the guide's Role. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.KUBERNETES)
 abstract class NamespaceFixture {
   static final Path GUIDE = Path.of("../../../docs/guides/routing.md");
 

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicaStatus.ServiceRole;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,7 +58,8 @@ final class RecipeServiceTest extends ScriptedRecipeTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.PROGRAMS)
   void aCommandThatKeepsFailingToStartIsRepaired() throws Exception {
     write("on-start", "grep -q copy position || exit 1");
     start(TIMEOUT);
@@ -68,7 +71,8 @@ final class RecipeServiceTest extends ScriptedRecipeTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.PROGRAMS)
   void followIsCalledDuringASlowStartAndRepeatedIfThatWasTooEarly() throws Exception {
     write("on-start", "until [ -e called ]; do sleep 0.01; done");
     write("on-follow", "[ -e called ] || { :>called; exit 1; }");
@@ -106,7 +110,8 @@ final class RecipeServiceTest extends ScriptedRecipeTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.PROGRAMS)
   void aFollowThatOutlivesTheCommandIsKilledAndRepeated() throws Exception {
     startReplica();
     write("on-follow", "rm on-follow; kill $(cat pid); sleep 600");
@@ -151,7 +156,8 @@ final class RecipeServiceTest extends ScriptedRecipeTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.PROGRAMS)
   void aProbeFailsIfItPrintsTooMuchOrHangs() throws Exception {
     startReplica();
 

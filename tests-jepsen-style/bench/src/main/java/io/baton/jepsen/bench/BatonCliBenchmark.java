@@ -1,11 +1,11 @@
 package io.baton.jepsen.bench;
 
 import io.baton.jepsen.bench.systems.BatonNodes;
-import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.cluster.ChildProcess;
-import io.baton.jepsen.cluster.FreePorts;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ChildProcess;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.baton.testing.FreePorts;
 import io.grpc.ManagedChannel;
 import java.nio.file.Path;
 import java.time.Duration;

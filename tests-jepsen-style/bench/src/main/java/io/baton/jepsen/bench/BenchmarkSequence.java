@@ -1,6 +1,6 @@
 package io.baton.jepsen.bench;
 
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.machine.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.baton.jepsen.bench;
 
-import io.baton.jepsen.cluster.ChildProcess;
+import io.baton.jepsen.machine.ChildProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package io.baton.jepsen.bench;
 
-import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.cluster.ChildProcess;
-import io.baton.jepsen.cluster.FreePorts;
 import io.baton.jepsen.cluster.ProcessUsage;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

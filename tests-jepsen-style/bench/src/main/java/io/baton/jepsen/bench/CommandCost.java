@@ -1,7 +1,7 @@
 package io.baton.jepsen.bench;
 
-import io.baton.jepsen.cluster.ChildProcess;
 import io.baton.jepsen.cluster.ProcessUsage;
+import io.baton.jepsen.machine.ChildProcess;
 import java.util.List;
 
 /** Measures the CPU time of a short-lived command. */

@@ -1,7 +1,7 @@
 package io.baton.jepsen.bench;
 
-import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ProcessSuspension;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.baton.jepsen.bench;
 
-import io.baton.jepsen.cluster.ChildProcess;
-import io.baton.jepsen.cluster.ProcessSuspension;
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.jepsen.machine.ProcessSuspension;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

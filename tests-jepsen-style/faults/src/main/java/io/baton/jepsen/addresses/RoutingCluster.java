@@ -1,15 +1,16 @@
 package io.baton.jepsen.addresses;
 
-import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.cluster.ChildProcess;
 import io.baton.jepsen.cluster.ClusterPlan;
-import io.baton.jepsen.cluster.FreePorts;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.ProcessLocation;
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.cluster.SupervisorProcess;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.jepsen.machine.ProcessLocation;
+import io.baton.jepsen.machine.Signals;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.jepsen.supervised.GroupOperator;
-import io.baton.jepsen.supervised.SupervisorProcess;
 import io.baton.proto.v1.GroupSpec;
+import io.baton.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -204,14 +205,14 @@ public final class RoutingCluster implements AutoCloseable {
    */
   public void freeze(String active) throws InterruptedException {
     List<ProcessHandle> node = Objects.requireNonNull(nodes.get(active)).node();
-    SupervisorProcess.signal("STOP", node);
+    Signals.send("STOP", node);
     try {
       Await.until(
           "another member to become active",
           TIMEOUT,
           () -> !active().orElse(active).equals(active));
     } finally {
-      SupervisorProcess.signal("CONT", node);
+      Signals.send("CONT", node);
     }
   }
 

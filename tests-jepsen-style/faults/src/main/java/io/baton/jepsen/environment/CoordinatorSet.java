@@ -1,7 +1,7 @@
 package io.baton.jepsen.environment;
 
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.jepsen.workload.TargetCoordinator;
 import java.util.List;
 import java.util.OptionalInt;

@@ -1,7 +1,7 @@
 package io.baton.jepsen.environment;
 
-import io.baton.jepsen.cluster.SmallDisk;
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.SmallDisk;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.jepsen.shim.Shim;
 import io.baton.jepsen.shim.ShimControl;
 import io.baton.jepsen.shim.ShimUnavailableException;

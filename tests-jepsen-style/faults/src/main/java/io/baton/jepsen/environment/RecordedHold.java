@@ -1,6 +1,6 @@
 package io.baton.jepsen.environment;
 
-import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.jepsen.machine.ProcessSuspension;
 import java.util.function.BooleanSupplier;
 
 /**

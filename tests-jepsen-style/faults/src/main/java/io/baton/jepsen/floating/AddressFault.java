@@ -1,8 +1,8 @@
 package io.baton.jepsen.floating;
 
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.Signals;
 import io.baton.jepsen.net.FaultRepair;
-import io.baton.jepsen.supervised.SupervisorProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -98,8 +98,8 @@ enum AddressFault {
           FREEZE_LEADER,
           FREEZE_QUORUM -> {
         List<ProcessHandle> victims = victims(manager, holder, random);
-        SupervisorProcess.signal("STOP", victims);
-        yield () -> SupervisorProcess.signal("CONT", victims);
+        Signals.send("STOP", victims);
+        yield () -> Signals.send("CONT", victims);
       }
       case ISOLATE_HOLDER -> lab.partition(holder, Lab.others(holder));
       case ISOLATE_STANDBY -> lab.partition(standby, Lab.others(standby));
@@ -138,7 +138,7 @@ enum AddressFault {
   /** Freezes the processes first, so that none of them can react to the death of another. */
   private static void kill(List<ProcessHandle> victims) {
     if (victims.size() > 1) {
-      SupervisorProcess.signal("STOP", victims);
+      Signals.send("STOP", victims);
     }
     victims.forEach(ProcessHandle::destroyForcibly);
   }

@@ -1,8 +1,8 @@
 package io.baton.jepsen.floating;
 
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.SupervisorProcess;
 import io.baton.jepsen.supervised.GroupOperator;
-import io.baton.jepsen.supervised.SupervisorProcess;
 import io.baton.proto.v1.GroupSpec;
 import java.io.File;
 import java.time.Duration;

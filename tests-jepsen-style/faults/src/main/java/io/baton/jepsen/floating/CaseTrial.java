@@ -1,8 +1,8 @@
 package io.baton.jepsen.floating;
 
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.machine.Signals;
 import io.baton.jepsen.net.FaultRepair;
-import io.baton.jepsen.supervised.SupervisorProcess;
 import io.baton.jepsen.trials.TrialLog;
 import java.time.Duration;
 import java.util.List;
@@ -75,7 +75,7 @@ final class CaseTrial {
             .descendants()
             .filter(process -> !permanent.contains(process))
             .toList();
-    SupervisorProcess.signal("STOP", started);
+    Signals.send("STOP", started);
     started.forEach(ProcessHandle::destroyForcibly);
     removeAddresses(context.lab());
     long end = System.nanoTime();

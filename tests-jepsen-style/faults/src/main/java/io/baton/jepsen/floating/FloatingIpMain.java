@@ -41,7 +41,7 @@ public final class FloatingIpMain {
     TrialLog log = new TrialLog(System.out);
     log.print("the logs are in %s", output);
     // An ordinary user must be able to read the hosts file.
-    TestNetwork network = new NamespaceNetwork(Path.of("/run"));
+    TestNetwork network = new NamespaceNetwork();
     if (options.trial().equals("faults")) {
       runFaults(options, network, output, log);
     } else {

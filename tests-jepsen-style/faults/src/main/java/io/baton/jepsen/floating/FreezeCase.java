@@ -11,7 +11,8 @@ import com.sun.jdi.event.BreakpointEvent;
 import com.sun.jdi.event.EventSet;
 import com.sun.jdi.request.BreakpointRequest;
 import com.sun.jdi.request.EventRequest;
-import io.baton.jepsen.supervised.SupervisorProcess;
+import io.baton.jepsen.cluster.SupervisorProcess;
+import io.baton.jepsen.machine.Signals;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -69,7 +70,7 @@ final class FreezeCase {
     context.check(updates > 0, "ip monitor did not report the addresses");
 
     boolean wasAlive = member.isAlive();
-    SupervisorProcess.signal("CONT", List.of(supervisor));
+    Signals.send("CONT", List.of(supervisor));
     try {
       debugger.dispose();
     } catch (VMDisconnectedException expected) {

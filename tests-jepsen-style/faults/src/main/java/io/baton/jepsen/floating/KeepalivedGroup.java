@@ -1,6 +1,6 @@
 package io.baton.jepsen.floating;
 
-import io.baton.jepsen.cluster.ChildProcess;
+import io.baton.jepsen.machine.ChildProcess;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package io.baton.jepsen.floating;
 
-import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.cluster.ChildProcess;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ChildProcess;
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.net.TestNetwork;
 import io.baton.jepsen.trials.TrialLog;

@@ -1,7 +1,7 @@
 package io.baton.jepsen.floating;
 
-import io.baton.jepsen.cluster.ChildProcess;
-import io.baton.jepsen.cluster.ProcessLocation;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.jepsen.machine.ProcessLocation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.baton.jepsen.floating;
 
+import io.baton.jepsen.cluster.SupervisorProcess;
 import io.baton.jepsen.supervised.GroupOperator;
-import io.baton.jepsen.supervised.SupervisorProcess;
 import io.baton.proto.v1.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.baton.jepsen.jobs;
 
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.ProcessLocation;
 import io.baton.jepsen.database.DatabaseServer;
+import io.baton.jepsen.machine.ProcessLocation;
 import io.baton.jepsen.net.NamespaceNetwork;
 import io.baton.jepsen.net.TestNetwork;
 import io.baton.jepsen.shim.Shim;
 import io.baton.jepsen.shim.ShimControl;
 import io.baton.jepsen.shim.ShimUnavailableException;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TrialLog;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public final class JobFaultsMain {
 
     TrialLog log = new TrialLog(System.out);
     log.print("the logs are in %s", programs.output());
-    TestNetwork network = new NamespaceNetwork(programs.output());
+    TestNetwork network = new NamespaceNetwork();
     List<ProcessLocation> locations = createMachines(network, programs.output());
     // A dozen JVMs start at once, which must not keep the coordinators from electing a leader.
     ClusterPlan plan =
@@ -43,7 +43,7 @@ public final class JobFaultsMain {
     try (DatabaseServer server = DatabaseServer.startPostgresql(network.harnessHost());
         RunDatabase database = new RunDatabase(server);
         LocalCluster cluster = LocalCluster.started(plan, programs.output().resolve("cluster"));
-        RetryingAdminClient admin = new RetryingAdminClient(cluster.endpoints())) {
+        AdminClient admin = new AdminClient(cluster.endpoints())) {
       cluster.keepFiles();
       List<JobMachine> machines =
           locations.stream()

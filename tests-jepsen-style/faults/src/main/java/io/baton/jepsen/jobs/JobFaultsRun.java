@@ -1,9 +1,9 @@
 package io.baton.jepsen.jobs;
 
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.jobs.JobHistory.Outcome;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.net.FaultRepair;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TrialLog;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.JobRecord;
@@ -35,14 +35,14 @@ final class JobFaultsRun {
   private static final String ROW = "%-30s %9s %13s %15s %9s %8s %10s %13s";
 
   private final JobNemesis nemesis;
-  private final RetryingAdminClient admin;
+  private final AdminClient admin;
   private final TrialLog log;
   private final Map<JobKind, List<DueTime>> dueTimes = new EnumMap<>(JobKind.class);
   private final Set<DueTime> reported = new HashSet<>();
   private final Map<String, Integer> reportCounts = new TreeMap<>();
   private long nextRevision;
 
-  JobFaultsRun(JobNemesis nemesis, RetryingAdminClient admin, TrialLog log) {
+  JobFaultsRun(JobNemesis nemesis, AdminClient admin, TrialLog log) {
     this.nemesis = nemesis;
     this.admin = admin;
     this.log = log;

@@ -1,7 +1,7 @@
 package io.baton.jepsen.jobs;
 
-import io.baton.jepsen.cluster.ChildProcess;
-import io.baton.jepsen.cluster.ProcessLocation;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.jepsen.machine.ProcessLocation;
 import io.baton.jepsen.net.FaultRepair;
 import java.io.File;
 import java.net.URI;

@@ -1,11 +1,11 @@
 package io.baton.jepsen.locks;
 
-import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.cluster.ChildProcess;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.ProcessSuspension;
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.jepsen.machine.ProcessSuspension;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.net.ProxyNetwork;
 import io.baton.jepsen.supervised.GroupOperator;

@@ -1,7 +1,7 @@
 package io.baton.jepsen.nemesis;
 
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.environment.TestEnvironment;
+import io.baton.jepsen.machine.Await;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;

@@ -1,8 +1,8 @@
 package io.baton.jepsen.nemesis;
 
-import io.baton.jepsen.cluster.SmallDisk;
 import io.baton.jepsen.environment.HostFaults;
 import io.baton.jepsen.environment.TestEnvironment;
+import io.baton.jepsen.machine.SmallDisk;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;

@@ -1,9 +1,9 @@
 package io.baton.jepsen.nemesis;
 
-import io.baton.jepsen.cluster.ProcessSuspension;
 import io.baton.jepsen.environment.CoordinatorSet;
 import io.baton.jepsen.environment.MemberProcess;
 import io.baton.jepsen.environment.TestEnvironment;
+import io.baton.jepsen.machine.ProcessSuspension;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;

@@ -1,8 +1,8 @@
 package io.baton.jepsen.nemesis;
 
-import io.baton.jepsen.cluster.SmallDisk;
-import io.baton.jepsen.cluster.TemporaryDirectories;
 import io.baton.jepsen.environment.TestEnvironment;
+import io.baton.jepsen.machine.SmallDisk;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package io.baton.jepsen.nemesis;
 
-import io.baton.jepsen.cluster.ProcessSuspension;
 import io.baton.jepsen.environment.HostFaults;
 import io.baton.jepsen.environment.MemberProcess;
 import io.baton.jepsen.environment.TestEnvironment;
+import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.shim.DiskError;
 import io.baton.jepsen.shim.ShimControl;

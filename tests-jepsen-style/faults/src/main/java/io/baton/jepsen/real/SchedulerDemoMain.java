@@ -2,8 +2,8 @@ package io.baton.jepsen.real;
 
 import io.baton.jepsen.addresses.RoutingCluster;
 import io.baton.jepsen.addresses.RoutingMethod;
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.database.DatabaseServer;
+import io.baton.jepsen.machine.Await;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,8 +1,8 @@
 package io.baton.jepsen.replication;
 
-import io.baton.jepsen.cluster.ChildProcess;
-import io.baton.jepsen.cluster.ProcessLocation;
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.jepsen.machine.ProcessLocation;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.jepsen.net.FaultRepair;
 import java.io.File;
 import java.io.IOException;

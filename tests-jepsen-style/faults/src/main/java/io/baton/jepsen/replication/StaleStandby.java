@@ -1,6 +1,6 @@
 package io.baton.jepsen.replication;
 
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.trials.TrialLog;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.baton.jepsen.replication;
 
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.ProcessLocation;
+import io.baton.jepsen.machine.ProcessLocation;
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.net.NamespaceNetwork;
 import io.baton.jepsen.net.TestNetwork;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ final class Testbed {
 
   Testbed(Path output) {
     this.output = output;
-    this.network = new NamespaceNetwork(output);
+    this.network = new NamespaceNetwork();
   }
 
   /** Returns the directory for logs and results. */
@@ -156,7 +156,7 @@ final class Testbed {
   /** Saves the coordinators' history, if they were started. */
   synchronized void saveHistory() throws IOException {
     if (coordinators != null) {
-      try (RetryingAdminClient admin = new RetryingAdminClient(coordinators.endpoints())) {
+      try (AdminClient admin = new AdminClient(coordinators.endpoints())) {
         Files.write(
             output.resolve("events.log"),
             admin.events(0).stream()

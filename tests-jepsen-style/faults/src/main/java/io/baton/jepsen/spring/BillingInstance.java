@@ -1,8 +1,8 @@
 package io.baton.jepsen.spring;
 
-import io.baton.jepsen.cluster.ChildProcess;
-import io.baton.jepsen.cluster.FreePorts;
-import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.jepsen.machine.ProcessSuspension;
+import io.baton.testing.FreePorts;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

@@ -1,8 +1,8 @@
 package io.baton.jepsen.spring;
 
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.jepsen.supervised.GroupOperator;
 import io.baton.proto.v1.GroupSpec;
 import java.time.Duration;

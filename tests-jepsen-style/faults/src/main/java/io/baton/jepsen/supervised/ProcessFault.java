@@ -1,5 +1,6 @@
 package io.baton.jepsen.supervised;
 
+import io.baton.jepsen.machine.Signals;
 import io.baton.jepsen.supervised.SupervisedGroup.Running;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,7 @@ public record ProcessFault(Target target, Effect effect) {
   public void inject(Running running) {
     switch (effect) {
       case KILLED -> process(running).destroyForcibly();
-      case FROZEN -> SupervisorProcess.signal("STOP", List.of(process(running)));
+      case FROZEN -> Signals.send("STOP", List.of(process(running)));
     }
   }
 

@@ -1,9 +1,10 @@
 package io.baton.jepsen.supervised;
 
 import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.Distribution;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.ProcessLocation;
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.ProcessLocation;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.net.ProxyNetwork;
 import io.baton.jepsen.shim.Shim;

@@ -1,6 +1,7 @@
 package io.baton.jepsen.supervised;
 
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.SupervisorProcess;
+import io.baton.jepsen.machine.Await;
 import io.baton.proto.v1.GroupSpec;
 import java.io.IOException;
 import java.io.InputStream;

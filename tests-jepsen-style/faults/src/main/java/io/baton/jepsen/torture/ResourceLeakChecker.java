@@ -1,9 +1,9 @@
 package io.baton.jepsen.torture;
 
 import io.baton.jepsen.cluster.ProcessUsage;
-import io.baton.jepsen.cluster.TemporaryDirectories;
 import io.baton.jepsen.environment.MemberProcess;
 import io.baton.jepsen.environment.TestEnvironment;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -84,7 +84,7 @@ public final class TortureMain {
     InterruptHandler interruptHandler = InterruptHandler.install(out, options.folder());
     try (HistoryFile history = new HistoryFile(options.folder().resolve("history.jsonl"))) {
       TestNetwork testNetwork =
-          namespaces ? new NamespaceNetwork(options.folder()) : new ProxyNetwork(options.folder());
+          namespaces ? new NamespaceNetwork() : new ProxyNetwork(options.folder());
       out.printf("%s, %s%n", options.toCommandLine(), testNetwork.kind());
       if (!namespaces) {
         out.println(

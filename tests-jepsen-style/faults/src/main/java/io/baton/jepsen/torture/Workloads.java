@@ -1,7 +1,7 @@
 package io.baton.jepsen.torture;
 
 import io.baton.jepsen.checker.WatchChecker;
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.torture.TortureOptions.Workload;
 import io.baton.jepsen.workload.EventWatcher;
 import io.baton.jepsen.workload.PinnedReaders;

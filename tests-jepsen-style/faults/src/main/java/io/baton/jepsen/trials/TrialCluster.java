@@ -2,14 +2,15 @@ package io.baton.jepsen.trials;
 
 import io.baton.jepsen.checker.ProcessLifetime;
 import io.baton.jepsen.checker.RoleChecker;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.AgentArguments;
 import io.baton.jepsen.cluster.AgentEvent.Kind;
 import io.baton.jepsen.cluster.AgentProcess;
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.FencedRegister;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.environment.GroupFilledCheck;
+import io.baton.jepsen.machine.Await;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
@@ -41,7 +42,7 @@ public final class TrialCluster implements AutoCloseable {
 
   private final LocalCluster cluster;
   private final FencedRegister register = FencedRegister.open();
-  private final RetryingAdminClient adminClient;
+  private final AdminClient adminClient;
   private final TrialOperator operator;
   private final List<TrialMember> members = new ArrayList<>();
   private final List<ProcessLifetime> pastLifetimes = new ArrayList<>();
@@ -53,7 +54,7 @@ public final class TrialCluster implements AutoCloseable {
     this.cluster = cluster;
     this.setup = setup;
     this.memberClasses = memberClasses;
-    this.adminClient = new RetryingAdminClient(cluster.endpoints());
+    this.adminClient = new AdminClient(cluster.endpoints());
     this.operator = new TrialOperator(cluster, () -> status().getRevision());
     this.ttlMillis =
         setup.ttl().map(Duration::toMillis).orElseGet(() -> status().getSafeTtlMillis());

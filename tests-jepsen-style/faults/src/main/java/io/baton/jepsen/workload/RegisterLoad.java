@@ -4,7 +4,7 @@ import io.baton.jepsen.checker.GroupAction;
 import io.baton.jepsen.checker.GroupModel;
 import io.baton.jepsen.checker.LinearizabilityChecker;
 import io.baton.jepsen.checker.Operation;
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.machine.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,8 @@ package io.baton.jepsen.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.jepsen.shim.Shim;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.regex.Pattern;
@@ -23,7 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>{@code -Dsweep=REGEX} selects cases by name, such as {@code "STALL TRUNCATION DEPOSED"}.
  */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.COORDINATORS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class DiskFaultSweepIT {
   private static final int MAX_ATTEMPTS = 10;

@@ -4,10 +4,10 @@ import static io.baton.jepsen.disk.SweepCluster.ALL;
 import static io.baton.jepsen.disk.SweepCluster.TIMEOUT;
 import static io.baton.jepsen.disk.SweepCluster.allBut;
 
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.disk.DiskFault.Effect;
 import io.baton.jepsen.disk.DiskFault.Phase;
 import io.baton.jepsen.disk.DiskFault.Role;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.shim.FileOperation;
 import java.time.Duration;

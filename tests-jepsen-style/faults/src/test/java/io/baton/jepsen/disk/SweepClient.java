@@ -5,8 +5,8 @@ import static io.baton.jepsen.disk.SweepCluster.POLL_INTERVAL;
 import static io.baton.jepsen.disk.SweepCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ReplicaComparator;
+import io.baton.jepsen.machine.Await;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.Event;

@@ -2,11 +2,11 @@ package io.baton.jepsen.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.ProcessLocation;
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ProcessLocation;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.net.ProxyNetwork;
 import io.baton.jepsen.shim.Shim;

@@ -1,8 +1,8 @@
 package io.baton.jepsen.fuzz;
 
-import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.cluster.ChildProcess;
 import io.baton.jepsen.cluster.ProcessUsage;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ChildProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;

@@ -2,6 +2,8 @@ package io.baton.jepsen.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -10,7 +12,8 @@ import org.junit.jupiter.api.Timeout;
 
 /** Runs the first messages of {@code scripts/fuzz --seed 1}. */
 @Timeout(600)
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.FUZZING)
 final class FuzzIT {
   private final FuzzCampaign campaign = new FuzzCampaign(1);
 

@@ -2,8 +2,8 @@ package io.baton.jepsen.manual;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.cluster.ChildProcess;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

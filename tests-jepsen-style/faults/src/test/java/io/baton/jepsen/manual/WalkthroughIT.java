@@ -4,9 +4,11 @@ import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.jepsen.cluster.FreePorts;
 import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.testing.Area;
+import io.baton.testing.FreePorts;
 import io.baton.testing.Page;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * commands, and compares the output with the {@code text} block below each command. It uses free
  * ports instead of the pages' ports, and skips Maven, which is running this test.
  */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.OPERATIONS)
 @Timeout(900)
 final class WalkthroughIT {
   private static final Pattern PROGRAM = Pattern.compile("public class (\\w+)");

@@ -3,8 +3,9 @@ package io.baton.jepsen.programs;
 import static io.baton.jepsen.programs.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.jepsen.cluster.SupervisorProcess;
+import io.baton.jepsen.machine.Signals;
 import io.baton.jepsen.supervised.ContainmentOption;
-import io.baton.jepsen.supervised.SupervisorProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -126,8 +127,8 @@ final class ContainmentAcceptance {
     List<ProcessHandle> both = List.of(active.supervisor(), active.guard());
 
     // Stopped first, so that neither reacts to the other's death.
-    SupervisorProcess.signal("STOP", both);
-    SupervisorProcess.signal("KILL", both);
+    Signals.send("STOP", both);
+    Signals.send("KILL", both);
 
     assertThat(awaitReport("m2")).isEqualTo("alone");
   }

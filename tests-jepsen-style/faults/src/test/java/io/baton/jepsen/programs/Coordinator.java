@@ -3,7 +3,7 @@ package io.baton.jepsen.programs;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.CoordinatorPlacement;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.jepsen.supervised.GroupOperator;
 import io.baton.proto.v1.GroupSpec;
 import java.io.IOException;

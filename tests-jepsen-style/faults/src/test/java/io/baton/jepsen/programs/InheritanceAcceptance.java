@@ -3,9 +3,9 @@ package io.baton.jepsen.programs;
 import static io.baton.jepsen.programs.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.jepsen.cluster.FreePorts;
+import io.baton.jepsen.cluster.SupervisorProcess;
 import io.baton.jepsen.supervised.ContainmentOption;
-import io.baton.jepsen.supervised.SupervisorProcess;
+import io.baton.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.baton.jepsen.programs;
 
-import io.baton.jepsen.cluster.TemporaryDirectories;
-import io.baton.jepsen.supervised.Distribution;
+import io.baton.jepsen.cluster.Distribution;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.baton.jepsen.programs;
 
+import io.baton.jepsen.cluster.Distribution;
+import io.baton.jepsen.cluster.SupervisorProcess;
 import io.baton.jepsen.supervised.ContainmentOption;
-import io.baton.jepsen.supervised.Distribution;
-import io.baton.jepsen.supervised.SupervisorProcess;
 import java.io.File;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;

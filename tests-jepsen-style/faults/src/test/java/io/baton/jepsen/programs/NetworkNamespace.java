@@ -1,6 +1,6 @@
 package io.baton.jepsen.programs;
 
-import io.baton.jepsen.cluster.ChildProcess;
+import io.baton.jepsen.machine.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

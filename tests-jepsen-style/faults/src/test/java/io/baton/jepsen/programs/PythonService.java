@@ -1,6 +1,6 @@
 package io.baton.jepsen.programs;
 
-import io.baton.jepsen.supervised.SupervisorProcess;
+import io.baton.jepsen.cluster.SupervisorProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.baton.jepsen.programs;
 
 import io.baton.jepsen.cluster.ClusterPlan;
-import io.baton.jepsen.cluster.TemporaryDirectories;
-import io.baton.jepsen.supervised.Distribution;
+import io.baton.jepsen.cluster.Distribution;
+import io.baton.jepsen.cluster.SupervisorProcess;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.jepsen.supervised.GroupOperator;
-import io.baton.jepsen.supervised.SupervisorProcess;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Handover;
 import java.io.IOException;

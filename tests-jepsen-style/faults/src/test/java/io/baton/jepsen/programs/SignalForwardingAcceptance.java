@@ -3,8 +3,9 @@ package io.baton.jepsen.programs;
 import static io.baton.jepsen.programs.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.jepsen.cluster.SupervisorProcess;
+import io.baton.jepsen.machine.Signals;
 import io.baton.jepsen.supervised.ContainmentOption;
-import io.baton.jepsen.supervised.SupervisorProcess;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,7 +30,7 @@ final class SignalForwardingAcceptance {
     await("nginx responds").until(nginx::responds);
     nginx.configure("reloaded");
 
-    SupervisorProcess.signal("HUP", List.of(member.supervisor()));
+    Signals.send("HUP", List.of(member.supervisor()));
 
     await("nginx has reloaded")
         .failFast("baton run has exited", () -> !member.isAlive())
@@ -45,7 +46,7 @@ final class SignalForwardingAcceptance {
     service.await("serving");
 
     for (String signal : List.of("USR1", "USR2", "QUIT", "WINCH")) {
-      SupervisorProcess.signal(signal, List.of(member.supervisor()));
+      Signals.send(signal, List.of(member.supervisor()));
       await("the command gets SIG" + signal)
           .failFast("baton run has exited on SIG" + signal, () -> !member.isAlive())
           .until(() -> service.events().contains("SIG" + signal));

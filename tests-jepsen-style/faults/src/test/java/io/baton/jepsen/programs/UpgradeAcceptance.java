@@ -2,8 +2,8 @@ package io.baton.jepsen.programs;
 
 import static io.baton.jepsen.programs.Scenario.await;
 
+import io.baton.jepsen.cluster.SupervisorProcess;
 import io.baton.jepsen.supervised.ContainmentOption;
-import io.baton.jepsen.supervised.SupervisorProcess;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;

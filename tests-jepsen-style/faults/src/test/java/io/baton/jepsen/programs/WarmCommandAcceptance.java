@@ -3,8 +3,8 @@ package io.baton.jepsen.programs;
 import static io.baton.jepsen.programs.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.jepsen.cluster.SupervisorProcess;
 import io.baton.jepsen.supervised.ContainmentOption;
-import io.baton.jepsen.supervised.SupervisorProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

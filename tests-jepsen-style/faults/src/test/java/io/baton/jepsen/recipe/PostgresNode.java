@@ -3,7 +3,7 @@ package io.baton.jepsen.recipe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.jepsen.cluster.FreePorts;
+import io.baton.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

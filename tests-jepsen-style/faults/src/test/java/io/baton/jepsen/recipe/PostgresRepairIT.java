@@ -2,13 +2,16 @@ package io.baton.jepsen.recipe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests how the PostgreSQL recipe rewinds and clones, against real servers. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.DATABASES)
 @Timeout(300)
 final class PostgresRepairIT {
   private static final String COUNT_OLD_COPIES =

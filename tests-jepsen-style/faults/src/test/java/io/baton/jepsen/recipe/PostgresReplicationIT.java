@@ -3,6 +3,8 @@ package io.baton.jepsen.recipe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.jepsen.recipe.PostgresNode.Call;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -10,7 +12,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the PostgreSQL recipe's standbys and role changes, against real servers. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.DATABASES)
 @Timeout(300)
 final class PostgresReplicationIT {
   private static final String WAITING =

@@ -2,6 +2,8 @@ package io.baton.jepsen.recipe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -10,7 +12,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests how the PostgreSQL recipe checks, starts and identifies a node, against real servers. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.DATABASES)
 @Timeout(300)
 final class PostgresStartIT {
   @RegisterExtension final PostgresNodes nodes = new PostgresNodes();

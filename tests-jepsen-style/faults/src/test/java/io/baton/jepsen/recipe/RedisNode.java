@@ -3,9 +3,9 @@ package io.baton.jepsen.recipe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.jepsen.cluster.ChildProcess;
 import io.baton.jepsen.cluster.ClusterPlan;
-import io.baton.jepsen.cluster.FreePorts;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

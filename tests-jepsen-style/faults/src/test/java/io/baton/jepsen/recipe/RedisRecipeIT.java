@@ -4,6 +4,8 @@ import static io.baton.jepsen.recipe.RedisNode.eventually;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -20,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the actions of the Redis recipe against real servers. Requires redis-server. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.DATABASES)
 @Timeout(180)
 final class RedisRecipeIT {
   private static final String AOF = "appendonly yes\nappendfsync always";

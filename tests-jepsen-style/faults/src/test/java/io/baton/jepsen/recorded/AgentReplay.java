@@ -1,7 +1,7 @@
 package io.baton.jepsen.recorded;
 
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.inprocess.FrozenClockCoordinator;
+import io.baton.jepsen.machine.Await;
 import io.baton.proto.v1.Ack;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.Assignment;

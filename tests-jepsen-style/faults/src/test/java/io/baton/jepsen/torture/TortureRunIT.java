@@ -2,7 +2,9 @@ package io.baton.jepsen.torture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.TemporaryDirectories;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -19,7 +21,8 @@ import org.junit.jupiter.api.Timeout;
  * network faults with proxies between the processes.
  */
 @Timeout(600)
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.TORTURE)
 final class TortureRunIT {
   private static final Path FOLDER = Path.of("target", "torture-it");
 

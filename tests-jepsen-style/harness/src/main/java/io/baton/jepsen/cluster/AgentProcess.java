@@ -1,5 +1,9 @@
 package io.baton.jepsen.cluster;
 
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.jepsen.machine.ProcessLocation;
+import io.baton.jepsen.machine.ProcessSuspension;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.File;

@@ -1,5 +1,6 @@
 package io.baton.jepsen.cluster;
 
+import io.baton.jepsen.machine.ChildProcess;
 import java.util.List;
 import java.util.stream.Stream;
 

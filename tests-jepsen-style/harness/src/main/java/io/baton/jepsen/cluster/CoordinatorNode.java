@@ -1,5 +1,6 @@
 package io.baton.jepsen.cluster;
 
+import io.baton.jepsen.machine.ProcessLocation;
 import io.baton.tls.Credentials;
 import io.baton.tls.Dialer;
 import io.grpc.ManagedChannel;

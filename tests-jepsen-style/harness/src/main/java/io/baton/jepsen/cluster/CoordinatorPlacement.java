@@ -1,5 +1,7 @@
 package io.baton.jepsen.cluster;
 
+import io.baton.jepsen.machine.ProcessLocation;
+import io.baton.testing.FreePorts;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,10 @@
 package io.baton.jepsen.cluster;
 
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.jepsen.machine.ProcessLocation;
+import io.baton.jepsen.machine.ProcessSuspension;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.baton.proto.v1.GetStatusRequest;

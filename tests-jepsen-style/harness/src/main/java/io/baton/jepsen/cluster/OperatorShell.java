@@ -1,5 +1,7 @@
 package io.baton.jepsen.cluster;
 
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.testing.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,7 +47,7 @@ public record OperatorShell(Path home, Path directory, Map<String, String> envir
     try {
       Matcher block =
           Pattern.compile("(?s)\n## " + Pattern.quote(heading) + "\n.*?```sh\n(.*?)```")
-              .matcher(Files.readString(home.resolve("../../../docs").resolve(page)));
+              .matcher(Files.readString(Checkout.root().resolve("docs").resolve(page)));
       if (!block.find()) {
         throw new IllegalStateException(
             page + " has no shell code block under the heading " + heading);

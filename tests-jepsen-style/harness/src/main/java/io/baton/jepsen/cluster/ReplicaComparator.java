@@ -1,5 +1,6 @@
 package io.baton.jepsen.cluster;
 
+import io.baton.jepsen.machine.Await;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.grpc.StatusRuntimeException;

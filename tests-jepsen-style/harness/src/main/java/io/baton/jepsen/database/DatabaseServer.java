@@ -1,9 +1,9 @@
 package io.baton.jepsen.database;
 
-import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.cluster.ChildProcess;
-import io.baton.jepsen.cluster.FreePorts;
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.jepsen.machine.TemporaryDirectories;
+import io.baton.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.baton.jepsen.database;
 
 import io.baton.fence.jdbc.Fence;
-import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.cluster.ChildProcess;
-import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.jepsen.machine.ProcessSuspension;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package io.baton.jepsen.kubernetes;
 
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.kubernetes.node.Commands;
 import io.baton.jepsen.kubernetes.node.KubernetesCluster;
+import io.baton.jepsen.machine.Await;
 import io.baton.operator.Operator;
 import io.baton.proto.v1.GetStatusResponse;
 import io.fabric8.kubernetes.api.model.ContainerStatus;

@@ -10,6 +10,8 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.InboundMessage.Coverage;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * leases, and responds late or never. The service's callbacks and tasks return at arbitrary times.
  * Streams break, time passes, and the machine is suspended.
  */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.FUZZING)
 class AgentCorePropertiesTest {
   @Property(tries = 2_000)
   void invariantsHoldInEveryHistory(@ForAll long seed, @ForAll @Size(max = 120) List<Byte> steps) {

@@ -8,6 +8,8 @@ import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import io.baton.tls.Tokens;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +54,8 @@ final class ChildWitnessTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.MEMBERS)
   void theWitnessHasItsOwnSessionIsRestartedAndEndsWithTheAgent() throws Exception {
     String secret = Tokens.create();
     AsyncLog log = new AsyncLog(RuntimeThreads.named("log"));

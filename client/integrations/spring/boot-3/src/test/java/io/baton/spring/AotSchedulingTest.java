@@ -3,6 +3,8 @@ package io.baton.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.spring.internal.jobs.JobsConfiguration;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.aot.generate.ClassNameGenerator;
@@ -16,7 +18,8 @@ import org.springframework.javapoet.ClassName;
 /** Ahead-of-time processing of scheduling. It is not shared, since Spring 7.1 changed the API. */
 final class AotSchedulingTest {
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.FRAMEWORKS)
   void theReplacedSchedulingProcessorIsKept() {
     InMemoryGeneratedFiles files = new InMemoryGeneratedFiles();
     var generation =

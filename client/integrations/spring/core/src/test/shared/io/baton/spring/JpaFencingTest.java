@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.fence.FencedException;
 import io.baton.spring.FencedApplications.Guarded;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -26,7 +28,8 @@ import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** JPA defers its writes until the commit, which may come after the guarded method has returned. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.FRAMEWORKS)
 final class JpaFencingTest {
   private final FencedApplications applications = new FencedApplications();
 

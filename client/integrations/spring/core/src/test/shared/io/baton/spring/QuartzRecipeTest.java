@@ -7,6 +7,8 @@ import io.baton.agent.job.JobTask;
 import io.baton.agent.job.Jobs;
 import io.baton.agent.job.RunResult;
 import io.baton.agent.job.Schedule;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -33,7 +35,8 @@ import org.springframework.scheduling.quartz.SchedulerFactoryBean;
 import org.springframework.scheduling.quartz.SpringBeanJobFactory;
 
 /** Runs the Quartz recipe of the manual, with an in-memory Quartz scheduler on each instance. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.FRAMEWORKS)
 final class QuartzRecipeTest {
   private final Diary diary = new Diary();
 

@@ -3,6 +3,8 @@ package io.baton.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +22,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /** Failovers and handovers in which a job that follows the lease is skipped, repeated or lost. */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.JOBS)
 final class RunOnceFailoverTest {
   private final Instances instances = new Instances();
   private final Diary diary = new Diary();

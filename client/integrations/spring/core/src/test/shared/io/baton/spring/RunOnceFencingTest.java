@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import io.baton.testkit.FakeAgent;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -118,13 +120,15 @@ final class RunOnceFencingTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.JOBS)
   void aJpaTransactionAlsoStoresTheDueTime() {
     assertOneCommit(JpaFencingTest::addJpa);
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.JOBS)
   void aMethodWithoutItsOwnTransactionIsRetriedInFull(CapturedOutput output) {
     runWithFake(job(Payments.class, RunOnceFencingTest::failFirstAttempt));
 
@@ -138,7 +142,8 @@ final class RunOnceFencingTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.JOBS)
   void anInstanceThatWasPausedBeforeItsCommitCannotCommit() {
     ConfigurableApplicationContext a = start("a", this::pause);
     diary.awaitLine("paused");
@@ -154,7 +159,8 @@ final class RunOnceFencingTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.JOBS)
   void aShutdownWaitsForTheRunBeforeItClosesTheDataSource() {
     ConfigurableApplicationContext a = start("a", this::pause);
     a.addApplicationListener(

@@ -4,6 +4,8 @@ import static io.baton.spring.Instances.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -84,7 +86,8 @@ final class SeveralGroupsTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.SOAK)
+  @Tag(Area.FRAMEWORKS)
   void aMissingGroupIsCreatedFromItsProperties() {
     String prefix = "baton.groups.billing.create-group.";
     for (String member : List.of("a", "b")) {

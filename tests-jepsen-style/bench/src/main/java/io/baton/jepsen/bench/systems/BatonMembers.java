@@ -3,7 +3,7 @@ package io.baton.jepsen.bench.systems;
 import io.baton.agent.Agent;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.jepsen.bench.IdleMembers;
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.machine.Await;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;

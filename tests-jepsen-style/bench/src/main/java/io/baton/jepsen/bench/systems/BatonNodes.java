@@ -18,7 +18,7 @@ import io.baton.jepsen.bench.WatcherSet;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.CoordinatorPlacement;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.GetGroupRequest;

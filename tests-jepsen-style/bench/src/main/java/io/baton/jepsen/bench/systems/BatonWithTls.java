@@ -5,7 +5,7 @@ import io.baton.jepsen.bench.SystemUnderTest;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.CoordinatorPlacement;
 import io.baton.jepsen.cluster.OperatorShell;
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.tls.Credentials;
 import java.nio.file.Path;
 import java.util.List;

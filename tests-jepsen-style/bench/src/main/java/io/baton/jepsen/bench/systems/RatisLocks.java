@@ -2,7 +2,7 @@ package io.baton.jepsen.bench.systems;
 
 import io.baton.jepsen.bench.LoadClients;
 import io.baton.jepsen.bench.LockService;
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.machine.Await;
 import java.util.Optional;
 
 /**

@@ -1,10 +1,10 @@
 package io.baton.jepsen.trials.coordinator;
 
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.CpuShare;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.trials.Experiment;
 import io.baton.jepsen.trials.TrialLog;
 import java.io.IOException;

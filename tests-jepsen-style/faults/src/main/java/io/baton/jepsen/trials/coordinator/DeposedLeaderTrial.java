@@ -1,13 +1,13 @@
 package io.baton.jepsen.trials.coordinator;
 
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.jepsen.net.ProxyNetwork;
 import io.baton.jepsen.net.TestNetwork;
 import io.baton.jepsen.trials.Experiment;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TrialLog;
 import io.baton.jepsen.trials.TrialOptions;
 import io.baton.jepsen.trials.load.OpenLoopLoad;
@@ -87,7 +87,7 @@ public final class DeposedLeaderTrial implements Experiment {
     Path directory = TemporaryDirectories.create("baton-cluster.");
     try (ProxyNetwork network = new ProxyNetwork(directory);
         LocalCluster cluster = LocalCluster.started(plan(network), directory);
-        RetryingAdminClient adminClient = new RetryingAdminClient(cluster.harnessEndpoints())) {
+        AdminClient adminClient = new AdminClient(cluster.harnessEndpoints())) {
       adminClient.create(GROUP, 5_000);
       for (int trial = 0; trial < trials; trial++) {
         runTrial(trial, cluster, network, log);

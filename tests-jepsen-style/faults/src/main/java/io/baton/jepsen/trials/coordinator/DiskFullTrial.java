@@ -1,12 +1,12 @@
 package io.baton.jepsen.trials.coordinator;
 
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.SmallDisk;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.SmallDisk;
 import io.baton.jepsen.trials.Experiment;
 import io.baton.jepsen.trials.ReplicaComparison;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TrialLog;
 import io.baton.jepsen.trials.load.GroupWriter;
 import io.baton.proto.v1.GetStatusRequest;
@@ -185,7 +185,7 @@ public final class DiskFullTrial {
   }
 
   private void check(LocalCluster cluster, Map<String, Long> acknowledged) {
-    try (RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints())) {
+    try (AdminClient adminClient = new AdminClient(cluster.endpoints())) {
       var present = adminClient.groups().keySet();
       acknowledged.keySet().stream()
           .filter(group -> !present.contains(group))

@@ -1,12 +1,12 @@
 package io.baton.jepsen.trials.coordinator;
 
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.trials.Experiment;
 import io.baton.jepsen.trials.ReplicaComparison;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TrialLog;
 import io.baton.operator.internal.CommandFailure;
 import java.io.IOException;
@@ -175,7 +175,7 @@ public final class DiskLossTrial {
   }
 
   private void awaitRegistrationWhileWriting(int index) throws InterruptedException {
-    try (RetryingAdminClient admin = new RetryingAdminClient(cluster.endpoints())) {
+    try (AdminClient admin = new AdminClient(cluster.endpoints())) {
       Await.value(
           cluster.id(index) + " to rejoin by itself",
           TIMEOUT,
@@ -241,7 +241,7 @@ public final class DiskLossTrial {
   }
 
   private void createGroups(String prefix) {
-    try (RetryingAdminClient admin = new RetryingAdminClient(cluster.endpoints())) {
+    try (AdminClient admin = new AdminClient(cluster.endpoints())) {
       for (int i = 0; i < COMMANDS; i++) {
         acknowledged.put(prefix + "-" + i, admin.create(prefix + "-" + i, 5_000));
       }
@@ -252,7 +252,7 @@ public final class DiskLossTrial {
   private void checkReplicas() throws InterruptedException {
     cluster.awaitServing();
     ReplicaComparison.compare(cluster, List.of(0, 1, 2), TIMEOUT, log);
-    try (RetryingAdminClient admin = new RetryingAdminClient(cluster.endpoints())) {
+    try (AdminClient admin = new AdminClient(cluster.endpoints())) {
       var present = admin.groups();
       acknowledged.forEach(
           (group, revision) -> {

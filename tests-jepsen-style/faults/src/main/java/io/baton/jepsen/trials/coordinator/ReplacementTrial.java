@@ -1,9 +1,9 @@
 package io.baton.jepsen.trials.coordinator;
 
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.trials.Experiment;
 import io.baton.jepsen.trials.TrialCluster;
 import io.baton.jepsen.trials.TrialLog;

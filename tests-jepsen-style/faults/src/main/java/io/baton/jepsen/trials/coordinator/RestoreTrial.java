@@ -1,13 +1,13 @@
 package io.baton.jepsen.trials.coordinator;
 
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
-import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.jepsen.trials.ClusterSetup;
 import io.baton.jepsen.trials.Experiment;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TimeBounds;
 import io.baton.jepsen.trials.TrialCluster;
 import io.baton.jepsen.trials.TrialLog;
@@ -227,7 +227,7 @@ public final class RestoreTrial {
   }
 
   private Set<String> groups() {
-    try (RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints())) {
+    try (AdminClient adminClient = new AdminClient(cluster.endpoints())) {
       return adminClient.groups().keySet();
     }
   }

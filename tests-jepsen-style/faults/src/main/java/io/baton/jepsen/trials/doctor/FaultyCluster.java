@@ -1,15 +1,15 @@
 package io.baton.jepsen.trials.doctor;
 
 import io.baton.jepsen.cluster.ClusterPlan;
-import io.baton.jepsen.cluster.FreePorts;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.ProcessLocation;
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.ProcessLocation;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.jepsen.net.LinkFaults;
 import io.baton.jepsen.net.ProxyLink;
 import io.baton.jepsen.shim.Shim;
 import io.baton.jepsen.shim.ShimControl;
 import io.baton.jepsen.shim.ShimUnavailableException;
+import io.baton.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

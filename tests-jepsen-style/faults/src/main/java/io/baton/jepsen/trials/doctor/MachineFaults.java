@@ -3,7 +3,7 @@ package io.baton.jepsen.trials.doctor;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
-import io.baton.jepsen.cluster.ProcessLocation;
+import io.baton.jepsen.machine.ProcessLocation;
 import io.baton.jepsen.shim.ShimControl;
 import io.baton.jepsen.trials.TrialCluster;
 import io.baton.jepsen.trials.TrialLog;

@@ -1,6 +1,6 @@
 package io.baton.jepsen.trials.load;
 
-import io.baton.jepsen.trials.RetryingAdminClient;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.trials.TrialLog;
 import io.baton.operator.internal.CommandFailure;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class GroupWriter implements AutoCloseable {
   private final String name;
-  private final RetryingAdminClient adminClient;
+  private final AdminClient adminClient;
   private final TrialLog log;
   private final boolean tolerant;
   private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
@@ -33,7 +33,7 @@ public final class GroupWriter implements AutoCloseable {
   private GroupWriter(String name, List<String> endpoints, TrialLog log, boolean tolerant) {
     this.name = name;
     this.tolerant = tolerant;
-    this.adminClient = new RetryingAdminClient(endpoints);
+    this.adminClient = new AdminClient(endpoints);
     this.log = log;
     this.thread = new Thread(this::write, "writer-" + name);
     thread.start();

@@ -1,7 +1,7 @@
 package io.baton.jepsen.trials.load;
 
-import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.trials.RetryingAdminClient;
+import io.baton.jepsen.cluster.AdminClient;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.trials.TrialCluster;
 import io.baton.jepsen.trials.TrialLog;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class SteadyFleet implements AutoCloseable {
     this.listener = new FleetListener(log);
     List<String> groups =
         IntStream.range(0, agents / AGENTS_PER_GROUP).mapToObj(i -> "web-" + i).toList();
-    try (RetryingAdminClient adminClient = new RetryingAdminClient(endpoints)) {
+    try (AdminClient adminClient = new AdminClient(endpoints)) {
       groups.forEach(group -> adminClient.create(group, TTL_MILLIS));
     }
     fleet.start(agents, groups, endpoints, listener);

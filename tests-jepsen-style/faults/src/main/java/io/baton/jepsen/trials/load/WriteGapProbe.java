@@ -1,7 +1,7 @@
 package io.baton.jepsen.trials.load;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.baton.jepsen.trials.RetryingAdminClient;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.trials.TrialLog;
 import io.baton.operator.internal.CommandFailure;
 import java.util.List;
@@ -13,13 +13,13 @@ import java.util.concurrent.locks.LockSupport;
 public final class WriteGapProbe implements AutoCloseable {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  private final RetryingAdminClient adminClient;
+  private final AdminClient adminClient;
   private final Thread thread;
   private final AtomicLong longestNanos = new AtomicLong();
   private volatile boolean stopped;
 
   public WriteGapProbe(List<String> endpoints, String group, TrialLog log) {
-    adminClient = new RetryingAdminClient(endpoints);
+    adminClient = new AdminClient(endpoints);
     adminClient.create(group, 5_000);
     thread = new Thread(() -> write(group, log), "write-gap");
     thread.start();

@@ -1,6 +1,6 @@
 package io.baton.jepsen.trials.load;
 
-import io.baton.jepsen.trials.RetryingAdminClient;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Group;
@@ -43,7 +43,7 @@ public final class WriteLedger implements AutoCloseable {
   }
 
   private void write(String group, Collection<String> endpoints) {
-    try (RetryingAdminClient adminClient = new RetryingAdminClient(endpoints)) {
+    try (AdminClient adminClient = new AdminClient(endpoints)) {
       recordAcknowledgement(group, adminClient.create(group, 5_000));
       for (long value = FIRST_VALUE + 1; !stopped; value++) {
         recordAcknowledgement(group, adminClient.updatePromoteDeadline(group, value));

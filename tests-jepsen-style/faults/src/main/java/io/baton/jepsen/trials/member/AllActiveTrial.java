@@ -5,7 +5,7 @@ import io.baton.agent.watch.GroupSnapshot;
 import io.baton.agent.watch.GroupWatch;
 import io.baton.jepsen.cluster.AgentEvent;
 import io.baton.jepsen.cluster.AgentEvent.Kind;
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.trials.ClusterSetup;
 import io.baton.jepsen.trials.Experiment;
 import io.baton.jepsen.trials.TimedExperiment;

@@ -2,7 +2,7 @@ package io.baton.jepsen.trials.member;
 
 import static io.baton.jepsen.supervised.SupervisedGroup.SLOW_STOP;
 
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.supervised.CommandShape;
 import io.baton.jepsen.supervised.EmbeddedGroup;
 import io.baton.jepsen.supervised.MemberPair;

@@ -1,6 +1,6 @@
 package io.baton.jepsen.trials.member;
 
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.trials.ClusterSetup;
 import io.baton.jepsen.trials.Experiment;
 import io.baton.jepsen.trials.TimedExperiment;

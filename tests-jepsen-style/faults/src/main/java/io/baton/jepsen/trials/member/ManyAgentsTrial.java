@@ -1,12 +1,12 @@
 package io.baton.jepsen.trials.member;
 
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.ProcessUsage;
 import io.baton.jepsen.cluster.SchedulingDelayProbe;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.trials.Experiment;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TrialLog;
 import io.baton.jepsen.trials.load.AgentFleet;
 import io.baton.jepsen.trials.load.FleetListener;
@@ -49,7 +49,7 @@ public final class ManyAgentsTrial {
   private void run() throws InterruptedException {
     ClusterPlan plan = ClusterPlan.of(3).withJvmOptions("-Xmx512m");
     try (LocalCluster cluster = LocalCluster.started(plan);
-        RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints());
+        AdminClient adminClient = new AdminClient(cluster.endpoints());
         AgentFleet fleet = new AgentFleet()) {
       List<String> groups = IntStream.range(0, GROUPS).mapToObj(i -> "g" + i).toList();
       for (String group : groups) {
@@ -78,10 +78,7 @@ public final class ManyAgentsTrial {
   }
 
   private void watch(
-      LocalCluster cluster,
-      RetryingAdminClient adminClient,
-      AgentFleet fleet,
-      FleetListener listener)
+      LocalCluster cluster, AdminClient adminClient, AgentFleet fleet, FleetListener listener)
       throws InterruptedException {
     GetStatusResponse initial = adminClient.status();
     listener.resetLosses();
@@ -118,11 +115,7 @@ public final class ManyAgentsTrial {
   }
 
   private void check(
-      RetryingAdminClient adminClient,
-      AgentFleet fleet,
-      FleetListener listener,
-      long from,
-      long threads) {
+      AdminClient adminClient, AgentFleet fleet, FleetListener listener, long from, long threads) {
     int sessions = adminClient.status().getSessions();
     List<Event> lost =
         adminClient.events(from + 1).stream()

@@ -5,13 +5,13 @@ import io.baton.agent.job.Job;
 import io.baton.agent.job.JobTask;
 import io.baton.agent.job.RunResult;
 import io.baton.agent.job.Schedule;
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.jepsen.cluster.ProcessUsage;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.trials.Experiment;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TrialLog;
 import io.baton.proto.v1.JobOutcome;
 import io.baton.proto.v1.JobRecord;
@@ -42,7 +42,7 @@ public final class ManyJobsTrial {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private final LocalCluster cluster;
-  private final RetryingAdminClient admin;
+  private final AdminClient admin;
   private final TrialLog log;
   private final Instant dueTime =
       Instant.now().plus(REGISTRATION_TIME).truncatedTo(ChronoUnit.SECONDS);
@@ -50,7 +50,7 @@ public final class ManyJobsTrial {
 
   private record Start(String member, long delayMillis) {}
 
-  private ManyJobsTrial(LocalCluster cluster, RetryingAdminClient admin, TrialLog log) {
+  private ManyJobsTrial(LocalCluster cluster, AdminClient admin, TrialLog log) {
     this.cluster = cluster;
     this.admin = admin;
     this.log = log;
@@ -64,7 +64,7 @@ public final class ManyJobsTrial {
       ClusterPlan plan =
           ClusterPlan.of(3).withJvmOptions().withFlags("--lease.max-ttl=" + ttlMillis + "ms");
       try (LocalCluster cluster = LocalCluster.started(plan);
-          RetryingAdminClient admin = new RetryingAdminClient(cluster.endpoints())) {
+          AdminClient admin = new AdminClient(cluster.endpoints())) {
         admin.create(GROUP, ttlMillis);
         new ManyJobsTrial(cluster, admin, log).run();
       }

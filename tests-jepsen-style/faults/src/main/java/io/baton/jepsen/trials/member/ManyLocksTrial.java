@@ -1,10 +1,10 @@
 package io.baton.jepsen.trials.member;
 
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.locks.LockCluster;
 import io.baton.jepsen.locks.SharedLockBoard;
 import io.baton.jepsen.locks.SharedLockBoard.Count;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.trials.Experiment;
 import io.baton.jepsen.trials.TrialLog;

@@ -1,7 +1,7 @@
 package io.baton.jepsen.trials.member;
 
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.SchedulingDelayProbe;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.supervised.CommandShape;
 import io.baton.jepsen.supervised.EmbeddedGroup;
 import io.baton.jepsen.supervised.MemberPair;

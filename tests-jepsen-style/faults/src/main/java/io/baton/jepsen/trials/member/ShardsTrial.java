@@ -1,16 +1,16 @@
 package io.baton.jepsen.trials.member;
 
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.AgentArguments;
 import io.baton.jepsen.cluster.AgentEvent.Kind;
 import io.baton.jepsen.cluster.AgentProcess;
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.FencedRegister;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.SchedulingDelayProbe;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.trials.CommandBaseline;
 import io.baton.jepsen.trials.Experiment;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TimeBounds;
 import io.baton.jepsen.trials.TrialEvaluation;
 import io.baton.jepsen.trials.TrialResult;
@@ -79,7 +79,7 @@ public final class ShardsTrial {
 
   private int run(long ttlMillis, int trials, SchedulingDelayProbe delayProbe)
       throws InterruptedException {
-    try (RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints())) {
+    try (AdminClient adminClient = new AdminClient(cluster.endpoints())) {
       adminClient.create(
           GROUP,
           GroupSpec.newBuilder()

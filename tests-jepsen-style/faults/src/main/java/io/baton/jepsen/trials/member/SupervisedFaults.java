@@ -1,5 +1,6 @@
 package io.baton.jepsen.trials.member;
 
+import io.baton.jepsen.machine.Signals;
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.supervised.CommandShape;
 import io.baton.jepsen.supervised.ContainmentOption;
@@ -8,7 +9,6 @@ import io.baton.jepsen.supervised.ProcessFault;
 import io.baton.jepsen.supervised.SupervisedCluster;
 import io.baton.jepsen.supervised.SupervisedGroup;
 import io.baton.jepsen.supervised.SupervisedGroup.Running;
-import io.baton.jepsen.supervised.SupervisorProcess;
 import io.baton.jepsen.trials.Concurrently;
 import io.baton.jepsen.trials.Experiment;
 import io.baton.proto.v1.GroupSpec;
@@ -191,8 +191,7 @@ final class SupervisedFaults {
       }
       group.awaitNext(running.instance());
     } finally {
-      SupervisorProcess.signal(
-          "CONT", faults.stream().map(fault -> fault.process(running)).toList());
+      Signals.send("CONT", faults.stream().map(fault -> fault.process(running)).toList());
     }
   }
 }

@@ -1,13 +1,13 @@
 package io.baton.jepsen.trials.member;
 
 import io.baton.jepsen.cluster.SchedulingDelayProbe;
+import io.baton.jepsen.machine.Signals;
 import io.baton.jepsen.supervised.CommandInstance;
 import io.baton.jepsen.supervised.CommandShape;
 import io.baton.jepsen.supervised.ContainmentOption;
 import io.baton.jepsen.supervised.SupervisedCluster;
 import io.baton.jepsen.supervised.SupervisedGroup;
 import io.baton.jepsen.supervised.SupervisedGroup.Running;
-import io.baton.jepsen.supervised.SupervisorProcess;
 import io.baton.jepsen.trials.CommandBaseline;
 import io.baton.jepsen.trials.Experiment;
 import io.baton.jepsen.trials.TimeBounds;
@@ -149,12 +149,12 @@ public record SupervisedTrial(ContainmentOption level) implements Experiment {
       throws InterruptedException {
     List<ProcessHandle> node = running.supervision().node();
     Instant frozen = Instant.now();
-    SupervisorProcess.signal("STOP", node);
+    Signals.send("STOP", node);
     try {
       CommandInstance next = group.awaitNext(running.instance());
       return Duration.between(frozen, next.started());
     } finally {
-      SupervisorProcess.signal("CONT", node);
+      Signals.send("CONT", node);
     }
   }
 

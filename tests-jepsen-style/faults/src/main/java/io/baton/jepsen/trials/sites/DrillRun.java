@@ -1,7 +1,7 @@
 package io.baton.jepsen.trials.sites;
 
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.trials.TrialLog;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.baton.jepsen.trials.sites;
 
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.OperatorShell;
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.jepsen.trials.Experiment;
 import io.baton.jepsen.trials.TrialLog;
 import io.baton.jepsen.trials.TrialOptions;

@@ -1,7 +1,7 @@
 package io.baton.jepsen.trials.sites;
 
-import io.baton.jepsen.cluster.ChildProcess;
 import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.jepsen.machine.ChildProcess;
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.net.NamespaceNetwork;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ final class SiteNetwork implements AutoCloseable {
    * file.
    */
   SiteNetwork(OperatorShell shell, List<String> hosts) throws InterruptedException {
-    this.network = new NamespaceNetwork(shell.directory());
+    this.network = new NamespaceNetwork();
     this.hosts = hosts;
     shell.run(
         """

@@ -4,9 +4,9 @@ import io.baton.agent.Agent;
 import io.baton.agent.job.Job;
 import io.baton.agent.job.JobsUnavailableException;
 import io.baton.agent.job.RunResult;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.trials.GuaranteeReport;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TrialCluster;
 import io.baton.proto.v1.JobOutcome;
 import io.baton.proto.v1.JobRecord;
@@ -98,7 +98,7 @@ final class JobUpgradeSteps implements AutoCloseable {
 
   private List<JobRecord> records() {
     ListJobsRequest request = ListJobsRequest.newBuilder().setGroup(GROUP).build();
-    try (RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints())) {
+    try (AdminClient adminClient = new AdminClient(cluster.endpoints())) {
       return adminClient.client().read(false, stub -> stub.listJobs(request)).getJobsList();
     }
   }

@@ -3,10 +3,10 @@ package io.baton.jepsen.trials.upgrade;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.baton.coordinator.state.spec.FeatureLevel;
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.trials.GuaranteeReport;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TrialCluster;
 import io.baton.jepsen.trials.UnaffectedMembers;
 import io.baton.jepsen.trials.coordinator.LogFiles;
@@ -89,7 +89,7 @@ final class LevelRaiseStep {
         "%s with %s refuses to run on data of the new level".formatted(id, old.name()),
         status == 0 ? List.of("it exited with status 0") : List.of());
     report.printDetail(LogFiles.lastLine(cluster.log(node)));
-    try (RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints())) {
+    try (AdminClient adminClient = new AdminClient(cluster.endpoints())) {
       long revision = adminClient.updatePromoteDeadline(TrialCluster.GROUP, 20_000);
       report.printDetail("the other coordinators keep serving: revision " + revision);
     }
@@ -109,7 +109,7 @@ final class LevelRaiseStep {
             .setHttpAddress(cluster.httpAddress(oldNode))
             .setRaftAddress(cluster.raftAddress(oldNode))
             .build();
-    try (RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints())) {
+    try (AdminClient adminClient = new AdminClient(cluster.endpoints())) {
       // Until the new coordinator can report its feature level, it is rejected for another reason.
       String rejection =
           Await.value(
@@ -125,7 +125,7 @@ final class LevelRaiseStep {
 
   /** Tries to add the coordinator, and returns the reason for the rejection. */
   private static Optional<String> rejection(
-      RetryingAdminClient adminClient, AddCoordinatorRequest request) {
+      AdminClient adminClient, AddCoordinatorRequest request) {
     try {
       var unused = adminClient.client().sendWithoutRetry(stub -> stub.addCoordinator(request));
       throw new IllegalStateException(

@@ -1,8 +1,8 @@
 package io.baton.jepsen.trials.upgrade;
 
 import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.trials.GuaranteeReport;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TimedHandover;
 import io.baton.jepsen.trials.TrialCluster;
 import io.baton.jepsen.trials.TrialMember;
@@ -124,8 +124,7 @@ final class MixedHandovers {
   }
 
   private boolean releaseWasRequested(long epoch) {
-    try (RetryingAdminClient adminClient =
-        new RetryingAdminClient(trialCluster.cluster().endpoints())) {
+    try (AdminClient adminClient = new AdminClient(trialCluster.cluster().endpoints())) {
       return adminClient.events(epoch).stream()
           .filter(event -> event.getEpoch() == epoch)
           .map(Event::getType)

@@ -1,10 +1,10 @@
 package io.baton.jepsen.trials.upgrade;
 
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.jepsen.trials.GuaranteeReport;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TrialCluster;
 import java.util.List;
 
@@ -55,7 +55,7 @@ final class RejoinStep {
     var unused = rejoin();
     cluster.awaitServing(wiped, TrialCluster.TIMEOUT);
     cluster.kill9(otherFollower);
-    try (RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints())) {
+    try (AdminClient adminClient = new AdminClient(cluster.endpoints())) {
       long revision = adminClient.updatePromoteDeadline(TrialCluster.GROUP, 21_000);
       Await.until(
           cluster.id(wiped) + " to apply revision " + revision,

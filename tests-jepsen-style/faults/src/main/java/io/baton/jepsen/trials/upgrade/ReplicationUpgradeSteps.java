@@ -1,13 +1,13 @@
 package io.baton.jepsen.trials.upgrade;
 
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.AgentArguments;
 import io.baton.jepsen.cluster.AgentEvent;
 import io.baton.jepsen.cluster.AgentProcess;
-import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.FencedRegister;
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.trials.GuaranteeReport;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TrialCluster;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.proto.v1.ExplainRequest;
@@ -52,7 +52,7 @@ final class ReplicationUpgradeSteps {
   void checkOldAgentIsNotPromoted(InstalledRelease old, InstalledRelease current)
       throws InterruptedException {
     List<String> violations = new ArrayList<>();
-    try (RetryingAdminClient adminClient = newAdminClient();
+    try (AdminClient adminClient = newAdminClient();
         FencedRegister register = FencedRegister.open();
         AgentProcess agent = startAgent(old, register)) {
       Await.until(MEMBER + " to be ready", TrialCluster.TIMEOUT, this::isMemberReady);
@@ -93,14 +93,14 @@ final class ReplicationUpgradeSteps {
         .anyMatch(m -> m.getGroup().equals(GROUP) && m.getReadiness() == Readiness.READINESS_READY);
   }
 
-  private static boolean isBlocked(RetryingAdminClient adminClient) {
+  private static boolean isBlocked(AdminClient adminClient) {
     ExplainRequest request = ExplainRequest.newBuilder().setGroup(GROUP).build();
     return !adminClient.client().read(false, stub -> stub.explain(request)).getHeldBack().isEmpty();
   }
 
   /** Tries to create the group, and returns the error if that is refused. */
   private Optional<String> createGroup() {
-    try (RetryingAdminClient adminClient = newAdminClient()) {
+    try (AdminClient adminClient = newAdminClient()) {
       var unused = adminClient.create(GROUP, SPEC);
       return Optional.empty();
     } catch (CommandFailure refused) {
@@ -108,7 +108,7 @@ final class ReplicationUpgradeSteps {
     }
   }
 
-  private RetryingAdminClient newAdminClient() {
-    return new RetryingAdminClient(trialCluster.cluster().endpoints());
+  private AdminClient newAdminClient() {
+    return new AdminClient(trialCluster.cluster().endpoints());
   }
 }

@@ -1,13 +1,13 @@
 package io.baton.jepsen.trials.upgrade;
 
 import io.baton.coordinator.state.spec.FeatureLevel;
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.ReplicaComparator;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.trials.ClusterSetup;
 import io.baton.jepsen.trials.GuaranteeReport;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TimedHandover;
 import io.baton.jepsen.trials.TrialCluster;
 import io.baton.jepsen.trials.TrialMember;
@@ -214,8 +214,7 @@ final class RollingUpgrade {
     Map<String, List<Long>> acknowledged = ledger.acknowledged();
     List<String> lost = new ArrayList<>(ledger.failures());
     List<Event> history;
-    try (RetryingAdminClient adminClient =
-        new RetryingAdminClient(trialCluster.cluster().endpoints())) {
+    try (AdminClient adminClient = new AdminClient(trialCluster.cluster().endpoints())) {
       history = adminClient.events(0);
       lost.addAll(WriteLedger.lostChanges(acknowledged, history, adminClient.groups()));
     }

@@ -1,11 +1,11 @@
 package io.baton.jepsen.trials.witness;
 
-import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.cluster.ChildProcess;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
-import io.baton.jepsen.cluster.Signals;
-import io.baton.jepsen.trials.RetryingAdminClient;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.jepsen.machine.Signals;
 import io.baton.proto.v1.Cause;
 import java.io.File;
 import java.io.IOException;
@@ -27,7 +27,7 @@ final class SupervisorCase {
   private SupervisorCase() {}
 
   /** Throws {@link IllegalStateException} if the report is early or missing. */
-  static void run(LocalCluster cluster, RetryingAdminClient admin) throws InterruptedException {
+  static void run(LocalCluster cluster, AdminClient admin) throws InterruptedException {
     long revision = admin.create(GROUP, TTL_MILLIS);
     BooleanSupplier reported =
         () ->

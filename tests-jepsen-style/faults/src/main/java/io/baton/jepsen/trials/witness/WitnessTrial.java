@@ -1,16 +1,16 @@
 package io.baton.jepsen.trials.witness;
 
-import io.baton.jepsen.cluster.ChildProcess;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.CoordinatorPlacement;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
-import io.baton.jepsen.cluster.ProcessLocation;
 import io.baton.jepsen.cluster.SchedulingDelayProbe;
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.jepsen.machine.ProcessLocation;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.jepsen.trials.CommandBaseline;
 import io.baton.jepsen.trials.Experiment;
-import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TimeBounds;
 import io.baton.jepsen.trials.TrialEvaluation;
 import io.baton.jepsen.trials.TrialOptions;
@@ -105,7 +105,7 @@ public final class WitnessTrial implements Experiment {
     int on(ClusterPlan plan, boolean tls, List<WitnessFault> faults) throws InterruptedException {
       out.println(tls ? "with mutual TLS" : "without TLS");
       try (LocalCluster cluster = LocalCluster.started(plan);
-          RetryingAdminClient admin = new RetryingAdminClient(cluster.endpoints())) {
+          AdminClient admin = new AdminClient(cluster.endpoints())) {
         int status;
         try {
           status = inject(cluster, admin, faults);
@@ -125,7 +125,7 @@ public final class WitnessTrial implements Experiment {
       }
     }
 
-    private int inject(LocalCluster cluster, RetryingAdminClient admin, List<WitnessFault> faults)
+    private int inject(LocalCluster cluster, AdminClient admin, List<WitnessFault> faults)
         throws IOException, InterruptedException {
       // An expiry takes at least four fifths of the TTL.
       TrialEvaluation quick = new TrialEvaluation(new TimeBounds(0, ttlMillis / 4.0, 1));

@@ -1,9 +1,9 @@
 package io.baton.jepsen.trials.witness;
 
-import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.cluster.ChildProcess;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ChildProcess;
 import io.baton.jepsen.net.LinkFaults;
 import io.baton.jepsen.net.ProxyLink;
 import io.baton.tls.Credentials;

@@ -1,10 +1,10 @@
 package io.baton.jepsen.trials.witness;
 
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.ProcessSuspension;
 import io.baton.jepsen.cluster.ProcessUsage;
-import io.baton.jepsen.trials.RetryingAdminClient;
+import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.jepsen.trials.TrialResult;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Presence;
@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class WitnessedPair {
   private final LocalCluster cluster;
-  private final RetryingAdminClient admin;
+  private final AdminClient admin;
   private final long ttlMillis;
   private WitnessedHost active;
   private WitnessedHost standby;
@@ -33,7 +33,7 @@ final class WitnessedPair {
 
   WitnessedPair(
       LocalCluster cluster,
-      RetryingAdminClient admin,
+      AdminClient admin,
       long ttlMillis,
       WitnessedHost first,
       WitnessedHost second) {

@@ -2,7 +2,7 @@ package io.baton.jepsen.kubernetes.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.baton.jepsen.cluster.ChildProcess;
+import io.baton.jepsen.machine.ChildProcess;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

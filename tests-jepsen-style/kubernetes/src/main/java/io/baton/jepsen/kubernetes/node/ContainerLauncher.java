@@ -2,8 +2,8 @@ package io.baton.jepsen.kubernetes.node;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.baton.jepsen.cluster.ChildProcess;
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpec;

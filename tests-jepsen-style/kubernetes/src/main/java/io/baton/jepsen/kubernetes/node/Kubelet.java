@@ -1,6 +1,6 @@
 package io.baton.jepsen.kubernetes.node;
 
-import io.baton.jepsen.cluster.ProcessLocation;
+import io.baton.jepsen.machine.ProcessLocation;
 import io.baton.jepsen.net.NamespaceNetwork;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSpec;

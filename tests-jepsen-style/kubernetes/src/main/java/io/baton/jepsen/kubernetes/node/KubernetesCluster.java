@@ -1,6 +1,6 @@
 package io.baton.jepsen.kubernetes.node;
 
-import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.net.NamespaceNetwork;
 import io.baton.testing.KubernetesApiServer;
 import io.fabric8.kubernetes.api.model.Container;
@@ -44,7 +44,7 @@ public final class KubernetesCluster {
 
   /** Starts a cluster in the directory, whose subdirectory "images" is the image store. */
   public static KubernetesCluster start(Path directory) throws IOException, InterruptedException {
-    NamespaceNetwork network = new NamespaceNetwork(directory);
+    NamespaceNetwork network = new NamespaceNetwork();
     String address = network.harnessHost();
     configureRouting(directory, address);
     Path control = Files.createDirectories(directory.resolve("control"));

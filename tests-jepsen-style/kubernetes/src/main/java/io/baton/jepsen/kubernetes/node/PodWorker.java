@@ -2,7 +2,7 @@ package io.baton.jepsen.kubernetes.node;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;

@@ -1,6 +1,6 @@
 package io.baton.jepsen.kubernetes.node;
 
-import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

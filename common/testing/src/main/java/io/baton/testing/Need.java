@@ -1,0 +1,104 @@
+package io.baton.testing;
+
+import static io.baton.testing.Prerequisite.conda;
+import static io.baton.testing.Prerequisite.debian;
+import static io.baton.testing.Prerequisite.given;
+
+import java.util.List;
+
+/** Something that a test {@link Requires}, with the way to detect and to install it. */
+public enum Need {
+  /** The real root user, who can switch to other users. */
+  ROOT(given(Programs::isRoot)),
+
+  /**
+   * Private network, mount, PID and IPC namespaces, in which the test is root. It cannot reach any
+   * other network, and leaves nothing running.
+   */
+  NAMESPACES(
+      debian("ip", "iproute2"),
+      debian("iptables", "iptables"),
+      debian("kill", "procps"),
+      given(() -> System.getenv("TEST_SANDBOX") != null)),
+
+  /** A test JVM with virtual threads. */
+  JAVA_21(new NewerJava()),
+
+  /** The sources and distributions of all earlier releases. */
+  RELEASES(Release.values()),
+
+  /** A C compiler, which the clock and disk faults need. */
+  C_COMPILER(debian("gcc", "gcc"), debian("/usr/include/stdio.h", "libc6-dev")),
+
+  /** The tools that {@code scripts/release} calls. */
+  PACKAGING(
+      debian("jq", "jq"),
+      debian("unzip", "unzip"),
+      debian("objcopy", "binutils"),
+      debian("patchelf", "patchelf")),
+
+  DEBOOTSTRAP(debian("debootstrap", "debootstrap")),
+  CURL(debian("curl", "curl")),
+  OPENSSL(debian("openssl", "openssl")),
+  CRON(debian("cron", "cron")),
+
+  /** Debian's Python, which is {@code /usr/bin/python3}. */
+  PYTHON(debian("/usr/bin/python3", "python3")),
+
+  PYTHON_GRPC(
+      debian("/usr/lib/python3/dist-packages/grpc", "python3-grpcio"),
+      debian("/usr/lib/python3/dist-packages/google/protobuf", "python3-protobuf"),
+      debian("protoc", "protobuf-compiler")),
+
+  POSTGRES(debian("pg_ctlcluster", "postgresql")),
+  PGBOUNCER(debian("pgbouncer", "pgbouncer")),
+  MARIADB(debian("mariadbd", "mariadb-server")),
+  GALERA(debian("/usr/lib/galera/libgalera_smm.so", "galera-4")),
+  REDIS(debian("redis-server", "redis-server")),
+
+  RABBITMQ(debian("rabbitmq-server", "rabbitmq-server")),
+
+  NGINX(debian("nginx", "nginx")),
+  HAPROXY(debian("haproxy", "haproxy")),
+
+  PROMETHEUS(debian("promtool", "prometheus")),
+  CHROMIUM(debian("chromium", "chromium"), debian("npm", "npm")),
+
+  ETCD(debian("etcd", "etcd-server")),
+  PATRONI(
+      debian("patroni", "patroni"), debian("/usr/lib/python3/dist-packages/etcd", "python3-etcd")),
+  SENTINEL(debian("redis-sentinel", "redis-sentinel")),
+  KEEPALIVED(debian("keepalived", "keepalived")),
+
+  /** The control plane, kubectl and Helm. */
+  KUBERNETES(
+      debian("etcd", "etcd-server"),
+      debian("openssl", "openssl"),
+      conda(
+          "kubernetes",
+          "kube-apiserver",
+          "kubernetes-server=1.34",
+          "kubernetes-client=1.34",
+          "kubernetes-helm"));
+
+  @SuppressWarnings("ImmutableEnumChecker") // Prerequisites have no state.
+  private final List<Prerequisite> prerequisites;
+
+  Need(Prerequisite... prerequisites) {
+    this.prerequisites = List.of(prerequisites);
+  }
+
+  /** Returns whether this JVM has what is needed. */
+  public boolean isMet() {
+    return prerequisites.stream().allMatch(Prerequisite::isMet);
+  }
+
+  /**
+   * Installs what is missing and can be installed.
+   *
+   * @throws IllegalStateException if an installation fails
+   */
+  public void install() {
+    prerequisites.stream().filter(one -> !one.isMet()).forEach(Prerequisite::install);
+  }
+}

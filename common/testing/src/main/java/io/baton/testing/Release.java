@@ -1,0 +1,77 @@
+package io.baton.testing;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** An earlier release. {@link Need#RELEASES} builds it from the Git history, into the cache. */
+public enum Release implements Prerequisite {
+  V0_1_0("0.1.0", "5fbe061", 1, "client/cli"),
+  V0_2_0("0.2.0", "a6e6529", 2, "client/cli"),
+  V0_3_0("0.3.0", "d039f863", 3, "deploy");
+
+  private static final String BUILD =
+      """
+      git cat-file -e "$1^{commit}" || { echo 'Run "git fetch --unshallow".'; exit 1; }
+      rm -rf "$2" && mkdir -p "$2"
+      git archive "$1" | tar -x -m -C "$2"
+      cd "$2"
+      mvn -q -B -ntp -Dmaven.test.skip=true -pl "$3" -am package
+      "$3/target/baton/bin/baton" server --prepare || true
+      touch built
+      """;
+
+  private final String version;
+  private final String commit;
+  private final int level;
+  private final String module;
+
+  Release(String version, String commit, int level, String module) {
+    this.version = version;
+    this.commit = commit;
+    this.level = level;
+    this.module = module;
+  }
+
+  /** Returns the version, such as 0.2.0. */
+  public String version() {
+    return version;
+  }
+
+  /** Returns the commit. */
+  public String commit() {
+    return commit;
+  }
+
+  /** Returns the highest feature level that the release knows. */
+  public int level() {
+    return level;
+  }
+
+  /** Returns the release's source tree. */
+  public Path sources() {
+    return Checkout.cache().resolve("release-" + commit);
+  }
+
+  /** Returns the unpacked distribution, which contains {@code bin/baton}. */
+  public Path home() {
+    return sources().resolve(module).resolve("target/baton");
+  }
+
+  @Override
+  public boolean isMet() {
+    return Files.exists(sources().resolve("built"));
+  }
+
+  @Override
+  public void install() {
+    Programs.run(
+        Checkout.root(),
+        List.of("bash", "-ec", BUILD, "build", commit, sources().toString(), module));
+  }
+
+  @Override
+  public String toString() {
+    return version;
+  }
+}

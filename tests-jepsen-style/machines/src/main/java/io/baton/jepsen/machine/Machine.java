@@ -1,0 +1,305 @@
+package io.baton.jepsen.machine;
+
+import io.baton.jepsen.net.FaultRepair;
+import io.baton.jepsen.net.TestNetwork;
+import io.baton.jepsen.shim.ShimControl;
+import io.baton.testing.Need;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A test host, which runs processes and suffers faults. Each fault lasts until its {@link
+ * FaultRepair} is called, or until {@link Machines#heal}.
+ *
+ * <p>With {@link Need#NAMESPACES}, a machine has its own network namespace and address. Otherwise
+ * it shares the loopback interface. Faults reach every process that was started with the machine's
+ * {@link #location}, and all of its descendants. Thread-safe once it is set up.
+ */
+public final class Machine {
+  private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(10);
+
+  private final String name;
+  private final Machines machines;
+  private final ProcessLocation host;
+  private final Path directory;
+  private final MachineProcesses processes;
+  private @Nullable ShimControl shim;
+  private @Nullable SmallDisk smallDisk;
+
+  Machine(String name, Machines machines, ProcessLocation host, Path directory) {
+    this.name = name;
+    this.machines = machines;
+    this.host = host;
+    this.directory = directory;
+    this.processes = new MachineProcesses(machines.network().namespaceOf(name));
+  }
+
+  /** Returns the name, such as n1. */
+  public String name() {
+    return name;
+  }
+
+  /** Returns the address on which the machine's servers listen. */
+  public String address() {
+    return host.bindHost();
+  }
+
+  /** Returns the machine's disk, which is the working directory of its commands. */
+  public Path directory() {
+    return directory;
+  }
+
+  /** Returns how to start a process on this machine, for launchers of specific programs. */
+  public ProcessLocation location() {
+    ProcessLocation marked = host.withEnvironment(processes.environment());
+    return shim == null ? marked : marked.withEnvironment(shim.environment());
+  }
+
+  // ------------------------------------------------------------------ setup
+
+  /**
+   * Enables the clock and disk faults, which need {@link Need#C_COMPILER}. Call this before any
+   * process is started or placed on the machine.
+   */
+  public Machine withShim() {
+    if (shim == null) {
+      shim = machines.shimFor(name, directory);
+    }
+    return this;
+  }
+
+  /** Replaces the disk by an empty one that {@link #fillDisk} can fill. Needs namespaces. */
+  public Machine withSmallDisk(int megabytes) {
+    if (smallDisk == null) {
+      smallDisk = SmallDisk.mount(directory, megabytes);
+    }
+    return this;
+  }
+
+  // ------------------------------------------------------------------ commands and files
+
+  /** Returns a builder for a command on this machine, which appends its output to the log. */
+  public ProcessBuilder command(String logName, List<String> command) {
+    ProcessLocation location = location();
+    ProcessBuilder builder =
+        new ProcessBuilder(Stream.concat(location.prefix().stream(), command.stream()).toList())
+            .directory(directory.toFile())
+            .redirectInput(new File("/dev/null"))
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log(logName).toFile()));
+    builder.environment().putAll(location.environment());
+    return builder;
+  }
+
+  /** Starts a command, and does not wait. */
+  public ChildProcess start(String logName, List<String> command) {
+    return ChildProcess.start(logName + " on " + name, command(logName, command));
+  }
+
+  /**
+   * Runs a Bash script that stops at the first error, and returns its output.
+   *
+   * @throws IllegalStateException if the script fails
+   */
+  public String run(String script) {
+    return run(List.of("bash", "-ec", script));
+  }
+
+  /** Like {@link #run(String)}, for a command that needs no shell. */
+  public String run(List<String> command) {
+    CommandResult result = tryRun(command);
+    if (result.exitCode() != 0) {
+      throw new IllegalStateException(String.join(" ", command) + " on " + name + ": " + result);
+    }
+    return result.output();
+  }
+
+  /** Runs a command to its end, whatever its exit code is. */
+  public CommandResult tryRun(List<String> command) {
+    try {
+      // Unlike a pipe, a file does not make this call wait for the daemons that the command starts.
+      Path output = Files.createTempFile("baton-command.", ".log");
+      ProcessBuilder builder = command("", command).redirectOutput(output.toFile());
+      Process process = ChildProcess.start(command.get(0), builder).process();
+      boolean ended = process.waitFor(COMMAND_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      String text = new String(Files.readAllBytes(output), StandardCharsets.UTF_8).strip();
+      Files.delete(output);
+      if (!ended) {
+        throw new IllegalStateException(command + " on " + name + " did not end:\n" + text);
+      }
+      return new CommandResult(process.exitValue(), text);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while running " + command, e);
+    }
+  }
+
+  /** Returns a command that runs as the given user, which needs {@link Need#ROOT}. */
+  public static List<String> asUser(String user, List<String> command) {
+    List<String> line =
+        new ArrayList<>(List.of("setpriv", "--reuid=" + user, "--regid=65534", "--clear-groups"));
+    line.addAll(command);
+    return line;
+  }
+
+  /** Writes a file on the machine's disk, and returns its path. */
+  public Path write(String file, String text) {
+    try {
+      Path path = directory.resolve(file);
+      Files.createDirectories(path.resolveSibling("."));
+      return Files.writeString(path, text);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns a log file. It is not on the machine's disk, so disk faults spare it. */
+  public Path log(String logName) {
+    return directory.resolveSibling(name + "." + logName + ".log");
+  }
+
+  /** Returns what a log contains so far. */
+  public String readLog(String logName) {
+    try {
+      Path log = log(logName);
+      return Files.exists(log) ? new String(Files.readAllBytes(log), StandardCharsets.UTF_8) : "";
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  // ------------------------------------------------------------------ process faults
+
+  /** Returns the machine's running processes. */
+  public List<ProcessHandle> processes() {
+    return processes.list();
+  }
+
+  /** Sends SIGKILL to the oldest process of that name, and returns false if there is none. */
+  public boolean kill(String processName) {
+    return processes().stream()
+        .filter(process -> MachineProcesses.procFile(process, "comm").strip().equals(processName))
+        .min(
+            Comparator.comparing(
+                    (ProcessHandle process) -> process.info().startInstant().orElse(Instant.MAX))
+                .thenComparing(ProcessHandle::pid))
+        .map(ProcessHandle::destroyForcibly)
+        .orElse(false);
+  }
+
+  /** Kills all processes before any of them can react, and returns when they are gone. */
+  public void killAll() {
+    Set<ProcessHandle> stopped = processes.stopAll();
+    stopped.forEach(ProcessHandle::destroyForcibly);
+    long deadline = System.nanoTime() + COMMAND_TIMEOUT.toNanos();
+    while (stopped.stream().anyMatch(MachineProcesses::isRunning)) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new IllegalStateException("the processes of " + name + " survived SIGKILL");
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+    }
+  }
+
+  /** Stops all processes with SIGSTOP. */
+  public FaultRepair freeze() {
+    Set<ProcessHandle> frozen = processes.stopAll();
+    return machines.untilHealed(() -> Signals.send("CONT", frozen));
+  }
+
+  /**
+   * Kills all processes, and keeps the machine silent, so that its peers' connections are not even
+   * reset. The repair reconnects the machine, but starts no process. Unsynced writes survive.
+   */
+  public FaultRepair powerOff() {
+    FaultRepair reconnect = isolate();
+    killAll();
+    return reconnect;
+  }
+
+  // ------------------------------------------------------------------ network faults
+
+  /** Drops all traffic between this machine and the others. The test can still reach it. */
+  public FaultRepair partitionFrom(List<Machine> others) {
+    TestNetwork network = machines.network();
+    return network.partition(List.of(name), others.stream().map(Machine::name).toList());
+  }
+
+  /** Partitions this machine from all other machines that exist now. */
+  public FaultRepair isolate() {
+    return partitionFrom(machines.all().stream().filter(other -> other != this).toList());
+  }
+
+  /** Drops the packets that match an iptables rule, such as {@code INPUT -p tcp --sport 5432}. */
+  public FaultRepair drop(String rule) {
+    if (machines.network().namespaceOf(name).isEmpty()) {
+      throw new IllegalStateException("packet filters need @Requires(Need.NAMESPACES)");
+    }
+    run("iptables -w -A " + rule + " -j DROP");
+    return machines.untilHealed(() -> run("iptables -w -D " + rule + " -j DROP"));
+  }
+
+  // ------------------------------------------------------------------ disk and clock faults
+
+  /** Sets the wall clock ahead by that much, or behind if the offset is negative. */
+  public FaultRepair shiftClock(Duration offset) {
+    shim().wallOffset(offset);
+    return machines.untilHealed(() -> shim().wallOffset(Duration.ZERO));
+  }
+
+  /** Blocks every sync of a file on the machine's disk. */
+  public FaultRepair stallDisk() {
+    shim().fsyncDelay(Duration.ofDays(1));
+    return machines.untilHealed(() -> shim().fsyncDelay(Duration.ZERO));
+  }
+
+  /** Fills the small disk, until at most that many bytes are free. */
+  public FaultRepair fillDisk(long freeBytes) {
+    SmallDisk disk =
+        smallDisk().orElseThrow(() -> new IllegalStateException("call withSmallDisk() on " + name));
+    disk.fillTo(freeBytes);
+    return machines.untilHealed(disk::empty);
+  }
+
+  /** Returns the control for all other clock and disk faults, such as drift or failed writes. */
+  public ShimControl shim() {
+    return optionalShim()
+        .orElseThrow(() -> new IllegalStateException("call withShim() on " + name));
+  }
+
+  /** Returns the control for clock and disk faults, if the machine has one. */
+  public Optional<ShimControl> optionalShim() {
+    return Optional.ofNullable(shim);
+  }
+
+  /** Converts a {@link System#nanoTime} of the machine's processes to this process's clock. */
+  public long trueNanos(long nanos) {
+    return shim == null ? nanos : shim.trueNanos(nanos);
+  }
+
+  /** Returns the machine's small disk, if it has one. */
+  public Optional<SmallDisk> smallDisk() {
+    return Optional.ofNullable(smallDisk);
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

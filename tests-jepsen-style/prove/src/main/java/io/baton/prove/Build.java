@@ -1,0 +1,147 @@
+package io.baton.prove;
+
+import io.baton.testing.Checkout;
+import io.baton.testing.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+
+/** The Maven step of a run. It compiles the tagged tests, and runs the tiers unit and verify. */
+final class Build {
+  /** The file in each module that lists the dependencies of its tests. */
+  static final String CLASS_PATH = "target/test-class-path";
+
+  /** The packages whose tests form the tier unit: the code that makes decisions. */
+  private static final List<String> DECISIONS =
+      List.of(
+          "coordinator/state",
+          "coordinator/service",
+          "coordinator/codec",
+          "coordinator/config",
+          "agent/internal/protocol",
+          "cli/text",
+          "cli/spec",
+          "cli/timeline",
+          "files");
+
+  private static final Pattern MODULE = Pattern.compile("<module>(.*?)</module>");
+
+  private Build() {}
+
+  /** Runs Maven, and returns the results of the tests that it ran. */
+  static Outcome run(Selection selection, boolean verify, List<String> properties, Path log)
+      throws IOException, InterruptedException {
+    Instant start = Instant.now();
+    List<String> command = new ArrayList<>(List.of("mvn", "-B", "-ntp", "-Dstyle.color=never"));
+    command.addAll(properties);
+    command.addAll(arguments(selection, verify));
+    ProcessBuilder maven = new ProcessBuilder(command).directory(Checkout.root().toFile());
+    int code = LoggedCommand.run(maven, log, Duration.ofHours(1));
+    List<String> results = new ArrayList<>();
+    for (Path module : modules()) {
+      results.addAll(resultsSince(start, module));
+    }
+    if (code != 0) {
+      results.add(Outcome.FAILED + ": Maven exited with " + code);
+    } else if (selection.isTagged()) {
+      // Otherwise the first coordinators would create their class archive while a test waits.
+      Programs.run(
+          Checkout.root(), List.of("deploy/target/baton/bin/baton", "server", "--prepare"));
+    }
+    String name = verify ? "verify" : selection.isTagged() ? "build" : "unit";
+    return Outcome.of("maven", name, results, Duration.between(start, Instant.now()));
+  }
+
+  private static List<String> arguments(Selection selection, boolean verify) {
+    if (selection.tier().equals(Selection.UNIT)) {
+      String tests =
+          DECISIONS.stream()
+              .map(path -> "io/baton/" + path + "/**/*Test")
+              .collect(Collectors.joining(","));
+      return List.of(
+          "-pl=client/cli",
+          "-am",
+          "-Dtest=" + tests,
+          "-DexcludedGroups=" + String.join(",", Selection.TAGGED_TIERS),
+          "-Dsurefire.failIfNoSpecifiedTests=false",
+          "test");
+    }
+    List<String> arguments =
+        new ArrayList<>(
+            verify
+                ? List.of("verify")
+                : List.of("-DskipTests", "-Dmaven.javadoc.skip=true", "package"));
+    if (selection.isTagged()) {
+      arguments.addAll(List.of("dependency:build-classpath", "-Dmdep.outputFile=" + CLASS_PATH));
+    }
+    return arguments;
+  }
+
+  /** Returns the directories of all modules that have compiled tests. */
+  static List<Path> modules() throws IOException {
+    List<Path> modules = new ArrayList<>(List.of(Checkout.root()));
+    for (int i = 0; i < modules.size(); i++) {
+      Path parent = modules.get(i);
+      MODULE
+          .matcher(Files.readString(parent.resolve("pom.xml")))
+          .results()
+          .forEach(match -> modules.add(parent.resolve(match.group(1))));
+    }
+    return modules.stream()
+        .filter(one -> Files.exists(one.resolve("target/test-classes")))
+        .toList();
+  }
+
+  private static List<String> resultsSince(Instant start, Path module) throws IOException {
+    List<String> results = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(module.resolve("target"), 2)) {
+      for (Path file :
+          files.filter(path -> path.toString().matches(".*-reports/TEST-.*\\.xml")).toList()) {
+        if (Files.getLastModifiedTime(file).toInstant().isAfter(start)) {
+          results.addAll(resultsIn(file));
+        }
+      }
+    }
+    return results;
+  }
+
+  /** Returns one line for each test in a report of Surefire or Failsafe. */
+  static List<String> resultsIn(Path report) throws IOException {
+    NodeList tests;
+    try {
+      tests =
+          DocumentBuilderFactory.newInstance()
+              .newDocumentBuilder()
+              .parse(report.toFile())
+              .getElementsByTagName("testcase");
+    } catch (ParserConfigurationException | SAXException e) {
+      throw new IOException("cannot read " + report, e);
+    }
+    List<String> results = new ArrayList<>();
+    for (int i = 0; i < tests.getLength(); i++) {
+      Element test = (Element) tests.item(i);
+      String status =
+          has(test, "failure") || has(test, "error")
+              ? Outcome.FAILED
+              : has(test, "skipped") ? Outcome.SKIPPED : Outcome.PASSED;
+      results.add(status + " " + test.getAttribute("classname") + "#" + test.getAttribute("name"));
+    }
+    return results;
+  }
+
+  private static boolean has(Element test, String child) {
+    return test.getElementsByTagName(child).getLength() > 0;
+  }
+}

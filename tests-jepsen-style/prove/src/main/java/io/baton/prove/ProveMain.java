@@ -1,0 +1,153 @@
+package io.baton.prove;
+
+import io.baton.testing.Area;
+import io.baton.testing.Checkout;
+import io.baton.testing.Programs;
+import io.baton.testing.Seed;
+import io.baton.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command line of {@code scripts/prove}. */
+@Command(
+    name = "scripts/prove",
+    usageHelpWidth = 100,
+    sortOptions = false,
+    description = {
+      "Builds the working tree, runs a tier of its tests, and writes .prove/TIER/report.txt."
+          + " Exits with 0 if the tier passed, 1 if not, and 2 on a usage error.",
+      "",
+      "  unit    the code that makes decisions",
+      "  verify  all of \"mvn verify\"",
+      "  gate    verify, and then every feature once with faults and real programs",
+      "  soak    long runs with a fresh seed, mutants and fuzzing",
+      "",
+      "The gate and the soak install what their tests need, and fail if a test is skipped."
+          + " Run them as root on Debian.",
+      ""
+    })
+public final class ProveMain implements Callable<Integer> {
+  @Parameters(index = "0", arity = "0..1", paramLabel = "TIER", description = "Default: gate.")
+  private String tier = Tier.GATE;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "AREA",
+      description = "Only this part of the gate or the soak: ${sys:baton.areas}.")
+  private String area = "";
+
+  @Option(names = "--test", paramLabel = "CLASS[#METHOD]", description = "Only these tests.")
+  private String test = "";
+
+  @Option(names = "--seed", paramLabel = "N", description = "Default: 1, or the time in the soak.")
+  private @Nullable Long seed;
+
+  @Option(names = "-D", paramLabel = "NAME=VALUE", description = "A system property for the tests.")
+  private Map<String, String> properties = new TreeMap<>();
+
+  @Option(
+      names = "--lanes",
+      paramLabel = "N",
+      description = "The number of test classes that run at once. Default: 2.")
+  private int lanes = 2;
+
+  @Option(names = "--no-build", description = "Use the classes of the last gate or soak.")
+  private boolean noBuild;
+
+  @Option(names = "--list", description = "List the test classes and their needs, and run none.")
+  private boolean list;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this text.")
+  boolean help;
+
+  public static void main(String[] args) {
+    System.setProperty("baton.areas", String.join(", ", Area.ALL));
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(() -> ProcessHandle.current().children().forEach(LoggedCommand::killTree)));
+    System.exit(new CommandLine(new ProveMain()).execute(args));
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException, ExecutionException {
+    Selection selection;
+    try {
+      selection = selection();
+    } catch (IllegalArgumentException e) {
+      System.err.println("prove: " + e.getMessage());
+      return 2;
+    }
+    long chosenSeed =
+        seed != null ? seed : tier.equals(Tier.SOAK) ? Instant.now().getEpochSecond() : 1;
+    properties.put(Seed.PROPERTY, Long.toString(chosenSeed));
+    Path logs = Checkout.root().resolve(".prove").resolve(list ? "list" : selection.name());
+    Programs.run(Checkout.root(), List.of("rm", "-rf", logs.toString()));
+    Files.createDirectories(logs);
+    String commit = commit();
+
+    Run run = new Run(new Forks(selection, properties, logs));
+    List<String> options = properties.entrySet().stream().map(entry -> "-D" + entry).toList();
+    boolean built = noBuild || run.build(selection.includesVerify() && !list, options);
+    if (built && selection.isTagged()) {
+      List<Check> checks = run.discover();
+      if (checks.isEmpty()) {
+        System.err.println("prove: no test matches " + selection.name() + "; see --list");
+        return 2;
+      }
+      if (list) {
+        checks.forEach(
+            one -> System.out.printf("%-13s %-44s %s%n", one.area(), one.name(), one.needNames()));
+        return 0;
+      }
+      run.install(checks);
+      run.execute(checks, tier.equals(Tier.BENCHMARK) ? 1 : lanes);
+    }
+
+    if (!commit.equals(commit())) {
+      commit += ", changed during the run";
+    }
+    commit += noBuild ? ", not built by this run" : "";
+    Report report = new Report(selection, commit, chosenSeed, run.elapsed(), run.outcomes());
+    Path file = Files.writeString(logs.resolve("report.txt"), report.text());
+    System.out.printf("%n%sThe report is %s%n", report.summary(), file);
+    return report.hasPassed() ? 0 : 1;
+  }
+
+  private Selection selection() {
+    Selection selection = new Selection(tier, area, test);
+    if (lanes < 1) {
+      throw new IllegalArgumentException("--lanes must be at least 1, but is " + lanes);
+    }
+    if (!selection.isTagged() && (list || noBuild)) {
+      throw new IllegalArgumentException("--list and --no-build apply to the gate and the soak");
+    }
+    return selection;
+  }
+
+  private static String commit() {
+    Path root = Checkout.root();
+    if (!Files.exists(root.resolve(".git"))) {
+      return "unknown";
+    }
+    return Programs.run(root, List.of("git", "rev-parse", "HEAD")).strip()
+        + (Programs.run(root, List.of("git", "status", "--porcelain")).isEmpty()
+            ? ""
+            : " with uncommitted changes");
+  }
+}
