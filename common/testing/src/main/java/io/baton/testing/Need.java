@@ -57,6 +57,8 @@ public enum Need {
   REDIS(debian("redis-server", "redis-server")),
 
   RABBITMQ(debian("rabbitmq-server", "rabbitmq-server")),
+  KAFKA(MavenJars.KAFKA),
+  ARTEMIS(MavenJars.ARTEMIS),
 
   NGINX(debian("nginx", "nginx")),
   HAPROXY(debian("haproxy", "haproxy")),

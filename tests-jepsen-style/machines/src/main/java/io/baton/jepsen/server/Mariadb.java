@@ -1,0 +1,94 @@
+package io.baton.jepsen.server;
+
+import io.baton.jepsen.machine.Machine;
+import io.baton.testing.FreePorts;
+import io.baton.testing.Need;
+import io.baton.testing.Programs;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+
+/** MariaDB, which needs {@link Need#MARIADB}. Its user root needs no password. */
+public final class Mariadb extends SqlServer {
+  private final Path program;
+  private final String[] options;
+
+  private Mariadb(Machine machine, Path program, String... options) {
+    super(machine, "mariadb");
+    this.program = program;
+    this.options = options.clone();
+    append(
+        "init.sql",
+        "CREATE DATABASE IF NOT EXISTS test;",
+        "CREATE USER IF NOT EXISTS root;",
+        "GRANT ALL ON *.* TO root WITH GRANT OPTION;");
+  }
+
+  /** Starts a new server with additional options. */
+  public static Mariadb start(Machine machine, String... options) throws InterruptedException {
+    return new Mariadb(machine, Programs.get("mariadbd"), options)
+        .install(
+            Programs.get("mariadb-install-db"),
+            "--skip-test-db",
+            "--auth-root-authentication-method=normal");
+  }
+
+  /** Starts the first node of a Galera cluster, which also needs {@link Need#GALERA}. */
+  public static Mariadb startGalera(Machine machine) throws InterruptedException {
+    return start(
+        machine,
+        "--wsrep-on=ON",
+        "--wsrep-provider=/usr/lib/galera/libgalera_smm.so",
+        "--wsrep-cluster-address=gcomm://",
+        "--wsrep-node-address=" + machine.address(),
+        "--wsrep-provider-options=gcache.size=8M;gmcast.listen_addr=tcp://%s:%d"
+            .formatted(machine.address(), FreePorts.one()),
+        "--binlog-format=ROW",
+        "--innodb-autoinc-lock-mode=2");
+  }
+
+  /** Starts MySQL 5.7 in place of MariaDB. */
+  public static Mariadb startMysql(Machine machine, Path mysqld) throws InterruptedException {
+    return new Mariadb(machine, mysqld, "--loose-show-compatibility-56")
+        .install(mysqld, "--initialize-insecure");
+  }
+
+  private Mariadb install(Path installer, String... arguments) throws InterruptedException {
+    machine().run(concat(withData(installer), arguments));
+    start();
+    return this;
+  }
+
+  private List<String> withData(Path executable) {
+    return unprivileged(
+        List.of(executable.toString(), "--no-defaults", "--datadir=" + directory() + "/data"));
+  }
+
+  @Override
+  public List<String> command() {
+    return concat(
+        concat(
+            withData(program),
+            "--port=" + port(),
+            "--bind-address=" + machine().address(),
+            "--skip-name-resolve",
+            "--socket=" + directory().resolve("socket"),
+            "--init-file=" + directory().resolve("init.sql")),
+        options);
+  }
+
+  @Override
+  public boolean responds() {
+    try (Connection connection = connect()) {
+      return connection.isValid(1);
+    } catch (SQLException notYet) {
+      return false;
+    }
+  }
+
+  @Override
+  public String url() {
+    return "jdbc:mariadb://" + address() + "/test?user=root";
+  }
+}
