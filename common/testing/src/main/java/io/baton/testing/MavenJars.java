@@ -54,7 +54,7 @@ public enum MavenJars implements Prerequisite {
     try {
       Path directory = Files.createDirectories(directory());
       Files.writeString(directory.resolve("pom.xml"), POM.formatted(dependencies));
-      Programs.run(directory, List.of("mvn", "-qB", "-DoutputDirectory=" + directory, COPY));
+      Programs.run(directory, List.of("mvn", "-q", "-B", "-DoutputDirectory=" + directory, COPY));
       Files.writeString(directory.resolve("downloaded"), "");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
