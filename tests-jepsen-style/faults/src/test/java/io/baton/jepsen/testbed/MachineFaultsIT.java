@@ -59,6 +59,21 @@ final class MachineFaultsIT {
   }
 
   @Test
+  void aBootedMachineLosesItsProcessesAndMountsWithThePower(Testbed testbed) throws Exception {
+    List<String> init =
+        List.of("sh", "-ec", "mount -t tmpfs run /run; hostname booted; exec sleep 600");
+    Machine machine = testbed.machine("a").boot(init, "grep -qx sleep /proc/1/comm");
+    assertThat(machine.run("touch /run/lost kept; hostname")).isEqualTo("booted");
+    machine.start("sleep", List.of("sleep", "600"));
+
+    machine.powerOff();
+    assertThat(machine.processes()).isEmpty();
+
+    machine.boot(init, "grep -qx sleep /proc/1/comm");
+    assertThat(machine.run("ls . /run")).contains("kept").doesNotContain("lost");
+  }
+
+  @Test
   void aFullDiskRejectsWritesAndAStalledDiskBlocksSyncs(Testbed testbed) {
     Machine machine = testbed.machine("a").withSmallDisk(4).withShim();
     List<String> write = List.of("dd", "if=/dev/zero", "of=file", "count=64", "conv=fsync");

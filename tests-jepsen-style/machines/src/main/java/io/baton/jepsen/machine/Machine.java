@@ -4,6 +4,7 @@ import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.net.TestNetwork;
 import io.baton.jepsen.shim.ShimControl;
 import io.baton.testing.Need;
+import io.baton.testing.Programs;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,6 +41,7 @@ public final class Machine {
   private final MachineProcesses processes;
   private @Nullable ShimControl shim;
   private @Nullable SmallDisk smallDisk;
+  private volatile @Nullable Process unshare;
 
   Machine(String name, Machines machines, ProcessLocation host, Path directory) {
     this.name = name;
@@ -67,6 +69,13 @@ public final class Machine {
   /** Returns how to start a process on this machine, for launchers of specific programs. */
   public ProcessLocation location() {
     ProcessLocation marked = host.withEnvironment(processes.environment());
+    if (unshare != null) {
+      long pid = init().orElseThrow(() -> new IllegalStateException(name + " is off")).pid();
+      marked =
+          marked.withPrefix(
+              List.of(
+                  "nsenter", "-t" + pid, "--net", "--mount", "--uts", "--ipc", "--pid", "--wd"));
+    }
     return shim == null ? marked : marked.withEnvironment(shim.environment());
   }
 
@@ -89,6 +98,45 @@ public final class Machine {
       smallDisk = SmallDisk.mount(directory, megabytes);
     }
     return this;
+  }
+
+  /**
+   * Starts an init process as PID 1 of new PID, mount, UTS and IPC namespaces, which needs {@link
+   * Need#NAMESPACES}. Its output goes to the log "init". It may change the host name, the mounts
+   * and the root directory.
+   *
+   * <p>All later commands run in these namespaces and in the init process's working directory, as
+   * children of {@code nsenter}, which does not forward signals. After {@link #killAll} or {@link
+   * #powerOff}, no command can run until the machine is booted again.
+   *
+   * @param ready a script that succeeds on the machine once it has booted
+   */
+  public Machine boot(List<String> init, String ready) throws InterruptedException {
+    if (init().isPresent()) {
+      throw new IllegalStateException(name + " is already running");
+    }
+    unshare = null;
+    Stream<String> namespaces =
+        Stream.of("unshare", "--mount", "--uts", "--ipc", "--pid", "--mount-proc", "--kill-child");
+    Process started = start("init", Stream.concat(namespaces, init.stream()).toList()).process();
+    unshare = started;
+    Await.until(
+        name + " to boot",
+        COMMAND_TIMEOUT,
+        () -> {
+          if (!started.isAlive()) {
+            throw new IllegalStateException(name + " failed to boot: " + readLog("init"));
+          }
+          return init().isPresent() && tryRun(List.of("bash", "-ec", ready)).exitCode() == 0;
+        });
+    return this;
+  }
+
+  /** Returns the init process, if the machine has been booted and is still running. */
+  public Optional<ProcessHandle> init() {
+    return Optional.ofNullable(unshare)
+        .filter(Process::isAlive)
+        .flatMap(parent -> parent.children().findFirst());
   }
 
   // ------------------------------------------------------------------ commands and files
@@ -251,8 +299,11 @@ public final class Machine {
     if (machines.network().namespaceOf(name).isEmpty()) {
       throw new IllegalStateException("packet filters need @Requires(Need.NAMESPACES)");
     }
-    run("iptables -w -A " + rule + " -j DROP");
-    return machines.untilHealed(() -> run("iptables -w -D " + rule + " -j DROP"));
+    // A booted machine may be off, or may not have iptables.
+    String iptables = String.join(" ", host.prefix()) + " iptables -w -j DROP";
+    Programs.run(directory, List.of("bash", "-c", iptables + " -A " + rule));
+    return machines.untilHealed(
+        () -> Programs.run(directory, List.of("bash", "-c", iptables + " -D " + rule)));
   }
 
   // ------------------------------------------------------------------ disk and clock faults

@@ -43,6 +43,20 @@ public record ProcessLocation(
     return loopback(List.of(0, 0, 0));
   }
 
+  /** Returns a copy with another command prefix. */
+  public ProcessLocation withPrefix(List<String> other) {
+    return new ProcessLocation(
+        bindHost,
+        advertisedHost,
+        harnessHost,
+        apiPort,
+        httpPort,
+        raftPort,
+        other,
+        environment,
+        jvmOptions);
+  }
+
   /** Returns a copy with additional environment variables. */
   public ProcessLocation withEnvironment(Map<String, String> more) {
     Map<String, String> all = new TreeMap<>(environment);
