@@ -250,8 +250,14 @@ final class LeaseChanges {
         revocation == null ? "" : revocation.target(),
         Math.max(unfinished == null ? 0 : unfinished.position(), position),
         cause == ChangeCause.FAILOVER,
-        unfinished != null && unfinished.isHandoverDecided(),
+        unfinished != null && isResumed(unfinished),
         record(lease, event, position, earlier));
+  }
+
+  /** Returns whether a handover continues after its new holder has failed to start. */
+  private boolean isResumed(Slot.Handover unfinished) {
+    return unfinished.isHandoverDecided()
+        && !(unfinished.followsAbort() && state.cluster().abortEndsHandover());
   }
 
   private long position(Lease lease) {

@@ -50,6 +50,14 @@ public record ClusterInfo(
     return featureLevel >= FeatureLevel.THIRD;
   }
 
+  /**
+   * Returns whether an abort ends the permission to move a slot. Below feature level 4, any member
+   * can get the slot of a manual or paused group if its holder fails to resume after an abort.
+   */
+  public boolean abortEndsHandover() {
+    return featureLevel >= FeatureLevel.FOURTH;
+  }
+
   public ClusterInfo bootstrapped(String clusterId, long maxTtl, long defaultTtl, long first) {
     return new ClusterInfo(
         clusterId,

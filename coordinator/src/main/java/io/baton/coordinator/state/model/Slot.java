@@ -69,6 +69,11 @@ public record Slot(
     public boolean isHandoverDecided() {
       return approved || resumed || cause.isHandover();
     }
+
+    /** Returns whether the holder stopped only to start again, because a handover was aborted. */
+    public boolean followsAbort() {
+      return cause == ChangeCause.HANDOVER_ABORTED && !approved;
+    }
   }
 
   /**

@@ -382,10 +382,10 @@ public final class GroupRules {
    */
   private @Nullable FailoverRule operatorBlockingRule(Slot slot) {
     Slot.Handover handover = slot.handover();
-    if (slot.isHandoverDecided()) {
+    if (slot.isHandoverDecided() && !isStrandedByAbort(slot)) {
       return null;
     }
-    if (handover != null && group.info().operating().isFlapping()) {
+    if (handover != null && !slot.isHandoverDecided() && group.info().operating().isFlapping()) {
       return FailoverRule.FLAPPING;
     }
     if (isPaused() && !spec.mode().hasSlotPerMember()) {
@@ -399,6 +399,19 @@ public final class GroupRules {
       case MANUAL -> FailoverRule.MANUAL;
       case OBSERVE -> FailoverRule.OBSERVE;
     };
+  }
+
+  /**
+   * Returns whether a free slot could not be returned to its holder after an abort. A grant to
+   * another member would then be a failover that no operator has asked for.
+   */
+  private boolean isStrandedByAbort(Slot slot) {
+    Slot.Handover handover = slot.handover();
+    if (handover == null || !handover.followsAbort() || !state.cluster().abortEndsHandover()) {
+      return false;
+    }
+    SuccessionRules succession = succession();
+    return succession == null || succession.returningHolder() == null;
   }
 
   /**
@@ -446,7 +459,8 @@ public final class GroupRules {
       return false;
     }
     return lease == null
-        ? isLockDelayed(slot.index()) || forSlot(slot).hasCandidate()
+        ? operatorBlockingRule(slot) == null
+            && (isLockDelayed(slot.index()) || forSlot(slot).hasCandidate())
         : !lease.started();
   }
 

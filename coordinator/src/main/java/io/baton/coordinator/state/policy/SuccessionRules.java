@@ -1,7 +1,6 @@
 package io.baton.coordinator.state.policy;
 
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.FinalPosition;
 import io.baton.coordinator.state.model.Lease;
@@ -75,9 +74,7 @@ public final class SuccessionRules {
 
   private boolean followsAbort() {
     Slot.Handover handover = slot.handover();
-    return handover != null
-        && handover.cause() == ChangeCause.HANDOVER_ABORTED
-        && !handover.approved();
+    return handover != null && handover.followsAbort();
   }
 
   private boolean isEligibleTarget(Member target) {
