@@ -15,6 +15,7 @@ import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.Candidate;
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
@@ -71,7 +72,10 @@ import org.jspecify.annotations.Nullable;
  * > force-handover G           > abort-handover G member=M    > abort-handover host=H
  * > lease G                    prints the state of the group's lease
  * > progress A G position=7    > explain G                    > withheld G
+ * > clock 60                   applies all later rounds at this second of the wall clock
  * </pre>
+ *
+ * <p>{@link LockWords} lists the commands for locks and jobs.
  *
  * <p>The commands accept these options:
  *
@@ -89,23 +93,54 @@ import org.jspecify.annotations.Nullable;
  * <p>Rounds are one second apart. An event that completes a handover is followed by the handover
  * record, with times in milliseconds since the detection.
  */
-final class Scenario {
+public final class Scenario {
   /** Event details that are omitted from transcripts, because no scenario depends on them. */
   private static final Set<String> OMITTED_DETAILS =
       Set.of("address", "mode", "slots", "failover", "promote_millis", "demote_millis");
 
-  private final StateFixture cluster = new StateFixture();
-  private final Map<String, Long> sessions = new LinkedHashMap<>();
+  private final StateFixture cluster;
+  private final Map<String, Long> sessions;
   private final Map<Long, Long> keepalives = new LinkedHashMap<>();
+
+  /** The time at which the clock was stopped, or 0 if it is running. */
+  private long clockMillis;
+
+  /** An immutable copy of a scenario whose clock is stopped. It can be continued many times. */
+  public record Checkpoint(List<Entity> entities, Map<String, Long> sessions, long clockMillis) {}
+
+  /** Creates a scenario with an empty cluster. */
+  public Scenario() {
+    cluster = new StateFixture();
+    sessions = new LinkedHashMap<>();
+  }
+
+  /** Creates a scenario that continues from a checkpoint. */
+  public Scenario(Checkpoint from) {
+    cluster = new StateFixture(ClusterState.restore(from.entities().stream()));
+    sessions = new LinkedHashMap<>(from.sessions());
+    clockMillis = from.clockMillis();
+  }
+
+  public Checkpoint checkpoint() {
+    return new Checkpoint(cluster.entities().toList(), Map.copyOf(sessions), clockMillis);
+  }
+
+  public ClusterState state() {
+    return cluster.state();
+  }
 
   /** Runs the transcript's commands, and returns the transcript with their actual output. */
   static String play(String transcript) {
-    Scenario scenario = new Scenario();
+    return new Scenario().continueWith(transcript);
+  }
+
+  /** Runs the transcript's commands in this scenario, and returns it with their actual output. */
+  public String continueWith(String transcript) {
     List<String> lines = new ArrayList<>();
     for (String line : transcript.lines().toList()) {
       if (line.startsWith("> ")) {
         lines.add(line);
-        lines.addAll(scenario.play(new ScenarioWords(line.substring(2))));
+        lines.addAll(play(new ScenarioWords(line.substring(2))));
       } else if (line.isBlank() || line.startsWith("#")) {
         lines.add(line);
       }
@@ -113,12 +148,47 @@ final class Scenario {
     return String.join("\n", lines) + "\n";
   }
 
+  /** Applies a command that changes the state, without formatting its output. */
+  public RoundResult apply(ScenarioWords words) {
+    if (words.verb().equals("clock")) {
+      clockMillis = 1_000 * Long.parseLong(words.word(1));
+    }
+    if (clockMillis != 0) {
+      cluster.setNextMillis(clockMillis);
+    }
+    return switch (words.verb()) {
+      case "clock" -> cluster.round(List.of());
+      case "renew" -> cluster.round(List.of(keepalive(words)));
+      case "progress" -> {
+        ReplicationProgress progress = new ReplicationProgress(words.option("position", 0), -1);
+        yield cluster.round(List.of(keepalive(words).with(Map.of(words.word(2), progress))));
+      }
+      default -> request(words);
+    };
+  }
+
+  private Renewal keepalive(ScenarioWords words) {
+    long session = session(words);
+    return new Renewal(session, keepalives.merge(session, 1L, Long::sum));
+  }
+
+  private RoundResult request(ScenarioWords words) {
+    Actor actor = new Actor(words.option("by", "system"), words.option("why", ""));
+    RoundResult result = cluster.round(List.of(), new CommandRequest(null, actor, command(words)));
+    if (result.outcomes().get(0) instanceof Outcome.Applied applied
+        && applied.result() instanceof Outcome.Opened opened) {
+      sessions.put(words.word(1), opened.session());
+    }
+    return result;
+  }
+
   private List<String> play(ScenarioWords words) {
+    if (words.verb().equals("clock")) {
+      apply(words);
+      return List.of();
+    }
     if (words.verb().equals("progress")) {
-      ReplicationProgress progress = new ReplicationProgress(words.option("position", 0), -1);
-      long session = session(words);
-      long keepalive = keepalives.merge(session, 1L, Long::sum);
-      cluster.round(List.of(new Renewal(session, keepalive).with(Map.of(words.word(2), progress))));
+      apply(words);
       List<String> lines = cluster.events().stream().map(Scenario::line).toList();
       return lines.isEmpty() ? List.of("  nothing to do") : lines;
     }
@@ -136,22 +206,13 @@ final class Scenario {
       return List.of("  " + withheld.count() + ", the last at " + withheld.lastAtMillis());
     }
     if (words.verb().equals("renew")) {
-      long session = session(words);
-      long keepalive = keepalives.merge(session, 1L, Long::sum);
-      RoundResult result = cluster.round(List.of(new Renewal(session, keepalive)));
-      RenewalResult renewal = result.renewals().get(0);
+      RenewalResult renewal = apply(words).renewals().get(0);
       return List.of(renewal.isSessionGone() ? "  gone" : "  renewal " + renewal.renewalNumber());
     }
     List<String> lines = new ArrayList<>();
-    Actor actor = new Actor(words.option("by", "system"), words.option("why", ""));
-    CommandRequest request = new CommandRequest(null, actor, command(words));
-    Outcome outcome = cluster.round(List.of(), request).outcomes().get(0);
-    if (outcome instanceof Outcome.Rejected rejected) {
+    if (apply(words).outcomes().get(0) instanceof Outcome.Rejected rejected) {
       lines.add("  refused: " + (rejected.code() + " " + rejected.field()).strip());
       lines.add("    " + rejected.message());
-    } else if (outcome instanceof Outcome.Applied applied
-        && applied.result() instanceof Outcome.Opened opened) {
-      sessions.put(words.word(1), opened.session());
     }
     for (HistoryEvent event : cluster.events()) {
       lines.add(line(event));
@@ -160,6 +221,7 @@ final class Scenario {
         lines.add(line(handover));
       }
     }
+    lines.addAll(LockWords.describe(cluster.last()));
     if (lines.isEmpty() && words.verb().equals("replica") && !cluster.last().touched().isEmpty()) {
       return List.of();
     }
@@ -244,6 +306,7 @@ final class Scenario {
       case "crash" -> new AgentCommand.ReportCrash(words.word(1));
       case "takeover" ->
           new LeaderCommand.Takeover(session(words), words.option("renewal", renewal(words)));
+      case "release-lock", "free-lock", "rested", "miss" -> LockWords.command(words, state());
       default -> memberCommand(words, session(words), words.word(2));
     };
   }
@@ -255,6 +318,8 @@ final class Scenario {
           ReplicationWords.report(words, cluster.group(group), cluster.membership(session, group));
       case "in-sync" ->
           ReplicationWords.proposal(words, cluster.group(group), session, epoch(words, group));
+      case "acquire", "release", "register", "claim", "finish" ->
+          LockWords.memberCommand(words, session, joinRevision(session, group));
       case "leave" -> new AgentCommand.Leave(session, group, joinRevision(session, group));
       case "returns" -> new AgentCommand.Returns(session, group, joinRevision(session, group));
       case "ready" ->

@@ -1,0 +1,185 @@
+package io.baton.coordinator.state.search;
+
+import static io.baton.coordinator.state.search.ReplicationModel.ASYNCHRONOUS;
+import static io.baton.coordinator.state.search.ReplicationModel.SYNCHRONOUS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.state.Scenario;
+import io.baton.coordinator.state.search.ReplicationModel.Fault;
+import io.baton.coordinator.state.search.Search.Counterexample;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Checks the manual's promises in every state that the models reach within their bounds, at feature
+ * level 3 and at the latest level. The decisions of a released level are frozen, so the search must
+ * keep finding the violations that are known there.
+ */
+final class ExhaustiveSearchTest {
+  private static final Set<Violation> STALE_PROMOTIONS_AT_LEVEL_3 =
+      EnumSet.of(
+          Violation.STALE_SWITCHOVER_TARGET,
+          Violation.STALE_FAILBACK_TARGET,
+          Violation.STALE_FAILOVER_TARGET,
+          Violation.STALE_AFTER_REVOKE,
+          Violation.STALE_AFTER_PLANNED_MOVE,
+          Violation.STALE_AFTER_SERVICE_FAILURE,
+          Violation.STALE_UNSTARTED_HOLDER,
+          Violation.LAG_FROM_UNSTARTED_HOLDER,
+          Violation.ROLLED_BACK_COPY_PROMOTED);
+
+  /** The latest level still chooses a primary as level 3 does. Remove each kind that is fixed. */
+  private static final Set<Violation> STALE_PROMOTIONS_AT_LATEST_LEVEL =
+      STALE_PROMOTIONS_AT_LEVEL_3;
+
+  private static final String MANUAL = "failover=manual";
+  private static final String LOCK_DELAY = "failover=manual lock-delay=1000";
+  private static final String TWO_SLOTS = "mode=n-active slots=2";
+  private static final String FAILBACK_THAT_ABORTS =
+      "failback=preferred priority.b=10 cool-down=0 set.ON_DEMOTE_DEADLINE=2";
+  private static final String MAX_LAG = ASYNCHRONOUS + " max-lag=10";
+  private static final Set<Fault> ALL_FAULTS = EnumSet.allOf(Fault.class);
+
+  private enum Subject {
+    LEASES,
+    HANDOVERS,
+    LOCKS,
+    JOBS,
+    REPLICATION
+  }
+
+  @ParameterizedTest(name = "{0} at level {1}")
+  @MethodSource("subjectsAndLevels")
+  void withinSmallBoundsOnlyTheKnownViolationsOccur(Subject subject, int level) {
+    search(smallModels(subject), level, 50_000, knownViolations(subject, level));
+  }
+
+  @Tag(Tier.SOAK)
+  @Tag(Area.SIMULATION)
+  @ParameterizedTest(name = "{0} at level {1}")
+  @MethodSource("subjectsAndLevels")
+  void withinLargeBoundsOnlyTheKnownViolationsOccur(Subject subject, int level) {
+    search(largeModels(subject), level, 1_000_000, knownViolations(subject, level));
+  }
+
+  static Stream<Arguments> subjectsAndLevels() {
+    return Stream.of(Subject.values())
+        .flatMap(
+            subject ->
+                Stream.of(FeatureLevel.THIRD, FeatureLevel.LATEST)
+                    .map(level -> Arguments.of(subject, level)));
+  }
+
+  private static Set<Violation> knownViolations(Subject subject, int level) {
+    boolean third = level == FeatureLevel.THIRD;
+    return switch (subject) {
+      case LEASES, LOCKS, JOBS -> Set.of();
+      case HANDOVERS -> third ? Set.of(Violation.FAILS_OVER_AFTER_ABORT) : Set.of();
+      case REPLICATION -> third ? STALE_PROMOTIONS_AT_LEVEL_3 : STALE_PROMOTIONS_AT_LATEST_LEVEL;
+    };
+  }
+
+  private static List<Model<?>> smallModels(Subject subject) {
+    return switch (subject) {
+      case LEASES ->
+          List.of(
+              new LeaseModel("", new Bounds(1, 1, 0)),
+              new LeaseModel(LOCK_DELAY, new Bounds(1, 1, 0)),
+              new LeaseModel(TWO_SLOTS, new Bounds(1, 0, 0)));
+      case HANDOVERS ->
+          List.of(
+              new HandoverModel(MANUAL, new Bounds(1, 2, 0)),
+              new HandoverModel(FAILBACK_THAT_ABORTS, new Bounds(0, 1, 0)));
+      case LOCKS ->
+          List.of(
+              new LockModel(List.of(1, 2), 0, new Bounds(0, 0, 3)),
+              new LockModel(List.of(1), 1_000, new Bounds(1, 0, 2)),
+              new LockModel(List.of(1), 1_000, new Bounds(0, 1, 2)));
+      case JOBS ->
+          List.of(new JobModel(2, new Bounds(1, 1, 1)), new JobModel(1, new Bounds(0, 0, 3)));
+      case REPLICATION ->
+          List.of(
+              new ReplicationModel(ASYNCHRONOUS, Set.of(Fault.HOLDER_DOWN), 1, new Bounds(1, 1, 1)),
+              new ReplicationModel(
+                  ASYNCHRONOUS, Set.of(Fault.SERVICE_CRASH), 1, new Bounds(2, 0, 1)),
+              new ReplicationModel(ASYNCHRONOUS, ALL_FAULTS, 1, new Bounds(1, 0, 1)),
+              new ReplicationModel(MAX_LAG, Set.of(Fault.HOLDER_DOWN), 1, new Bounds(2, 0, 2)),
+              new ReplicationModel(SYNCHRONOUS, ALL_FAULTS, 1, new Bounds(1, 0, 1)),
+              new ReplicationModel(
+                  SYNCHRONOUS, Set.of(Fault.HOLDER_DOWN, Fault.OTHER_DOWN), 1, new Bounds(2, 0, 1)),
+              new ReplicationModel(SYNCHRONOUS, ALL_FAULTS, 1, new Bounds(0, 1, 1)));
+    };
+  }
+
+  private static List<Model<?>> largeModels(Subject subject) {
+    return switch (subject) {
+      case LEASES ->
+          List.of(
+              new LeaseModel("", new Bounds(2, 1, 0)),
+              new LeaseModel(LOCK_DELAY, new Bounds(2, 2, 0)),
+              new LeaseModel(TWO_SLOTS, new Bounds(1, 2, 0)),
+              new LeaseModel(TWO_SLOTS, new Bounds(2, 0, 0)));
+      case HANDOVERS ->
+          List.of(
+              new HandoverModel(MANUAL, new Bounds(2, 2, 0)),
+              new HandoverModel("", new Bounds(1, 3, 0)),
+              new HandoverModel(FAILBACK_THAT_ABORTS, new Bounds(1, 2, 0)),
+              new HandoverModel(TWO_SLOTS, new Bounds(1, 2, 0)));
+      case LOCKS ->
+          List.of(
+              new LockModel(List.of(1, 2), 0, new Bounds(1, 2, 3)),
+              new LockModel(List.of(1), 1_000, new Bounds(2, 1, 3)));
+      case JOBS ->
+          List.of(new JobModel(2, new Bounds(1, 1, 2)), new JobModel(1, new Bounds(1, 1, 3)));
+      case REPLICATION ->
+          List.of(
+              new ReplicationModel(ASYNCHRONOUS, ALL_FAULTS, 1, new Bounds(1, 1, 1)),
+              new ReplicationModel(ASYNCHRONOUS, ALL_FAULTS, 2, new Bounds(0, 2, 1)),
+              new ReplicationModel(MAX_LAG, ALL_FAULTS, 2, new Bounds(2, 0, 2)),
+              new ReplicationModel(SYNCHRONOUS, ALL_FAULTS, 2, new Bounds(1, 1, 1)),
+              new ReplicationModel(SYNCHRONOUS, ALL_FAULTS, 2, new Bounds(2, 0, 2)));
+    };
+  }
+
+  private static void search(
+      List<Model<?>> models, int level, int maxStates, Set<Violation> known) {
+    BinaryOperator<Counterexample> shorter =
+        BinaryOperator.minBy(Comparator.comparingInt(Counterexample::steps));
+    Map<Violation, Counterexample> found = new EnumMap<>(Violation.class);
+    for (Model<?> model : models) {
+      Search.Result result = new Search(model, level, maxStates).run();
+      System.out.println(result);
+      result.violations().forEach((kind, example) -> found.merge(kind, example, shorter));
+    }
+
+    List<String> unexpected =
+        found.entrySet().stream()
+            .filter(each -> !known.contains(each.getKey()))
+            .map(each -> each.getValue().transcript())
+            .toList();
+    assertThat(unexpected).withFailMessage(() -> "\n" + String.join("\n", unexpected)).isEmpty();
+    assertThat(found.keySet()).as("the violations found").containsAll(known);
+    found.values().forEach(ExhaustiveSearchTest::assertReplays);
+  }
+
+  /** The search restores a snapshot before every step, and a replay never does. */
+  private static void assertReplays(Counterexample example) {
+    Scenario replay = new Scenario();
+
+    assertThat(replay.continueWith(example.transcript())).isEqualTo(example.transcript());
+    assertThat(replay.checkpoint().entities()).isEqualTo(example.end());
+  }
+}

@@ -1,0 +1,213 @@
+package io.baton.coordinator.state.search;
+
+import io.baton.coordinator.state.model.MemberReadiness;
+
+/**
+ * Models planned handovers: switchovers, drains and failback, with their deadlines, and forced or
+ * aborted by an operator. It checks the promises of {@link LeaseModel} as well. Member {@code c}
+ * has an agent that does not handle release requests.
+ */
+final class HandoverModel extends LeaseModel {
+  /** Whether the round that is being observed may revoke the lease of a healthy holder. */
+  private transient boolean forced;
+
+  private transient boolean overdue;
+
+  HandoverModel(String options, Bounds bounds) {
+    super(options, bounds);
+  }
+
+  @Override
+  String name() {
+    return "handovers [" + options + "]";
+  }
+
+  @Override
+  boolean handlesReleaseRequests(Node node) {
+    return !node.id.equals("c");
+  }
+
+  // ------------------------------------------------------------------ steps
+
+  @Override
+  void offerMemberSteps(Node node) {
+    if (node.joined) {
+      offerFault(node.id, "is cut off for one TTL", () -> expire(node));
+    } else {
+      offer(node.id, "returns", () -> join(node));
+    }
+  }
+
+  @Override
+  void offerOperatorSteps(SlotView slot) {
+    if (slot.phase == Phase.FREE || slot.revoked) {
+      return;
+    }
+    Node holder = node(slot.member);
+    if (slot.asked) {
+      offerCommand("force-handover g", () -> forced = true, () -> forced = false);
+      offerCommand("abort-handover g", () -> pin(slot, true), () -> expectKept(slot));
+    } else {
+      for (Node target : nodes) {
+        if (target != holder) {
+          offerCommand("switchover g to=" + target.id, () -> order(slot, target.id));
+        }
+      }
+    }
+    if (holder.drained) {
+      offerDrain(holder);
+    }
+    if (!holder.drained || slot.pinned) {
+      offerCommand(
+          "drain g " + holder.id,
+          () -> {
+            holder.drained = true;
+            slots.stream().filter(s -> s.member.equals(holder.id)).forEach(s -> pin(s, false));
+          });
+    }
+  }
+
+  private static void pin(SlotView slot, boolean pinned) {
+    slot.pinned = pinned;
+    slot.maybePinned = pinned;
+  }
+
+  private void order(SlotView slot, String target) {
+    ordered = true;
+    pin(slot, false);
+    slot.target = target;
+  }
+
+  @Override
+  void offerHolderSteps(SlotView slot) {
+    super.offerHolderSteps(slot);
+    if (slot.revoked) {
+      return;
+    }
+    if (slot.asked && slot.phase == Phase.ACTIVE) {
+      offer(slot.member, "enters onPassive", () -> slot.phase = Phase.STOPPING);
+    }
+    if (slot.asked) {
+      offer("demote-deadline", "has passed", () -> passDeadline(slot));
+    } else if (isStoppingAfterAbort(slot)) {
+      offer(slot.member, "reports that it is still stopping", () -> reportStopping(slot));
+      offer(slot.member, "is still stopping after another deadline", () -> passLastDeadline(slot));
+    }
+  }
+
+  @Override
+  void offerLateMessages(SlotView slot) {}
+
+  private static boolean isStoppingAfterAbort(SlotView slot) {
+    return slot.phase == Phase.STOPPING
+        && slot.withdrawn
+        && !(slot.asked || slot.revoked || slot.givenUp);
+  }
+
+  private void reportStopping(SlotView slot) {
+    require(report("releasing", slot, slot.epoch));
+  }
+
+  private void passDeadline(SlotView slot) {
+    boolean aborts = options.contains("ON_DEMOTE_DEADLINE=2");
+    pin(slot, aborts);
+    sendOverdue(slot);
+    expect(aborts ? !slot.asked : slot.revoked, Violation.DEADLINE_IGNORED);
+  }
+
+  private void passLastDeadline(SlotView slot) {
+    reportStopping(slot);
+    sendOverdue(slot);
+    expect(slot.revoked, Violation.DEADLINE_IGNORED);
+  }
+
+  private void sendOverdue(SlotView slot) {
+    overdue = true;
+    send("overdue g slot=" + slot.index);
+    overdue = false;
+  }
+
+  @Override
+  boolean isOverdue() {
+    return overdue;
+  }
+
+  @Override
+  void stop(SlotView slot) {
+    String holder = slot.member;
+    boolean regains = isStoppingAfterAbort(slot);
+    String target = slot.target;
+    boolean reachesTarget = !target.isEmpty() && isCandidate(node(target));
+    slot.pinned &= regains;
+    super.stop(slot);
+    String next = slot.phase == Phase.FREE ? "" : slot.member;
+    expect(!regains || next.equals(holder), Violation.ABORT_LOSES_ROLE);
+    expect(!reachesTarget || next.equals(target), Violation.TARGET_PASSED_OVER);
+  }
+
+  // ------------------------------------------------------------------ promises
+
+  private void expectKept(SlotView slot) {
+    expect(!slot.asked, Violation.ABORT_LOSES_ROLE);
+  }
+
+  @Override
+  void onGranted(SlotView slot, Node node, long epoch) {
+    slot.maybePinned &= slot.member.equals(node.id);
+    slot.target = "";
+    super.onGranted(slot, node, epoch);
+  }
+
+  @Override
+  void endWork(String agent) {
+    slots.stream().filter(slot -> slot.agent.equals(agent)).forEach(slot -> slot.pinned = false);
+    super.endWork(agent);
+  }
+
+  @Override
+  void onAsked(SlotView slot) {
+    Node holder = node(slot.member);
+    expect(handlesReleaseRequests(holder), Violation.OLD_AGENT_ASKED);
+    expect(!slot.pinned, Violation.ABORTED_MOVE_REPEATED);
+    long othersActive =
+        slots.stream().filter(s -> s != slot && s.phase != Phase.FREE && !s.revoked).count();
+    expect(
+        !holder.drained || hasCandidate() || othersActive >= group().info().spec().minActive(),
+        Violation.DRAIN_WITHOUT_SUCCESSOR);
+    pin(slot, false);
+    super.onAsked(slot);
+  }
+
+  @Override
+  void onRevoked(SlotView slot) {
+    Node holder = node(slot.member);
+    boolean waits =
+        slot.phase != Phase.STARTING
+            && holder.readiness != MemberReadiness.UNHEALTHY
+            && handlesReleaseRequests(holder);
+    expect(!waits || forced || overdue || slot.givenUp, Violation.HANDOVER_DOES_NOT_WAIT);
+    slot.pinned = false;
+    super.onRevoked(slot);
+  }
+
+  @Override
+  void onWithdrawn(SlotView slot) {
+    slot.target = "";
+    super.onWithdrawn(slot);
+  }
+
+  private boolean hasCandidate() {
+    return nodes.stream().anyMatch(this::isCandidate);
+  }
+
+  @Override
+  void check() {
+    super.check();
+    SlotView slot = slots.get(0);
+    if (slots.size() == 1 && slot.phase == Phase.ACTIVE && node(slot.member).drained) {
+      expect(
+          slot.asked || slot.revoked || slot.maybePinned || !hasCandidate(),
+          Violation.DRAIN_STALLS);
+    }
+  }
+}

@@ -1,0 +1,255 @@
+package io.baton.coordinator.state.search;
+
+import io.baton.coordinator.state.command.ClaimRef;
+import io.baton.coordinator.state.command.RoundResult;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.JobState;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Models one job with a fixed rate, and checks that each due time starts no more often than its
+ * attempts allow, and is run, superseded or reported. Any member may claim any past due time at any
+ * moment, as one with a slow clock or a long pause would. Due times are numbered from 1.
+ */
+final class JobModel extends Model<Node> {
+  private static final int PERIOD_SECONDS = 3_600;
+  private static final int LATENESS_SECONDS = 600;
+
+  private final transient int maxAttempts;
+
+  /** The events of the current step. */
+  private transient List<HistoryEvent> events = new ArrayList<>();
+
+  /** Whether the current step has lost a run, which must therefore be reported. */
+  private transient boolean lost;
+
+  /** The latest due time that the clock has reached, and whether its lateness has passed too. */
+  private int now;
+
+  private boolean late;
+
+  /** The latest due time that was claimed, how often it has started, and whether it succeeded. */
+  private int due;
+
+  private int starts;
+  private boolean succeeded;
+
+  /** A bit for each due time after {@link #due} that has been reported as missed. */
+  private int missed;
+
+  /** The agent whose claim is valid, or empty, and whether an operator has released that claim. */
+  private String runner = "";
+
+  private boolean revoked;
+  private long runEpoch;
+
+  JobModel(int maxAttempts, Bounds bounds) {
+    super("", bounds, MEMBERS.stream().map(Node::new).toList());
+    this.maxAttempts = maxAttempts;
+  }
+
+  @Override
+  String name() {
+    return "jobs [attempts=" + maxAttempts + "]";
+  }
+
+  @Override
+  JobModel copy() {
+    JobModel copy = (JobModel) super.copy();
+    copy.events = new ArrayList<>();
+    return copy;
+  }
+
+  @Override
+  String joinReadiness() {
+    return "SYNCING";
+  }
+
+  @Override
+  void join(Node node) {
+    super.join(node);
+    require("register " + node.agent + " g j" + schedule(now + 1));
+  }
+
+  @Override
+  void offerSteps() {
+    if (now < bounds.work()) {
+      offer("The clock", "reaches the next due time", () -> setClock(now + 1, false));
+    }
+    if (now > 0 && !late) {
+      offer("maxLateness", "has passed", this::passLateness);
+    }
+    for (Node node : nodes) {
+      if (node.agent.equals(runner) || !node.joined) {
+        offerProcessSteps(node);
+      }
+      if (node.joined && !node.agent.equals(runner)) {
+        for (int each = Math.max(1, due - 1); each <= now; each++) {
+          int claimed = each;
+          offer(node.id, "claims a due time", () -> claim(node, claimed));
+        }
+      }
+    }
+    if (!runner.isEmpty()) {
+      offerRunSteps();
+    }
+  }
+
+  private void offerRunSteps() {
+    Node node = nodeOf(runner);
+    if (revoked) {
+      offer("One TTL", "has passed since the lock was released", this::freeLock);
+    } else {
+      offerCommand("release-lock g j", () -> revoked = true, this::expectInterrupted);
+    }
+    if (node == null && !revoked) {
+      offer(runner, "has had its superseded session expire", this::expireSuperseded);
+    } else if (node != null && revoked) {
+      offer(node.id, "reports a success too late", () -> send("finish " + runner + " g SUCCEEDED"));
+    } else if (node != null) {
+      offer(node.id, "succeeds", this::succeed);
+      offer(node.id, "fails", this::fail);
+      offerFault(node.id, "withdraws its claim before the task starts", this::withdraw);
+      offer(node.id, "repeats its claim", () -> send(request(node, due)));
+      offer(
+          node.id,
+          "repeats the result of an earlier claim",
+          () -> send("finish " + runner + " g SUCCEEDED number=2"));
+    }
+  }
+
+  private void setClock(int dueTime, boolean afterLateness) {
+    now = dueTime;
+    late = afterLateness;
+    send("clock " + (now * PERIOD_SECONDS + (late ? LATENESS_SECONDS + 1 : 0)));
+  }
+
+  /** The leader reports the due time that the run record expects. */
+  private void passLateness() {
+    setClock(now, true);
+    JobState job = state().jobs().get("g", "j");
+    send("miss g j due=" + job.schedule().nextDueMillis());
+    expect(due == now || isMissed(due + 1), Violation.PROBLEM_NOT_REPORTED);
+  }
+
+  private void claim(Node node, int claimed) {
+    if (!send(request(node, claimed))) {
+      boolean open = claimed > due || (claimed == due && !succeeded && starts < maxAttempts);
+      expect(!open || !runner.isEmpty(), Violation.RUN_REFUSED);
+      discard();
+      return;
+    }
+    expect(runner.isEmpty(), Violation.RUNS_OVERLAP);
+    expect(claimed >= due, Violation.SUPERSEDED_RUN_STARTS);
+    if (claimed > due) {
+      expect(claimed == due + 1 || isMissed(due + 1), Violation.PROBLEM_NOT_REPORTED);
+      due = claimed;
+      starts = 0;
+      succeeded = false;
+      missed &= -1 << (due + 1);
+    }
+    expect(!succeeded, Violation.RUNS_AFTER_SUCCESS);
+    expect(++starts <= maxAttempts, Violation.TOO_MANY_STARTS);
+    long session = state().sessionsOf(node.agent).get(0).id();
+    runner = node.agent;
+    runEpoch = state().claim(new ClaimRef(session, "g", 1)).epoch();
+    observeEpoch(runEpoch);
+  }
+
+  private String request(Node node, int claimed) {
+    return "claim "
+        + node.agent
+        + " g j due="
+        + millis(claimed)
+        + " attempts="
+        + maxAttempts
+        + schedule(claimed + 1);
+  }
+
+  private static String schedule(int next) {
+    return " next=" + millis(next) + " lateness=" + 1_000 * LATENESS_SECONDS;
+  }
+
+  private static long millis(int dueTime) {
+    return 1_000L * PERIOD_SECONDS * dueTime;
+  }
+
+  private void succeed() {
+    succeeded = true;
+    finish("SUCCEEDED");
+  }
+
+  private void fail() {
+    finish("FAILED");
+    expect(wasReported(HistoryEvent.Type.JOB_FAILED), Violation.PROBLEM_NOT_REPORTED);
+  }
+
+  private void withdraw() {
+    starts--;
+    finish("INTERRUPTED not-started=1");
+    expectInterrupted();
+  }
+
+  private void finish(String result) {
+    String agent = runner;
+    endRun();
+    require("finish " + agent + " g " + result);
+  }
+
+  private void freeLock() {
+    long epoch = runEpoch;
+    endRun();
+    send("free-lock g " + epoch);
+  }
+
+  private void expireSuperseded() {
+    String agent = runner;
+    endWork(agent);
+    require("expire " + agent + " g");
+  }
+
+  @Override
+  void endWork(String agent) {
+    if (runner.equals(agent) && !revoked) {
+      endRun();
+      lost = true;
+    }
+  }
+
+  private void endRun() {
+    runner = "";
+    revoked = false;
+    runEpoch = 0;
+  }
+
+  @Override
+  void observe(RoundResult round) {
+    events.addAll(round.events());
+    for (HistoryEvent event : round.events()) {
+      if (event.type() == HistoryEvent.Type.JOB_MISSED) {
+        missed |= 1 << (Long.parseLong(event.details().get("due_millis")) / millis(1));
+      }
+    }
+  }
+
+  @Override
+  void check() {
+    if (lost) {
+      lost = false;
+      expectInterrupted();
+    }
+  }
+
+  private void expectInterrupted() {
+    expect(wasReported(HistoryEvent.Type.JOB_INTERRUPTED), Violation.PROBLEM_NOT_REPORTED);
+  }
+
+  private boolean wasReported(HistoryEvent.Type type) {
+    return events.stream().anyMatch(event -> event.type() == type);
+  }
+
+  private boolean isMissed(int dueTime) {
+    return (missed & (1 << dueTime)) != 0;
+  }
+}
