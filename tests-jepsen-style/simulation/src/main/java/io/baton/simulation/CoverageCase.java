@@ -45,6 +45,7 @@ import io.baton.simulation.invariant.PositionsAreFresh;
 import io.baton.simulation.invariant.ReleasesEndInTime;
 import io.baton.simulation.invariant.ReplacedDisksNeverCount;
 import io.baton.simulation.invariant.ReplicasAgree;
+import io.baton.simulation.invariant.RestoredClustersWait;
 import io.baton.simulation.invariant.RevisionHasNoGaps;
 import io.baton.simulation.invariant.SlotIsFilledInTime;
 import io.baton.simulation.invariant.StandbysDoNotBlockWrites;
@@ -278,6 +279,9 @@ public enum CoverageCase {
   WIPED_PASSED_OVER(WipedDataIsNotPromoted.class, "wiped copy passed over"),
   GRANT_CROSSED_WIPE(
       WipedDataIsNotPromoted.class, "chosen copy wiped before its agent got the grant"),
+
+  RESTORED_TWICE(RestoredClustersWait.class, "backup from before an earlier restore restored"),
+  GRANTED_AFTER_SHORT_WAIT(RestoredClustersWait.class, "lease granted after a shortened wait"),
 
   CRASH_REPORTED(OnlyTheDeadAreReported.class, "lease ended by a crash report"),
   REPORTED_AFTER_RESTART(

@@ -54,7 +54,16 @@ public enum Feature {
    * In one run of three, the cluster begins at an older feature level and is upgraded during the
    * faults. It begins no lower than its workloads require.
    */
-  UPGRADES(FeatureLevel.FIRST);
+  UPGRADES(FeatureLevel.FIRST),
+
+  /**
+   * All coordinators lose their disks, and are restored from a backup. The manual requires correct
+   * clocks for a restore, so with {@link #JOBS} only the wall clocks of the members are skewed.
+   */
+  RESTORES(FeatureLevel.SECOND),
+
+  /** Coordinators are short of CPU time, and extend their election timeouts. */
+  BUSY_COORDINATORS(FeatureLevel.FIRST);
 
   private final int level;
 

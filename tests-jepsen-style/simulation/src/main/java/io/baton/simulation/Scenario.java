@@ -181,7 +181,11 @@ public record Scenario(String option, Setup setup, Set<Feature> features, int ro
 
   /** Returns whether an administrator looks after the groups, which some features require. */
   public boolean hasAdministrator() {
-    return has(MODES) || has(Feature.HANDOVERS) || has(Feature.REPLICATION) || has(Feature.ZONES);
+    return has(MODES)
+        || has(Feature.HANDOVERS)
+        || has(Feature.REPLICATION)
+        || has(Feature.ZONES)
+        || has(Feature.RESTORES);
   }
 
   /** Returns the modes and policies of the group with the given index. */

@@ -22,6 +22,7 @@ import io.baton.simulation.invariant.SharesAreFair;
 import io.baton.simulation.invariant.WatchesMatchHistory;
 import io.baton.simulation.node.DiskLosses;
 import io.baton.simulation.node.JobWorkload;
+import io.baton.simulation.node.Restores;
 import io.baton.simulation.node.SeededHistory;
 import io.baton.simulation.node.SimAdministrator;
 import io.baton.simulation.node.SimAgent;
@@ -69,7 +70,7 @@ public final class SimulatedCluster {
   private final InFlightLimit rounds;
   private final SimLinks links;
   private final SimNetwork network;
-  private final SimRaft raft;
+  private final Restores restores = new Restores(this);
   private final DiskLosses diskLosses;
   private final FaultInjector faults;
   private final SimHistory history = new SimHistory(SeededHistory.events());
@@ -91,6 +92,7 @@ public final class SimulatedCluster {
   private final JobWorkload jobs;
   private final SimWitnesses witnesses;
   private final ReplicationWorkload replication;
+  private SimRaft raft;
   private long historySeen;
   private boolean settling;
 
@@ -222,6 +224,9 @@ public final class SimulatedCluster {
     if (has(Feature.DISK_LOSS)) {
       diskLosses.begin();
     }
+    if (has(Feature.RESTORES)) {
+      restores.begin();
+    }
     agents.stream().filter(a -> !isTwin(a)).forEach(SimAgent::start);
     faults.scheduleAll(schedule);
     upgrades.begin();
@@ -290,6 +295,10 @@ public final class SimulatedCluster {
 
   public DiskLosses diskLosses() {
     return diskLosses;
+  }
+
+  public Restores restores() {
+    return restores;
   }
 
   public FaultInjector faults() {
@@ -453,6 +462,7 @@ public final class SimulatedCluster {
   public void onEntryApplied(SimCoordinator coordinator, boolean first, long previousRevision) {
     history.appendNewEvents(coordinator);
     replicas.onEntryApplied(coordinator, previousRevision);
+    historySeen = Math.max(historySeen, history.lastCut(history.newest()));
     while (historySeen < history.newest()) {
       HistoryEvent event = history.event(++historySeen);
       coverage.recordEvent(Objects.requireNonNull(event).type());
@@ -465,6 +475,20 @@ public final class SimulatedCluster {
       replication.tracker().onStateChanged(coordinator.state());
       faults.onEntryApplied();
     }
+  }
+
+  /** Handles the loss of the cluster, given the state from which the new one starts. */
+  public void onRestored(ClusterState restored, boolean vouched) {
+    trace("restore", () -> "from revision " + restored.revision() + (vouched ? ", vouched" : ""));
+    raft = SimRaft.restored(this);
+    invariants.addAll(raft.invariants());
+    history.onRestored(restored.revision());
+    historySeen = history.newest();
+    replicas.onRestored();
+    diskLosses.onRestored();
+    operator.onRestored();
+    observer.onRestored(restored, vouched);
+    jobs.tracker().onRestored(restored);
   }
 
   public void onAgentStep(SimAgent agent) {

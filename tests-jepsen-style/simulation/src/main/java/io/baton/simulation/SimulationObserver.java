@@ -32,6 +32,7 @@ import io.baton.simulation.invariant.NoEarlyExpiry;
 import io.baton.simulation.invariant.OneHolderPerSlot;
 import io.baton.simulation.invariant.OnlyLaterKeepalivesConfirm;
 import io.baton.simulation.invariant.PeersKeepPromises;
+import io.baton.simulation.invariant.RestoredClustersWait;
 import io.baton.simulation.invariant.SlotIsFilledInTime;
 import io.baton.simulation.invariant.ValidLeaseIsCovered;
 import io.baton.simulation.node.SimAgent;
@@ -66,6 +67,7 @@ public final class SimulationObserver {
   private final ValidLeaseIsCovered leaseValidity;
   private final OnlyLaterKeepalivesConfirm suspensions = new OnlyLaterKeepalivesConfirm();
   private final EpochNeverDecreases epochs = new EpochNeverDecreases();
+  private final RestoredClustersWait restoreWait = new RestoredClustersWait();
   private final FenceHolds fence = new FenceHolds();
   private final NeverActiveTwiceUnderOneEpoch starts = new NeverActiveTwiceUnderOneEpoch();
   private final CallbacksArePaired callbacks = new CallbacksArePaired();
@@ -110,6 +112,7 @@ public final class SimulationObserver {
         policy.hostDrains(),
         policy.minActive(),
         policy.zones(),
+        restoreWait,
         peers,
         suspensions,
         leaseValidity,
@@ -133,6 +136,7 @@ public final class SimulationObserver {
   /** Runs the periodic checks, which detect that something has failed to happen in time. */
   void checkPeriodically() {
     health.update();
+    restoreWait.check(health, cluster);
     releases.checkPeriodically(health);
     cluster.replication().tracker().checkPeriodically(health);
     cluster.coordinators().forEach(each -> isolatedLeader.check(each, cluster));
@@ -140,6 +144,14 @@ public final class SimulationObserver {
   }
 
   // ------------------------------------------------------------------ the replicated log
+
+  /** Handles the loss of the cluster, given the state from which the new one starts. */
+  void onRestored(ClusterState restored, boolean vouched) {
+    restoreWait.onRestored(restored, vouched, cluster);
+    leaseValidity.onRestored(restored, cluster.scheduler().now());
+    policy.onRestored(restored, cluster);
+    releases.onRestored(restored);
+  }
 
   public void onLeaderReady(SimCoordinator leader) {
     grace.onLeaderReady(leader, cluster.scheduler().now());
@@ -270,6 +282,7 @@ public final class SimulationObserver {
     peers.onEvent(event, by.state().agreement(event.group()));
     leaseValidity.onEvent(event, cluster, by);
     commands.onEvent(event);
+    restoreWait.onEvent(event, cluster);
     filled.onEvent(event, cluster.scheduler().now());
     healthyMembers.onEvent(event, cluster.scheduler().now());
     policy.onEvent(event, by.state(), cluster);

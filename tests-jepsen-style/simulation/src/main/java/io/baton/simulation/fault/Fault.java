@@ -58,6 +58,10 @@ public record Fault(Kind kind, String target, long amount) {
     WIPE_DISK(TargetType.COORDINATOR, Unit.MILLIS, 1),
     /** Restarts a coordinator on a disk that it had earlier. */
     OLD_DISK(TargetType.COORDINATOR, Unit.MILLIS, 1),
+    /** Destroys the disks of all coordinators, and restores the last backup on new ones. */
+    RESTORE(TargetType.NONE, Unit.MILLIS, 1),
+    /** Makes a coordinator short of CPU time. */
+    OVERLOAD(TargetType.COORDINATOR, Unit.MILLIS, 5),
     CUT(TargetType.PEER_LINK, Unit.MILLIS, 2),
     UNPLUG(TargetType.AGENT_LINK, Unit.MILLIS, 2),
     RESET(TargetType.AGENT, Unit.NONE, 0),

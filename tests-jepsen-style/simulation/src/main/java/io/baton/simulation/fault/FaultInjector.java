@@ -84,6 +84,8 @@ public final class FaultInjector {
       case POWER_OFF -> powerOff(coordinator(fault.target()), nanos);
       case WIPE_DISK -> cluster.diskLosses().wipe(coordinator(fault.target()), nanos);
       case OLD_DISK -> cluster.diskLosses().returnOldDisk(coordinator(fault.target()), nanos);
+      case RESTORE -> cluster.restores().restore(nanos);
+      case OVERLOAD -> coordinator(fault.target()).cpuShortage().begin(nanos);
       case CUT -> cut(fault.target(), nanos);
       case UNPLUG -> unplug(fault.target(), nanos);
       case RESET -> cluster.network().reset(agent(fault.target()));

@@ -52,7 +52,9 @@ public final class DelaysAreRespected extends Invariant {
   public void onProposal(Command command, ClusterState state, SimulatedCluster cluster) {
     if (command instanceof LeaderCommand.WaitOver over && cluster.isWithinDriftBound()) {
       for (PendingDelay wait : state.pendingDelays()) {
-        if (wait.revision() == over.revision() && wait.kind() == over.kind()) {
+        if (wait.revision() == over.revision()
+            && wait.kind() == over.kind()
+            && wait.group().equals(over.group())) {
           checkElapsed(wait, cluster);
         }
       }

@@ -9,7 +9,8 @@ import java.util.Map;
 
 /**
  * Checks that a ready leader that cannot commit, because no majority responds, steps down within
- * one maximum election timeout (protocol rule 10). Raft alone would take up to two.
+ * one maximum election timeout (protocol rule 10). Raft alone would take up to two. The bound does
+ * not apply while the leader is short of CPU time.
  */
 public final class IsolatedLeaderStepsDown extends Invariant {
   /**
@@ -34,6 +35,7 @@ public final class IsolatedLeaderStepsDown extends Invariant {
   public void check(SimCoordinator coordinator, SimulatedCluster cluster) {
     long now = cluster.scheduler().now();
     if (!coordinator.process().isRunning()
+        || coordinator.cpuShortage().isActive()
         || !coordinator.isReady()
         || coordinator.state().sessions().isEmpty()) {
       measuredFrom.put(coordinator, now);

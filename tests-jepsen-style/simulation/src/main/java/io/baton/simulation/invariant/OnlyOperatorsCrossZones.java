@@ -3,6 +3,8 @@ package io.baton.simulation.invariant;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HomeZone;
+import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.CrossZoneFailover;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.CoverageCase;
@@ -50,6 +52,16 @@ public final class OnlyOperatorsCrossZones extends Invariant {
       }
       case LEASE_GRANTED -> checkGrant(event, slot, cluster);
       default -> {}
+    }
+  }
+
+  /** Records the zone of each slot's last holder in a restored backup. */
+  public void onRestored(Group group) {
+    for (Slot slot : group.slots().values()) {
+      HomeZone home = slot.home();
+      if (home != null) {
+        lastZones.put(new SimSlot(slot.group(), slot.index()), home.zone());
+      }
     }
   }
 

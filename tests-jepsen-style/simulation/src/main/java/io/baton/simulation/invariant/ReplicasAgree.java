@@ -63,7 +63,13 @@ public final class ReplicasAgree extends Invariant {
     compare(coordinator, Math.max(initialRevision, floor), revision);
   }
 
-  private void compare(SimCoordinator coordinator, long after, long revision) {
+  /** Forgets the log of the old cluster. */
+  public void onRestored() {
+    snapshots.clear();
+  }
+
+  private void compare(SimCoordinator coordinator, long from, long revision) {
+    long after = Math.max(from, history.lastCut(revision));
     List<HistoryEvent> events = coordinator.events(after + 1);
     for (long at = after + 1; at <= revision; at++) {
       int offset = (int) (at - after - 1);

@@ -1,6 +1,7 @@
 package io.baton.simulation.invariant;
 
 import io.baton.agent.internal.protocol.LeaseLifecycle;
+import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GroupInfo;
@@ -38,6 +39,9 @@ public final class ValidLeaseIsCovered extends Invariant {
      * The time at which the revocation was first applied. Later renewals do not extend the lease.
      */
     private long revokedAt = Long.MAX_VALUE;
+
+    /** The end of the cover if the lease's cluster has been lost, and otherwise -1. */
+    private long finalCover = -1;
 
     private TrackedLease(String group, long session) {
       this.group = group;
@@ -82,6 +86,15 @@ public final class ValidLeaseIsCovered extends Invariant {
           spec(coordinator.state().group(event.group()), now);
       default -> {}
     }
+  }
+
+  /** Fixes the cover of the old cluster's leases, which nothing can extend or shorten any more. */
+  public void onRestored(ClusterState restored, long now) {
+    for (TrackedLease each : covers.values()) {
+      each.finalCover = coveredUntil(each);
+      each.revokedAt = Math.min(each.revokedAt, now);
+    }
+    restored.groups().values().forEach(group -> spec(group, now));
   }
 
   private void onLeaseRevoked(long epoch, long now) {
@@ -200,6 +213,9 @@ public final class ValidLeaseIsCovered extends Invariant {
 
   /** Returns the earliest time at which a coordinator may expire the lease. */
   private long coveredUntil(TrackedLease tracked) {
+    if (tracked.finalCover >= 0) {
+      return tracked.finalCover;
+    }
     GroupInfo spec = specs.get(tracked.group);
     long renewed = renewedAt.getOrDefault(tracked.session, 0L);
     long countedFrom = Math.min(renewed, tracked.revokedAt);

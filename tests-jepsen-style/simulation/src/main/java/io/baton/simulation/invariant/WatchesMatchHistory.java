@@ -63,7 +63,7 @@ public final class WatchesMatchHistory extends Invariant {
    * @param applied the revision that the responding coordinator has applied
    */
   public void onCompacted(long next, long floor, long applied) {
-    long allowed = Math.max(0, applied - StateLimits.EVENTS_KEPT);
+    long allowed = Math.max(history.lastCut(applied), applied - StateLimits.EVENTS_KEPT);
     if (floor != allowed || next > floor) {
       recordViolation(
           "a watch at revision "

@@ -49,6 +49,13 @@ public final class DiskLosses {
     repairPeriodically();
   }
 
+  /** Forgets the disks of the old cluster, which never come back. */
+  public void onRestored() {
+    affected.clear();
+    disks.clear();
+    cluster.coordinators().forEach(each -> disks.add(each.directory()));
+  }
+
   private void pollPeriodically(SimRejoin rejoin) {
     if (findDamage().isEmpty()) {
       affected.clear();

@@ -89,8 +89,8 @@ final class FollowerProgress {
   }
 
   /** Returns whether a majority, including the leader, has responded recently. */
-  boolean hasQuorum(long now) {
-    return now - majorityRespondedAt(now) <= QUORUM_TIMEOUT_NANOS;
+  boolean hasQuorum(long now, long timeoutExtensionNanos) {
+    return now - majorityRespondedAt(now) <= QUORUM_TIMEOUT_NANOS + 2 * timeoutExtensionNanos;
   }
 
   /** Returns the latest time since which a majority, including the leader, has responded. */

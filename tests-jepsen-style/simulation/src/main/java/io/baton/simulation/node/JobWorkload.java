@@ -54,7 +54,8 @@ public final class JobWorkload {
   /** Skews the wall clocks and starts the operator, for faults that end at the given time. */
   public void begin(long endMillis) {
     if (running) {
-      cluster.wallClocks().skew(cluster.random(), endMillis);
+      int correct = cluster.has(Feature.RESTORES) ? cluster.coordinatorCount() : 0;
+      cluster.wallClocks().skew(cluster.random(), endMillis, correct);
       operate();
     }
   }

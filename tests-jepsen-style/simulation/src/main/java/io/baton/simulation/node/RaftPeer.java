@@ -284,7 +284,7 @@ public final class RaftPeer {
         replicate(each);
       }
     }
-    if (followers.hasQuorum(now)) {
+    if (followers.hasQuorum(now, 2 * host.cpuShortage().extensionNanos())) {
       heartbeat.set(now + HEARTBEAT);
     } else {
       becomeFollower(log.term(), null);
@@ -435,7 +435,12 @@ public final class RaftPeer {
 
   private void resetElectionTimer() {
     lastContactAt = scheduler.now();
-    election.set(lastContactAt + ELECTION_MIN + (long) (random.nextDouble() * ELECTION_SPREAD));
+    election.set(lastContactAt + randomElectionTimeout());
+  }
+
+  private long randomElectionTimeout() {
+    long extension = host.cpuShortage().extensionNanos();
+    return ELECTION_MIN + extension + (long) (random.nextDouble() * (ELECTION_SPREAD + extension));
   }
 
   private void onElectionTimeout() {
@@ -464,7 +469,7 @@ public final class RaftPeer {
     long term = preVote ? log.term() + 1 : log.term();
     long last = log.last();
     long lastTerm = log.lastTerm();
-    election.set(scheduler.now() + ELECTION_MIN + (long) (random.nextDouble() * ELECTION_SPREAD));
+    election.set(scheduler.now() + randomElectionTimeout());
     for (Voter each : log.voters().all()) {
       if (isOther(each)) {
         request(

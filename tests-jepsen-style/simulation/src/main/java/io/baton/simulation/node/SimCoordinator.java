@@ -16,6 +16,7 @@ import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.CoverageCase;
+import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.Alarm;
 import io.baton.simulation.platform.DriftingClock;
@@ -34,6 +35,7 @@ import java.util.random.RandomGenerator;
  * adapters with a simulated process, log and disk.
  */
 public final class SimCoordinator implements SimMachine {
+  private static final String CLUSTER_ID = "sim-cluster";
   private static final int SNAPSHOT_EVERY = 150;
 
   /**
@@ -49,6 +51,7 @@ public final class SimCoordinator implements SimMachine {
   private final String id;
   private final DriftingClock clock;
   private final SimDisk disk;
+  private final CpuShortage cpuShortage;
   private SimDirectory directory;
   private SimProcess process;
   private RaftPeer raft;
@@ -73,6 +76,7 @@ public final class SimCoordinator implements SimMachine {
     this.id = idOf(index);
     this.clock = clock;
     this.disk = new SimDisk(scheduler, random);
+    this.cpuShortage = new CpuShortage(cluster, this);
     this.directory = new SimDirectory(index, "dir-" + id, cluster.coordinatorCount());
     directory.admit(0);
     Snapshot snapshot = directory.snapshot();
@@ -109,6 +113,10 @@ public final class SimCoordinator implements SimMachine {
 
   public SimDisk disk() {
     return disk;
+  }
+
+  public CpuShortage cpuShortage() {
+    return cpuShortage;
   }
 
   public long applied() {
@@ -158,16 +166,19 @@ public final class SimCoordinator implements SimMachine {
   }
 
   private List<Command> bootstrapCommands() {
+    List<CoordinatorInfo> founders =
+        cluster.coordinators().stream()
+            .map(c -> new CoordinatorInfo(c.id, "dir-" + c.id, c.id, c.id, c.id, false))
+            .toList();
+    if (cluster.restores().count() > 0) {
+      long unixSeconds = cluster.wallClocks().millis(index) / 1_000;
+      String vouchedBy = cluster.restores().isVouched() ? "operator" : "";
+      return List.of(new ClusterCommand.Restore(CLUSTER_ID, unixSeconds, founders, vouchedBy));
+    }
+    long maxTtlMillis = cluster.has(Feature.RESTORES) ? Restores.MAX_TTL_MILLIS : 60_000;
     return cluster
         .upgrades()
-        .bootstrapCommands(
-            new ClusterCommand.Found(
-                "sim-cluster",
-                60_000,
-                5_000,
-                cluster.coordinators().stream()
-                    .map(c -> new CoordinatorInfo(c.id, "dir-" + c.id, c.id, c.id, c.id, false))
-                    .toList()));
+        .bootstrapCommands(new ClusterCommand.Found(CLUSTER_ID, maxTtlMillis, 5_000, founders));
   }
 
   private Alarm newTickAlarm() {
@@ -416,6 +427,16 @@ public final class SimCoordinator implements SimMachine {
     @Override
     public LogStatus status() {
       return raft.status(applied);
+    }
+
+    @Override
+    public long electionTimeoutExtensionMillis() {
+      return 2 * cpuShortage.extensionNanos() / SimScheduler.MILLI;
+    }
+
+    @Override
+    public boolean isCpuContended() {
+      return cpuShortage.isActive();
     }
 
     @Override

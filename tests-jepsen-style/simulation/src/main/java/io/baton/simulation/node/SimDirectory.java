@@ -37,6 +37,14 @@ final class SimDirectory {
     snapshot = latest;
   }
 
+  /** Makes an empty directory a founder whose log begins after the given snapshot. */
+  void restore(SimCoordinator.Snapshot restored) {
+    admit(0);
+    save(restored);
+    log.advanceTerm(restored.term());
+    log.reset(restored.index(), restored.term(), log.voters());
+  }
+
   /** Returns whether the directory has yet to be admitted. Until then, it takes no part in Raft. */
   boolean isEmpty() {
     return empty;

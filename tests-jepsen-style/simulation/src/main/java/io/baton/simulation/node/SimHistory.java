@@ -3,6 +3,8 @@ package io.baton.simulation.node;
 import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,13 +20,35 @@ public final class SimHistory {
 
   private final List<HistoryEvent> events = new ArrayList<>();
 
+  /** The revisions at which a restore has cut off the history. */
+  private final TreeSet<Long> cuts = new TreeSet<>(List.of(0L));
+
+  /** The revision before the first of {@code events}. */
+  private long base;
+
   public SimHistory(List<HistoryEvent> initialEvents) {
     this.initialEvents = initialEvents;
+    this.base = initialEvents.size();
+  }
+
+  /** Discards the events of the old cluster. The next event may skip revisions. */
+  public void onRestored(long backupRevision) {
+    events.clear();
+    base = backupRevision;
+    cuts.tailSet(base).clear();
+    cuts.add(base);
+  }
+
+  /**
+   * Returns the last revision, up to the given one, at which a restore cut off the history, or 0.
+   */
+  public long lastCut(long revision) {
+    return Objects.requireNonNull(cuts.floor(revision));
   }
 
   /** Returns the revision of the last event. */
   public long newest() {
-    return initialEvents.size() + (long) events.size();
+    return base + events.size();
   }
 
   /** Appends the events that the coordinator has applied and that are not yet in this history. */
@@ -35,17 +59,20 @@ public final class SimHistory {
   }
 
   public void append(List<HistoryEvent> newEvents) {
+    if (events.isEmpty()
+        && !newEvents.isEmpty()
+        && newEvents.get(0).type() == HistoryEvent.Type.CLUSTER_RESTORED) {
+      base = newEvents.get(0).revision() - 1;
+      cuts.add(base);
+    }
     events.addAll(newEvents);
   }
 
   /** Returns the event at a revision, or null if there is none. */
   public @Nullable HistoryEvent event(long revision) {
-    if (revision < 1 || revision > newest()) {
-      return null;
+    if (revision >= 1 && revision <= initialEvents.size()) {
+      return initialEvents.get((int) revision - 1);
     }
-    int index = (int) revision - 1;
-    return index < initialEvents.size()
-        ? initialEvents.get(index)
-        : events.get(index - initialEvents.size());
+    return revision > base && revision <= newest() ? events.get((int) (revision - base - 1)) : null;
   }
 }

@@ -50,6 +50,7 @@ public final class SimOperator {
   private final List<SimWatcher> watchers = new ArrayList<>();
   private @Nullable SimCoordinator lastReader;
   private long sequence;
+  private long restoredFrom;
   private final TreeSet<Long> unanswered = new TreeSet<>();
   private final Map<String, GroupSpec> specs = new HashMap<>();
   private final Set<String> groupsWithDisconnectGrace = new HashSet<>();
@@ -79,6 +80,15 @@ public final class SimOperator {
     }
     watchers.forEach(SimWatcher::subscribe);
     scheduleOldWatch();
+  }
+
+  /** Notes the last revision that the old cluster has acknowledged. */
+  public void onRestored() {
+    restoredFrom = acknowledged.newest();
+  }
+
+  boolean hasSeenRestoredCluster() {
+    return acknowledged.newest() > restoredFrom;
   }
 
   /** Resumes the watches on a coordinator that has restarted. */
@@ -229,6 +239,10 @@ public final class SimOperator {
     if (pending.answered) {
       return;
     }
+    if (cluster.restores().hasOldHolder()) {
+      scheduler.after(100 * SimScheduler.MILLI, () -> attempt(pending));
+      return;
+    }
     List<SimCoordinator> all = cluster.coordinators();
     SimCoordinator to = all.get(random.nextInt(all.size()));
     int attempt = ++pending.attempts;
@@ -258,6 +272,10 @@ public final class SimOperator {
       this.onOutcome = onOutcome;
     }
 
+    long baseRevision() {
+      return Objects.requireNonNull(request.id()).baseRevision();
+    }
+
     long number() {
       return Objects.requireNonNull(request.id()).sequence();
     }
@@ -285,7 +303,12 @@ public final class SimOperator {
       if (abandoned && outcome instanceof Outcome.Rejected) {
         return;
       }
-      cluster.observer().onResponse(pending.request.actor().name(), outcome);
+      // A restored cluster cannot know whether a command of the old one took effect.
+      if (!(outcome instanceof Outcome.Rejected
+          && pending.baseRevision() <= restoredFrom
+          && restoredFrom > 0)) {
+        cluster.observer().onResponse(pending.request.actor().name(), outcome);
+      }
       if (outcome instanceof Outcome.Applied applied) {
         applied(applied);
       }

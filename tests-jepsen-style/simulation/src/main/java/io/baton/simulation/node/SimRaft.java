@@ -29,6 +29,13 @@ public final class SimRaft {
     this.committedVoters = VoterSet.founders(cluster.coordinatorCount());
   }
 
+  /** Returns the view of a restored cluster, whose first entry exists only as a snapshot. */
+  public static SimRaft restored(SimulatedCluster cluster) {
+    SimRaft raft = new SimRaft(cluster);
+    raft.committed.add(new LogEntry(1, 1, null, null));
+    return raft;
+  }
+
   public List<Invariant> invariants() {
     return List.of(entries, identities, replaced);
   }

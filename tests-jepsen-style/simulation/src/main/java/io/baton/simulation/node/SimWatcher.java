@@ -121,6 +121,7 @@ final class SimWatcher implements CoordinatorApi.WatchSink {
 
   @Override
   public void compacted(long compactedRevision) {
+    cluster.history().appendNewEvents(coordinator);
     cluster.recordCase(CoverageCase.WATCH_COMPACTED);
     cluster.watches().onCompacted(next, compactedRevision, coordinator.state().revision());
     next = compactedRevision + 1;

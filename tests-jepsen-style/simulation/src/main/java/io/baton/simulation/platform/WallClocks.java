@@ -27,15 +27,17 @@ public final class WallClocks {
   /**
    * Sets the clocks up to 30 s apart, and lets a few of them be minutes off for a while. By {@code
    * endMillis}, the true time has caught up with every reading of a clock that jumped ahead.
+   *
+   * @param correct the number of machines, from index 0, whose clocks stay correct
    */
-  public void skew(RandomGenerator random, long endMillis) {
+  public void skew(RandomGenerator random, long endMillis, int correct) {
     long spreadMillis = random.nextInt(3) == 0 ? 100 : MAX_SKEW_MILLIS;
     for (int i = 0; i < offsetMillis.length; i++) {
-      offsetMillis[i] = ORIGIN_MILLIS + random.nextLong(spreadMillis);
+      offsetMillis[i] = ORIGIN_MILLIS + (i < correct ? 0 : random.nextLong(spreadMillis));
     }
     long intervalNanos = (endMillis - MAX_JUMP_MILLIS) * SimScheduler.MILLI / JUMPS;
     for (int i = 0; i < JUMPS && intervalNanos > 0; i++) {
-      int machine = random.nextInt(offsetMillis.length);
+      int machine = correct + random.nextInt(offsetMillis.length - correct);
       long jumpMillis =
           random.nextLong(MAX_JUMP_MILLIS / 2, MAX_JUMP_MILLIS) * (random.nextBoolean() ? 1 : -1);
       long correctedAt = (i + 1) * intervalNanos;

@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * Simulates an operator who accepts data loss. During the faults, the operator is sometimes
- * impatient. Afterwards, the operator acts only if wipes have destroyed every copy that may be
- * promoted, so that any other group without a primary fails the run.
+ * impatient. Afterwards, the operator acts only after a restore, or if wipes have destroyed every
+ * copy that may be promoted, so that any other group without a primary fails the run.
  */
 final class DatabaseOperator {
   private static final long REVIEW_INTERVAL_NANOS = 5 * SimScheduler.SECOND;
@@ -45,6 +45,7 @@ final class DatabaseOperator {
     if (copies.isEmpty()) {
       ledger.databases().get(0).initialize();
     } else if (impatient
+        || ledger.records().succession().unverified()
         || waitsForEmptyHolder()
         || copies.stream().noneMatch(this::mayBePromoted)) {
       String to = copies.get(cluster.random().nextInt(copies.size())).member();

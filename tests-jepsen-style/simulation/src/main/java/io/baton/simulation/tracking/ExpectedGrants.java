@@ -49,7 +49,9 @@ public final class ExpectedGrants {
     }
     String zone = home == null ? preferred.get(0) : home.zone();
     return state.zoneDrains().containsKey(zone)
-        || (!zone.isEmpty() && zone.equals(member.site().zone()));
+        || (!zone.isEmpty()
+            && (home == null || !home.unverified())
+            && zone.equals(member.site().zone()));
   }
 
   /** Returns whether this member must get a slot, in a group in which every member has its own. */
@@ -105,7 +107,8 @@ public final class ExpectedGrants {
     }
     ReplicaRecord record = data.replica(member.id());
     FinalPosition last = data.succession().finalPosition();
-    return record.reportOf(member).hasData()
+    return !data.succession().unverified()
+        && record.reportOf(member).hasData()
         && record.lastReport().positionRequest() >= data.succession().positionRequest()
         && record.lineage() != 0
         && (ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS
@@ -113,6 +116,18 @@ public final class ExpectedGrants {
             : last == null
                 || group.member(last.lease().member()) == null
                 || last.lease().member().equals(member.id()));
+  }
+
+  /**
+   * Returns whether the group waits for the leases of an old cluster. RestoredClustersWait bounds
+   * that wait.
+   */
+  public static boolean waitsAfterRestore(ClusterState state, String group) {
+    return state.pendingDelays().stream()
+        .anyMatch(
+            w ->
+                w.kind() == PendingDelay.Kind.RESTORE
+                    && (w.group().isEmpty() || w.group().equals(group)));
   }
 
   private static boolean isCandidate(ClusterState state, Group group, Member member) {
@@ -124,6 +139,7 @@ public final class ExpectedGrants {
         && !group.info().operating().drained().containsKey(member.id())
         && !state.hostDrains().containsKey(member.site().host())
         && !state.zoneDrains().containsKey(member.site().zone())
+        && !waitsAfterRestore(state, group.info().name())
         && preference.priority(member) >= 0
         && preference.maxLag() == Preference.ANY_LAG
         && hasPromotableData(group, member)

@@ -64,6 +64,7 @@ public final class HealthTracker {
     SimCoordinator to = leader;
     return each.process().isRunning()
         && !each.disk().isStalled()
+        && !each.cpuShortage().isActive()
         && (to == null || to.raft().countsOn(each))
         && (to == null || to == each || !cluster.links().isCutBetween(each.index(), to.index()));
   }

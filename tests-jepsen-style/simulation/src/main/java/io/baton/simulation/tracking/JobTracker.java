@@ -61,6 +61,16 @@ public final class JobTracker {
     }
   }
 
+  /** Starts new ledgers, because run records are as old as the backup and runs may repeat. */
+  public void onRestored(ClusterState restored) {
+    ledgers.clear();
+    for (JobState record : restored.jobs().all().toList()) {
+      JobLedger ledger = ledger(record.group(), record.name());
+      ledger.update(record);
+      ledger.missed.add(record.missedDueMillis());
+    }
+  }
+
   private void onReported(HistoryEvent event, CoverageCase coverageCase) {
     cluster.recordCase(coverageCase);
     Attempt attempt = new Attempt(dueMillis(event), Integer.parseInt(detail(event, "attempt")));

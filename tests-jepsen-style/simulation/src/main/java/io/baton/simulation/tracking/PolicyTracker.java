@@ -77,4 +77,10 @@ public final class PolicyTracker {
     delays.onEvent(event, spec, cluster);
     zones.onEvent(event, group, cluster);
   }
+
+  /** Continues from a restored backup. */
+  public void onRestored(ClusterState restored, SimulatedCluster cluster) {
+    RestoredEvents.of(restored, cluster).forEach(event -> onEvent(event, restored, cluster));
+    restored.groups().values().forEach(zones::onRestored);
+  }
 }

@@ -107,6 +107,15 @@ public final class ReleaseTracker {
     }
   }
 
+  /** Ends all leases, and continues from a restored backup. */
+  public void onRestored(ClusterState restored) {
+    held.values().forEach(lease -> lease.ended = true);
+    held.clear();
+    level = restored.cluster().featureLevel();
+    restored.groups().values().forEach(this::onSpecChanged);
+    RestoredEvents.of(restored, cluster).forEach(event -> aborts.onEvent(event, null, cluster));
+  }
+
   private void onSpecChanged(@Nullable Group group) {
     if (group != null) {
       specs.put(group.info().name(), group.info().spec());

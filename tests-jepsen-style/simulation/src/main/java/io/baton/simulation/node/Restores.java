@@ -1,0 +1,152 @@
+package io.baton.simulation.node;
+
+import io.baton.coordinator.memory.InMemoryStore;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.StateRestorer;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.simulation.CoverageCase;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.platform.SimScheduler;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Simulates an operator who takes backups, and restores one after all coordinators have lost their
+ * disks (protocol rule 20). The production {@link StateRestorer} and state machine make all
+ * decisions. The operator follows docs/operations/disaster-recovery.md.
+ *
+ * <p>A backup is the state of a random coordinator, which may lag. Backup files, {@code baton
+ * recover --alone} and rolled-back data directories are not simulated.
+ */
+public final class Restores {
+  /** The cluster's maximum TTL. It is short, so that a run does not consist of waits. */
+  public static final long MAX_TTL_MILLIS = 10_000;
+
+  private static final long MAX_BACKUP_INTERVAL_NANOS = 60 * SimScheduler.SECOND;
+  private static final long POLL_INTERVAL_NANOS = SimScheduler.SECOND;
+
+  private final SimulatedCluster cluster;
+  private @Nullable ClusterState backup;
+  private int count;
+  private boolean vouched;
+  private boolean inProgress;
+
+  /** The revision of the old cluster when it was lost. */
+  private long lostRevision;
+
+  public Restores(SimulatedCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Takes backups at random intervals, provided that every group exists. */
+  public void begin() {
+    ClusterState state =
+        cluster.coordinators().get(cluster.random().nextInt(cluster.coordinatorCount())).state();
+    if (!state.cluster().id().isEmpty()
+        && cluster.groups().stream()
+            .map(state::group)
+            .allMatch(group -> group != null && !group.info().deleting())) {
+      backup = ClusterState.restore(state.entities());
+    }
+    cluster.scheduler().after(cluster.random().nextLong(MAX_BACKUP_INTERVAL_NANOS), this::begin);
+  }
+
+  /** Returns the number of restores so far. */
+  int count() {
+    return count;
+  }
+
+  /** Returns whether the operator used {@code --old-cluster-is-down} in the last restore. */
+  boolean isVouched() {
+    return vouched;
+  }
+
+  /**
+   * Returns whether a member is still active under a lease of the old cluster. Until it has
+   * stopped, the operator must neither resume its group nor override the pause.
+   */
+  boolean hasOldHolder() {
+    return inProgress
+        && cluster.agents().stream()
+            .flatMap(agent -> agent.validLeases().stream())
+            .anyMatch(lease -> lease.epoch() <= lostRevision);
+  }
+
+  /** Destroys all coordinators, and starts them from the last backup after the given time. */
+  public void restore(long downNanos) {
+    ClusterState saved = backup;
+    if (saved == null || inProgress) {
+      return;
+    }
+    ClusterState lost =
+        cluster.coordinators().stream()
+            .map(SimCoordinator::state)
+            .max(Comparator.comparingLong(ClusterState::revision))
+            .orElseThrow();
+    cluster.recordCase(CoverageCase.RESTORED_TWICE, saved.revision() <= lostRevision);
+    count++;
+    inProgress = true;
+    vouched = mayVouch(saved, lost);
+    lostRevision = cluster.history().newest();
+    stopMembersThatOutliveTheWait(saved, lost, downNanos);
+    ClusterState seed = StateRestorer.seed(saved, cluster.wallClocks().millis(0));
+    List<Entity> entities = seed.entities().toList();
+    for (SimCoordinator each : cluster.coordinators()) {
+      SimDirectory directory =
+          new SimDirectory(each.index(), "dir-" + each.id(), cluster.coordinatorCount());
+      directory.restore(
+          new SimCoordinator.Snapshot(1, 1, entities, new InMemoryStore(entities, List.of())));
+      each.mount(directory);
+      cluster.scheduler().after(downNanos, each::restart);
+    }
+    cluster.onRestored(seed, vouched);
+    finishWhenSafe();
+  }
+
+  /** Returns whether the lost changes are known to have left every group's spec alone. */
+  private boolean mayVouch(ClusterState saved, ClusterState lost) {
+    return saved.cluster().featureLevel() >= FeatureLevel.THIRD
+        && saved.revision() > lostRevision
+        && lost.revision() == cluster.history().newest()
+        && !StateRestorer.awaitsEarlierRestore(saved)
+        && lost.groups().values().stream()
+            .allMatch(group -> group.info().specRevision() <= saved.revision())
+        && lost.groups().size() == saved.groups().size();
+  }
+
+  /** Stops the members of groups that could work without coordinators only after the backup. */
+  private void stopMembersThatOutliveTheWait(ClusterState saved, ClusterState lost, long nanos) {
+    for (SimAgent each : cluster.agents()) {
+      boolean outlives =
+          lost.agreement(each.group()) != null || worksWithoutCoordinators(lost, each.group());
+      if (outlives && !worksWithoutCoordinators(saved, each.group()) && each.process().alive()) {
+        each.crash();
+        if (!cluster.isTwin(each)) {
+          cluster.scheduler().after(nanos, each::restart);
+        }
+      }
+    }
+  }
+
+  /** Returns whether the group's policy lets its active member work without coordinators. */
+  public static boolean worksWithoutCoordinators(ClusterState state, String name) {
+    Group group = state.group(name);
+    return group != null
+        && group.info().spec().failover().onCoordinatorLoss()
+            != FailoverPolicy.CoordinatorLoss.STOP;
+  }
+
+  /** Resumes the groups once the new cluster responds and all old holders have stopped. */
+  private void finishWhenSafe() {
+    if (hasOldHolder() || !cluster.operator().hasSeenRestoredCluster()) {
+      cluster.scheduler().after(POLL_INTERVAL_NANOS, this::finishWhenSafe);
+    } else {
+      inProgress = false;
+      cluster.administrator().undoDrainsAndPauses();
+    }
+  }
+}
