@@ -1,5 +1,6 @@
 package io.baton.jepsen.testbed;
 
+import io.baton.jepsen.net.ProxyNetwork;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
@@ -23,6 +24,12 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 @Inherited
 @ExtendWith(WithTestbed.Extension.class)
 public @interface WithTestbed {
+  /**
+   * Returns whether to use a {@link ProxyNetwork}. It needs no privileges, and its faults take
+   * effect in one step, but they apply only to the JVMs' connections to the coordinators.
+   */
+  boolean proxies() default false;
+
   /** Keeps the test bed in JUnit's store, which closes it with the test or the class. */
   final class Extension implements ParameterResolver, AfterEachCallback, AfterAllCallback {
     private static final ExtensionContext.Namespace NAMESPACE =
@@ -40,7 +47,12 @@ public @interface WithTestbed {
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-      return context.getStore(NAMESPACE).getOrComputeIfAbsent(Testbed.class, key -> new Testbed());
+      WithTestbed settings = context.getRequiredTestClass().getAnnotation(WithTestbed.class);
+      boolean proxies = settings != null && settings.proxies();
+      return context
+          .getStore(NAMESPACE)
+          .getOrComputeIfAbsent(
+              Testbed.class, key -> proxies ? new Testbed(ProxyNetwork::new) : new Testbed());
     }
 
     @Override
