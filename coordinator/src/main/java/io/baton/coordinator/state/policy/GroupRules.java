@@ -382,12 +382,16 @@ public final class GroupRules {
    */
   private @Nullable FailoverRule operatorBlockingRule(Slot slot) {
     Slot.Handover handover = slot.handover();
-    if (slot.isHandoverDecided() && !isStrandedByAbort(slot)) {
-      return null;
+    if (slot.isHandoverDecided()) {
+      return isStrandedByAbort(slot) ? pausedOrManualRule(handover) : null;
     }
-    if (handover != null && !slot.isHandoverDecided() && group.info().operating().isFlapping()) {
+    if (handover != null && group.info().operating().isFlapping()) {
       return FailoverRule.FLAPPING;
     }
+    return pausedOrManualRule(handover);
+  }
+
+  private @Nullable FailoverRule pausedOrManualRule(Slot.@Nullable Handover handover) {
     if (isPaused() && !spec.mode().hasSlotPerMember()) {
       return FailoverRule.PAUSED;
     }
