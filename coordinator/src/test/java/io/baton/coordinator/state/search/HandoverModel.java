@@ -55,16 +55,16 @@ final class HandoverModel extends LeaseModel {
       }
     }
     if (holder.drained) {
-      offerDrain(holder);
+      offerCommand("undrain g " + holder.id, () -> setDrained(slot, false));
     }
     if (!holder.drained || slot.pinned) {
-      offerCommand(
-          "drain g " + holder.id,
-          () -> {
-            holder.drained = true;
-            slots.stream().filter(s -> s.member.equals(holder.id)).forEach(s -> pin(s, false));
-          });
+      offerCommand("drain g " + holder.id, () -> setDrained(slot, true));
     }
+  }
+
+  private void setDrained(SlotView slot, boolean drained) {
+    node(slot.member).drained = drained;
+    pin(slot, false);
   }
 
   private static void pin(SlotView slot, boolean pinned) {
