@@ -110,7 +110,7 @@
     <!-- Published libraries override this with false. -->
     <maven.deploy.skip>true</maven.deploy.skip>
 
-    <!-- Surefire and Failsafe skip tests with these JUnit tags; see the profile "long" and scripts/spring-listeners. -->
+    <!-- Surefire and Failsafe skip the tests of these tiers, which scripts/prove runs. -->
     <excludedGroups>gate,soak,benchmark,long,brokers</excludedGroups>
 
     <!-- Filled by jacoco under -Pcoverage; must exist for the @{argLine} below. -->
@@ -784,14 +784,6 @@
         <error-prone.main>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</error-prone.main>
         <error-prone.test>-Xplugin:ErrorProne</error-prone.test>
         <spotless.check.skip>false</spotless.check.skip>
-      </properties>
-    </profile>
-    <!-- Runs only the tests tagged "long", which the default build skips. scripts/long-tests uses it. -->
-    <profile>
-      <id>long</id>
-      <properties>
-        <groups>long</groups>
-        <excludedGroups />
       </properties>
     </profile>
     <!-- A test selected with -Dtest or -Dit.test runs whatever its tags are. -->

@@ -1,7 +1,7 @@
 # Runs three coordinators in the namespace "baton". First create the Secret "baton-coordinators" with ca.crt, tls.crt
 # and tls.key, and set the image name to one in your registry. See docs/operations/kubernetes.md for the commands.
 #
-# Generated from the Helm chart by scripts/update-manifests.
+# Generated from the Helm chart by scripts/update-reference.
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

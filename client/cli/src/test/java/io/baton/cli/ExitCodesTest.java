@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.proto.v1.ErrorCode;
 import io.baton.testing.Area;
+import io.baton.testing.FreePorts;
 import io.baton.testing.Tier;
 import io.grpc.Status;
 import java.io.IOException;
@@ -181,10 +182,7 @@ class ExitCodesTest {
 
   @Test
   void aClosedPortIsUnreachable() throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0)) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.one();
 
     CommandRun run = CommandRun.of("status", "-e", "127.0.0.1:" + port, "--timeout", "300ms");
 

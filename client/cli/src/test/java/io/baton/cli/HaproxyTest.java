@@ -1,7 +1,6 @@
 package io.baton.cli;
 
 import static io.baton.cli.LiveCluster.eventually;
-import static io.baton.cli.NamedService.freePort;
 import static io.baton.cli.NamedService.nameAt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -10,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.baton.cli.output.ProcessStreams;
 import io.baton.proto.v1.Mode;
 import io.baton.testing.Area;
+import io.baton.testing.FreePorts;
 import io.baton.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -64,7 +64,7 @@ final class HaproxyTest {
     cluster = new LiveCluster();
     resources.push(cluster);
     cluster.createGroup("jobs", Mode.MODE_ACTIVE_PASSIVE);
-    port = freePort();
+    port = FreePorts.one();
     configuration =
         Files.readString(Path.of("../../deploy/src/main/dist/examples/haproxy.cfg"))
             .replace("bind :8080", "bind 127.0.0.1:" + port)
@@ -173,7 +173,7 @@ final class HaproxyTest {
     resources.push(service);
     String id = "node-" + name;
     String address = "127.0.0.1:" + service.port();
-    int http = freePort();
+    int http = FreePorts.one();
     cluster.join("jobs", id, agent -> agent.address(address).http("127.0.0.1:" + http));
     configuration =
         configuration.replaceAll(

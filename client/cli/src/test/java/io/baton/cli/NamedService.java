@@ -16,12 +16,6 @@ final class NamedService implements AutoCloseable {
     new Thread(this::serve).start();
   }
 
-  static int freePort() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return free.getLocalPort();
-    }
-  }
-
   /** Returns the name of the service that a new connection reaches, or '-' if there is none. */
   static char nameAt(int port) {
     try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port)) {

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.baton.agent.Agent;
 import io.baton.proto.v1.Mode;
 import io.baton.testing.Area;
+import io.baton.testing.FreePorts;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -149,9 +150,7 @@ final class ProxyCommandTest {
   }
 
   private void startProxy(String options) throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, LOOPBACK)) {
-      port = free.getLocalPort();
-    }
+    port = FreePorts.one();
     Thread proxy =
         new Thread(() -> cluster.baton("proxy g --listen 127.0.0.1:" + port + " " + options));
     proxy.start();

@@ -1,13 +1,13 @@
 package io.baton.cli;
 
 import static io.baton.cli.LiveCluster.eventually;
-import static io.baton.cli.NamedService.freePort;
 import static io.baton.cli.NamedService.nameAt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.proto.v1.Mode;
 import io.baton.testing.Area;
+import io.baton.testing.FreePorts;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,7 +44,7 @@ final class ProxyProcessTest {
   void open() throws IOException {
     cluster = new LiveCluster();
     cluster.createGroup("g", Mode.MODE_ACTIVE_PASSIVE);
-    port = freePort();
+    port = FreePorts.one();
     setHosts("");
   }
 
@@ -82,7 +82,7 @@ final class ProxyProcessTest {
 
   @Test
   void logsAnUnreachableActiveMemberAndItsRecovery() throws IOException {
-    int servicePort = freePort();
+    int servicePort = FreePorts.one();
     start("g", "service.test:" + servicePort, port, "");
     eventually(() -> nameAt(port) == '-' && log("g").contains("cannot resolve"));
     setHosts("127.0.0.1 service.test");
@@ -103,7 +103,7 @@ final class ProxyProcessTest {
 
   @Test
   void aLoopThroughAnotherProxyEndsAtTheConnectionLimit() throws IOException {
-    int otherPort = freePort();
+    int otherPort = FreePorts.one();
     cluster.createGroup("h", Mode.MODE_ACTIVE_PASSIVE);
     start("g", "127.0.0.1:" + otherPort, port, "");
     start("h", "127.0.0.1:" + port, otherPort, "");
@@ -114,7 +114,7 @@ final class ProxyProcessTest {
 
   @Test
   void servesProbesAndMetrics() throws IOException {
-    int http = freePort();
+    int http = FreePorts.one();
     try (NamedService service = new NamedService('a', "127.0.0.1", 0)) {
       start(
           "g", "127.0.0.1:" + service.port(), port, "--max-connections 1 --http 127.0.0.1:" + http);

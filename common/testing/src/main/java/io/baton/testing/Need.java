@@ -95,12 +95,17 @@ public enum Need {
     return prerequisites.stream().allMatch(Prerequisite::isMet);
   }
 
+  /** Returns whether {@link #install} has anything to do. */
+  public boolean isInstallable() {
+    return prerequisites.stream().anyMatch(Prerequisite::isInstallable);
+  }
+
   /**
    * Installs what is missing and can be installed.
    *
    * @throws IllegalStateException if an installation fails
    */
   public void install() {
-    prerequisites.stream().filter(one -> !one.isMet()).forEach(Prerequisite::install);
+    prerequisites.stream().filter(Prerequisite::isInstallable).forEach(Prerequisite::install);
   }
 }

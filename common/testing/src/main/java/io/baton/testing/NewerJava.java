@@ -42,9 +42,12 @@ public final class NewerJava implements Prerequisite {
   }
 
   @Override
+  public boolean isInstallable() {
+    return home().isEmpty();
+  }
+
+  @Override
   public void install() {
-    if (home().isEmpty()) {
-      Prerequisite.installFromConda(Checkout.cache().resolve("java"), "openjdk=" + VERSION);
-    }
+    Prerequisite.installFromConda(Checkout.cache().resolve("java"), "openjdk=" + VERSION);
   }
 }

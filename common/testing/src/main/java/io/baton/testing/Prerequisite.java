@@ -11,12 +11,30 @@ import java.util.stream.Stream;
 interface Prerequisite {
   boolean isMet();
 
+  /** Returns whether an installation would help. */
+  default boolean isInstallable() {
+    return !isMet();
+  }
+
   /** Installs the prerequisite, or throws an {@link IllegalStateException} that says why not. */
   void install();
 
   /** Returns a property of the test's process, which no installation changes. */
   static Prerequisite given(BooleanSupplier condition) {
-    return of(condition, () -> {});
+    return new Prerequisite() {
+      @Override
+      public boolean isMet() {
+        return condition.getAsBoolean();
+      }
+
+      @Override
+      public boolean isInstallable() {
+        return false;
+      }
+
+      @Override
+      public void install() {}
+    };
   }
 
   /** Returns a program, or a file if the name is absolute, that a Debian package provides. */

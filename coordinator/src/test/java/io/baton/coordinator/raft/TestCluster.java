@@ -10,23 +10,20 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.testing.FreePorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
@@ -56,29 +53,8 @@ final class TestCluster {
   }
 
   static RaftConfig.Addresses newPeer(String id) {
-    return new RaftConfig.Addresses(id, "127.0.0.1:" + freePort(), "127.0.0.1:" + freePort());
-  }
-
-  private static final Set<Integer> ASSIGNED_PORTS = ConcurrentHashMap.newKeySet();
-
-  /**
-   * Returns a free port below the ephemeral range, where an outgoing connection cannot take it
-   * before it is bound. Never returns a port twice, because a stopped coordinator needs its ports
-   * again when it restarts.
-   */
-  private static int freePort() {
-    return IntStream.generate(() -> ThreadLocalRandom.current().nextInt(10_000, 20_000))
-        .filter(port -> isFree(port) && ASSIGNED_PORTS.add(port))
-        .findFirst()
-        .orElseThrow();
-  }
-
-  private static boolean isFree(int port) {
-    try (ServerSocket free = new ServerSocket(port)) {
-      return free.isBound();
-    } catch (IOException inUse) {
-      return false;
-    }
+    return new RaftConfig.Addresses(
+        id, "127.0.0.1:" + FreePorts.one(), "127.0.0.1:" + FreePorts.one());
   }
 
   RaftConfig config(String id, List<RaftConfig.Addresses> peers) {

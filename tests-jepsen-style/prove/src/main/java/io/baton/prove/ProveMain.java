@@ -101,8 +101,8 @@ public final class ProveMain implements Callable<Integer> {
     Files.createDirectories(logs);
     String commit = commit();
 
-    Run run = new Run(new Forks(selection, properties, logs));
     List<String> options = properties.entrySet().stream().map(entry -> "-D" + entry).toList();
+    Run run = new Run(new Forks(selection, options, logs));
     boolean built = noBuild || run.build(selection.includesVerify() && !list, options);
     if (built && selection.isTagged()) {
       List<Check> checks = run.discover();

@@ -49,8 +49,8 @@ final class Run {
   void install(List<Check> checks) {
     for (Need need : checks.stream().flatMap(c -> c.needs().stream()).distinct().toList()) {
       try {
-        if (!need.isMet()) {
-          say("preparing " + need + "\n");
+        if (need.isInstallable()) {
+          say("installing " + need + "\n");
           need.install();
         }
       } catch (IllegalStateException e) {

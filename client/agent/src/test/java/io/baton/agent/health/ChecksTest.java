@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import io.baton.testing.FreePorts;
 import io.grpc.Attributes;
 import io.grpc.Server;
 import io.grpc.ServerTransportFilter;
@@ -202,10 +203,7 @@ final class ChecksTest {
 
   @Test
   void grpcCheckReportsAnUnreachableServerInOneLine() throws Exception {
-    int port;
-    try (ServerSocket listener = new ServerSocket(0, 1, LOOPBACK)) {
-      port = listener.getLocalPort();
-    }
+    int port = FreePorts.one();
     for (String host : List.of("127.0.0.1", "[::1]", "localhost")) {
       String address = host + ":" + port;
       assertThatThrownBy(Checks.grpc(address, "")::run)

@@ -49,7 +49,7 @@ final class ChartTest {
 
   @Test
   void thePlainManifestIsUpToDate() throws Exception {
-    run("../../../scripts/update-manifests --check");
+    run("../../../scripts/update-reference manifests --check");
   }
 
   @ParameterizedTest

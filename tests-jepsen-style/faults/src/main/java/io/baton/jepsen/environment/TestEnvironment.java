@@ -9,13 +9,14 @@ import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.ReplicaComparator;
 import io.baton.jepsen.history.HistoryFile;
 import io.baton.jepsen.machine.Await;
-import io.baton.jepsen.machine.ProcessLocation;
-import io.baton.jepsen.machine.TemporaryDirectories;
+import io.baton.jepsen.machine.Machine;
 import io.baton.jepsen.net.TestNetwork;
+import io.baton.jepsen.testbed.Testbed;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Mode;
+import io.baton.testing.Need;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ import java.util.Map;
  */
 public final class TestEnvironment implements AutoCloseable {
   private static final int FAULT_PERCENT = 6;
+  private static final int DISK_MEGABYTES = 200;
 
   /** The write interval for each mode. Modes with more active slots write less often. */
   private static final Map<Mode, Long> WRITE_MILLIS =
@@ -52,9 +54,8 @@ public final class TestEnvironment implements AutoCloseable {
   };
 
   private final Topology topology;
-  private final Path directory = TemporaryDirectories.create("baton-torture.");
-  private final TestNetwork network;
-  private final HostFaults hosts;
+  private final Testbed testbed;
+  private final Path directory;
   private final HistoryFile history;
   private final ActiveIntervals activeIntervals;
   private final FenceChecker fencing = new FenceChecker();
@@ -68,53 +69,41 @@ public final class TestEnvironment implements AutoCloseable {
   private final List<MemberProcess> twins = new ArrayList<>();
 
   private TestEnvironment(
-      Topology topology,
-      TestNetwork network,
-      HostFaults hosts,
-      HistoryFile history,
-      ActiveIntervals activeIntervals) {
+      Topology topology, Testbed testbed, HistoryFile history, ActiveIntervals activeIntervals) {
     this.topology = topology;
-    this.network = network;
-    this.hosts = hosts;
+    this.testbed = testbed;
+    this.directory = testbed.directory();
     this.history = history;
     this.activeIntervals = activeIntervals;
     this.cluster =
-        LocalCluster.prepared(
-            ClusterPlan.of(topology.coordinators())
-                .withFlags(FLAGS)
-                .withPlacement(this::coordinatorLocations),
-            directory);
+        testbed.prepareCluster(
+            ClusterPlan.of(topology.coordinators()).withFlags(FLAGS), this::equip);
     this.coordinators = new CoordinatorSet(cluster, outages, exits);
     this.admin = new LeaderAdminClient(coordinators::targets);
   }
 
   /** Starts all processes and waits until the cluster is healthy, which takes about 20 s. */
   public static TestEnvironment open(
-      Topology topology,
-      TestNetwork network,
-      HostFaults hosts,
-      HistoryFile history,
-      ActiveIntervals activeIntervals)
+      Topology topology, Testbed testbed, HistoryFile history, ActiveIntervals activeIntervals)
       throws InterruptedException {
-    TestEnvironment env = new TestEnvironment(topology, network, hosts, history, activeIntervals);
+    TestEnvironment env = new TestEnvironment(topology, testbed, history, activeIntervals);
     try {
       env.start();
       return env;
     } catch (RuntimeException | InterruptedException e) {
-      env.cluster.keepFiles();
+      testbed.keepFiles();
       env.close();
       throw e;
     }
   }
 
-  private List<ProcessLocation> coordinatorLocations(List<String> ids) {
-    return ids.stream()
-        .map(
-            id ->
-                network
-                    .coordinator(id)
-                    .withEnvironment(hosts.coordinator(id, directory.resolve(id))))
-        .toList();
+  /** Gives a coordinator's machine as many kinds of disk faults as are possible here. */
+  private Machine equip(Machine machine) {
+    return withShim(Need.NAMESPACES.isMet() ? machine.withSmallDisk(DISK_MEGABYTES) : machine);
+  }
+
+  private static Machine withShim(Machine machine) {
+    return Need.C_COMPILER.isMet() ? machine.withShim() : machine;
   }
 
   private void start() throws InterruptedException {
@@ -154,12 +143,12 @@ public final class TestEnvironment implements AutoCloseable {
 
   private FencedRegister database(String group) {
     return FencedRegister.open(
-        network.harnessHost(),
+        network().harnessHost(),
         attempt -> {
           SlotName slot = new SlotName(group, attempt.slot());
           fencing.recordWrite(slot, attempt.epoch(), attempt.arrivedNanos(), attempt.accepted());
           if (attempt.validAtNanos() != 0) {
-            long validAt = hosts.trueNanos(attempt.host(), attempt.validAtNanos());
+            long validAt = machine(attempt.host()).trueNanos(attempt.validAtNanos());
             activeIntervals.recordActive(slot, attempt.writer(), attempt.epoch(), validAt);
             history.add(
                 "write",
@@ -204,10 +193,10 @@ public final class TestEnvironment implements AutoCloseable {
         stateDirectory,
         FAULT_PERCENT,
         topology.membersWrite() ? WRITE_MILLIS.getOrDefault(groupPlan.mode(), 0L) : 0,
-        network.agent(host).withEnvironment(hosts.agent(host)),
+        withShim(machine(host)).location(),
         directory,
         coordinators::endpoints,
-        nanos -> hosts.trueNanos(host, nanos),
+        machine(host)::trueNanos,
         outages,
         exits);
   }
@@ -224,12 +213,12 @@ public final class TestEnvironment implements AutoCloseable {
 
   /** Returns the network. */
   public TestNetwork network() {
-    return network;
+    return testbed.machines().network();
   }
 
-  /** Returns the hosts' disks and clocks. */
-  public HostFaults hosts() {
-    return hosts;
+  /** Returns the machine of a coordinator or member. */
+  public Machine machine(String host) {
+    return testbed.machine(host);
   }
 
   /** Returns the coordinators that currently belong to the cluster. */
@@ -301,8 +290,7 @@ public final class TestEnvironment implements AutoCloseable {
   public void discard(int index) {
     coordinators.remove(index);
     coordinators.kill9(index);
-    network.remove(cluster.id(index));
-    hosts.remove(cluster.id(index));
+    testbed.machines().remove(machine(cluster.id(index)));
   }
 
   /** Returns the client for operator requests. */
@@ -321,8 +309,7 @@ public final class TestEnvironment implements AutoCloseable {
    * Clears all faults and restarts all processes that have exited, without waiting for recovery.
    */
   public void heal() {
-    network.heal();
-    hosts.heal();
+    testbed.machines().heal();
     coordinators.present().forEach(coordinators::ensureRunning);
     twins.forEach(MemberProcess::end);
     for (MemberProcess member : members) {
@@ -361,7 +348,7 @@ public final class TestEnvironment implements AutoCloseable {
 
   /** Keeps the processes' files when the environment is closed. */
   public void keepFiles() {
-    cluster.keepFiles();
+    testbed.keepFiles();
   }
 
   @Override
@@ -369,12 +356,5 @@ public final class TestEnvironment implements AutoCloseable {
     members.forEach(MemberProcess::end);
     twins.forEach(MemberProcess::end);
     databases.values().forEach(FencedRegister::close);
-    coordinators.present().forEach(coordinators::thaw);
-    for (int i = 0; i < cluster.size(); i++) {
-      coordinators.kill9(i);
-    }
-    hosts.close();
-    cluster.close();
-    network.close();
   }
 }

@@ -1,10 +1,11 @@
 package io.baton.jepsen.nemesis;
 
-import io.baton.jepsen.environment.HostFaults;
 import io.baton.jepsen.environment.TestEnvironment;
 import io.baton.jepsen.machine.SmallDisk;
+import io.baton.testing.Need;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /** Nemeses that fill a coordinator's disk, or corrupt it while the coordinator is stopped. */
@@ -25,14 +26,14 @@ final class DiskFaults {
   /** Fills a coordinator's disk. Requires small disks. */
   private record FullDisk(String name, long freeBytes) implements Nemesis {
     @Override
-    public String unavailableReason(HostFaults hosts) {
-      return hosts.hasSmallDisks() ? "" : "no permission to mount small disks";
+    public Set<Need> needs() {
+      return Set.of(Need.NAMESPACES);
     }
 
     @Override
     public ActiveFault inject(TestEnvironment env, RandomGenerator random) {
       int victim = VictimPicker.leaderOrOther(env, random);
-      SmallDisk disk = env.hosts().disk(env.cluster().id(victim)).orElseThrow();
+      SmallDisk disk = env.machine(env.cluster().id(victim)).smallDisk().orElseThrow();
       env.coordinators().allowExit(victim);
       env.coordinators().changeFiles(() -> disk.fillTo(freeBytes));
       return ActiveFault.until(

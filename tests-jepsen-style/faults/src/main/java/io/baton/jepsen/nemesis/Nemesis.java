@@ -1,8 +1,8 @@
 package io.baton.jepsen.nemesis;
 
-import io.baton.jepsen.environment.HostFaults;
 import io.baton.jepsen.environment.TestEnvironment;
 import io.baton.proto.v1.Mode;
+import io.baton.testing.Need;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -21,9 +21,9 @@ public interface Nemesis {
   /** Returns the name by which the nemesis is selected and counted, such as {@code kill-leader}. */
   String name();
 
-  /** Returns why the nemesis cannot run on this machine, or an empty string if it can. */
-  default String unavailableReason(HostFaults hosts) {
-    return "";
+  /** Returns what the nemesis needs on this machine. */
+  default Set<Need> needs() {
+    return Set.of();
   }
 
   /** Returns the group modes that the nemesis applies to. */

@@ -38,7 +38,7 @@ final class RemovableDisk implements AutoCloseable {
         .changeFiles(
             () -> {
               env.coordinators().kill9(index);
-              env.hosts().disk(env.cluster().id(index)).ifPresent(SmallDisk::empty);
+              env.machine(env.cluster().id(index)).smallDisk().ifPresent(SmallDisk::empty);
               Path removed = newDirectory();
               TemporaryDirectories.moveContents(mounted, removed);
               TemporaryDirectories.moveContents(spare, mounted);

@@ -1,15 +1,16 @@
 package io.baton.jepsen.nemesis;
 
-import io.baton.jepsen.environment.HostFaults;
 import io.baton.jepsen.environment.MemberProcess;
 import io.baton.jepsen.environment.TestEnvironment;
 import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.shim.DiskError;
 import io.baton.jepsen.shim.ShimControl;
+import io.baton.testing.Need;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
@@ -48,8 +49,8 @@ final class ShimFaults {
   /** A nemesis that requires the shim library. */
   private record ShimNemesis(String name, SimpleNemesis.Action action) implements Nemesis {
     @Override
-    public String unavailableReason(HostFaults hosts) {
-      return hosts.shimUnavailableReason();
+    public Set<Need> needs() {
+      return Set.of(Need.C_COMPILER);
     }
 
     @Override
@@ -60,9 +61,7 @@ final class ShimFaults {
   }
 
   private static ShimControl shim(TestEnvironment env, String host) {
-    return env.hosts()
-        .shim(host)
-        .orElseThrow(() -> new IllegalStateException(host + " has no fault injection shim"));
+    return env.machine(host).shim();
   }
 
   private static String anyHost(TestEnvironment env, RandomGenerator random) {

@@ -1,6 +1,5 @@
 package io.baton.jepsen.torture;
 
-import io.baton.jepsen.environment.HostFaults;
 import io.baton.jepsen.nemesis.Nemeses;
 import io.baton.jepsen.nemesis.Nemesis;
 import io.baton.proto.v1.Mode;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The nemeses from which a run's storms are generated. A seed reproduces the same storms only if
@@ -17,16 +17,16 @@ import java.util.Set;
  */
 record NemesisSelection(List<Nemesis> nemeses, List<String> skipped) {
   /**
-   * Selects the named nemeses that can run on the given hosts and apply to the given modes.
+   * Selects the named nemeses that can run on this machine and apply to the given modes.
    *
    * @param names the requested nemeses, or empty for all that keep clocks within the drift bound
    */
-  static NemesisSelection of(Set<String> names, HostFaults hosts, List<Mode> modes) {
+  static NemesisSelection of(Set<String> names, List<Mode> modes) {
     List<Nemesis> available = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
     for (Nemesis nemesis : names.isEmpty() ? Nemeses.defaults() : Nemeses.all()) {
       if (names.isEmpty() || names.contains(nemesis.name())) {
-        String unavailableReason = unavailableReason(nemesis, hosts, modes);
+        String unavailableReason = unavailableReason(nemesis, modes);
         if (unavailableReason.isEmpty()) {
           available.add(nemesis);
         } else {
@@ -37,9 +37,12 @@ record NemesisSelection(List<Nemesis> nemeses, List<String> skipped) {
     return new NemesisSelection(List.copyOf(available), List.copyOf(skipped));
   }
 
-  private static String unavailableReason(Nemesis nemesis, HostFaults hosts, List<Mode> modes) {
+  private static String unavailableReason(Nemesis nemesis, List<Mode> modes) {
     return Collections.disjoint(nemesis.modes(), modes)
         ? "does not apply to groups of this mode"
-        : nemesis.unavailableReason(hosts);
+        : nemesis.needs().stream()
+            .filter(need -> !need.isMet())
+            .map(need -> "needs " + need)
+            .collect(Collectors.joining(", "));
   }
 }

@@ -1,32 +1,37 @@
 package io.baton.jepsen.torture;
 
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.jepsen.environment.GroupPlans;
-import io.baton.jepsen.environment.HostFaults;
 import io.baton.jepsen.history.HistoryFile;
+import io.baton.jepsen.machine.Machines;
 import io.baton.jepsen.nemesis.Nemeses;
 import io.baton.jepsen.nemesis.Nemesis;
-import io.baton.jepsen.net.NamespaceNetwork;
 import io.baton.jepsen.net.ProxyNetwork;
-import io.baton.jepsen.net.TestNetwork;
 import io.baton.jepsen.report.CheckSummary;
 import io.baton.jepsen.report.CheckerVerdict;
 import io.baton.jepsen.report.HtmlReport;
 import io.baton.jepsen.report.SummaryLine;
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.testing.Need;
+import io.baton.tls.Credentials;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
 
 /**
  * The entry point of {@code scripts/torture}. The exit code is 0 if every checker passed, 1 if one
  * failed, and 2 for a usage error.
  *
- * <p>If the process has its own network namespace ({@code -Dbaton.torture.namespaces=true}), each
- * host is a namespace. Otherwise, the processes communicate through proxies.
+ * <p>In the sandbox, each machine is a network namespace. Otherwise, the processes communicate
+ * through proxies.
  */
 public final class TortureMain {
   private static final int EXIT_FAILED = 1;
@@ -36,18 +41,20 @@ public final class TortureMain {
 
   /** Runs the test, which takes somewhat longer than the requested number of minutes. */
   public static void main(String[] args) {
-    List<String> arguments = Arrays.asList(args);
-    if (arguments.equals(List.of("--list"))) {
-      Nemeses.all().forEach(nemesis -> System.out.println(line(nemesis)));
+    TortureOptions options = new TortureOptions();
+    CommandLine parser = options.parser();
+    try {
+      parser.parseArgs(args);
+    } catch (ParameterException e) {
+      System.err.println("torture: " + e.getMessage() + "; see --help");
+      System.exit(EXIT_USAGE);
+    }
+    if (parser.isUsageHelpRequested()) {
+      parser.usage(System.out);
       return;
     }
-    TortureOptions options;
-    try {
-      options = TortureOptions.parse(arguments);
-    } catch (IllegalArgumentException e) {
-      System.err.println("torture: " + e.getMessage());
-      System.err.print(TortureOptions.USAGE);
-      System.exit(EXIT_USAGE);
+    if (options.list) {
+      Nemeses.all().forEach(nemesis -> System.out.println(line(nemesis)));
       return;
     }
     try {
@@ -80,30 +87,48 @@ public final class TortureMain {
   /** Runs the test, writes the report, and returns the exit code. */
   static int run(TortureOptions options, PrintStream out) throws InterruptedException, IOException {
     Files.createDirectories(options.folder());
-    boolean namespaces = Boolean.getBoolean("baton.torture.namespaces");
+    NemesisSelection selection = NemesisSelection.of(options.nemeses(), options.modes());
+    selection.skipped().forEach(reason -> out.println("skipped: " + reason));
+    if (selection.nemeses().isEmpty()) {
+      System.err.println("torture: none of the selected nemeses can run here");
+      return EXIT_USAGE;
+    }
     InterruptHandler interruptHandler = InterruptHandler.install(out, options.folder());
-    try (HistoryFile history = new HistoryFile(options.folder().resolve("history.jsonl"))) {
-      TestNetwork testNetwork =
-          namespaces ? new NamespaceNetwork() : new ProxyNetwork(options.folder());
-      out.printf("%s, %s%n", options.toCommandLine(), testNetwork.kind());
-      if (!namespaces) {
-        out.println(
-            "skipped: network namespaces: not root, tools missing, or disabled with --proxies");
+    try (HistoryFile history = new HistoryFile(options.folder().resolve("history.jsonl"));
+        Testbed testbed =
+            Need.NAMESPACES.isMet() && !options.proxies
+                ? new Testbed()
+                : new Testbed(ProxyNetwork::new)) {
+      String network = testbed.machines().network().kind();
+      out.printf("scripts/torture %s (%s)%n", options.toCommandLine(), network);
+      if (options.tls) {
+        requireTls(testbed);
       }
-      HostFaults hosts = new HostFaults(Boolean.getBoolean("baton.torture.mounts"));
-      NemesisSelection selection = NemesisSelection.of(options.nemeses(), hosts, options.modes());
-      selection.skipped().forEach(reason -> out.println("skipped: " + reason));
-      if (selection.nemeses().isEmpty()) {
-        hosts.close();
-        System.err.println("torture: none of the selected nemeses can run here");
-        return EXIT_USAGE;
-      }
-      TortureResult result =
-          TortureRun.run(options, selection.nemeses(), testNetwork, hosts, history, out);
-      return report(options, result, selection, history, testNetwork.kind(), out) ? 0 : EXIT_FAILED;
+      TortureResult result = TortureRun.run(options, selection.nemeses(), testbed, history, out);
+      return report(options, result, selection, history, network, out) ? 0 : EXIT_FAILED;
     } finally {
+      System.clearProperty(Credentials.PROPERTY);
       interruptHandler.close();
     }
+  }
+
+  /** The certificates cover many hosts, because each replacement of a coordinator is a new one. */
+  private static void requireTls(Testbed testbed) throws InterruptedException {
+    Path keys = testbed.directory();
+    new OperatorShell(ClusterPlan.of(1).home(), keys, Map.of())
+        .run(
+            """
+            addresses=127.0.0.1,$(seq -f 10.77.1.%g -s , 250)
+            baton certs init --ca ca
+            baton certs issue coordinator-any --ca ca --to server --host "$(seq -f n%g -s , 250),$addresses"
+            baton certs issue client --ca ca --to client --host "$addresses"
+            """);
+    Machines machines = testbed.machines();
+    machines.setVariable("BATON_TLS_CA", keys + "/server/ca.crt");
+    machines.setVariable("BATON_TLS_CERT", keys + "/server/tls.crt");
+    machines.setVariable("BATON_TLS_KEY", keys + "/server/tls.key");
+    machines.setVariable(Credentials.VARIABLE, keys + "/client");
+    System.setProperty(Credentials.PROPERTY, keys + "/client");
   }
 
   private static boolean report(

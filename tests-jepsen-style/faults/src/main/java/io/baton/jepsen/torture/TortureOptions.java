@@ -2,43 +2,39 @@ package io.baton.jepsen.torture;
 
 import io.baton.jepsen.environment.GroupPlans;
 import io.baton.jepsen.nemesis.Nemeses;
-import io.baton.jepsen.nemesis.Nemesis;
 import io.baton.proto.v1.Mode;
+import io.baton.testing.Checkout;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
-/**
- * The options of a torture run.
- *
- * @param minutes the time during which new storms are started
- * @param seed the seed for the random groups, storms and workloads
- * @param modes the group modes. There is one group per mode, plus a second group of the first mode.
- * @param nemeses the names of the nemeses, or empty for all that keep clocks within the drift bound
- * @param coordinators the number of coordinators
- * @param members the number of members per group
- * @param recoveryTimeout the maximum time allowed for recovery after the faults have stopped
- * @param stopOnViolation whether to stop at the first violation
- * @param folder the directory for the report, which is created if necessary
- */
-public record TortureOptions(
-    double minutes,
-    long seed,
-    List<Mode> modes,
-    Set<String> nemeses,
-    Set<Workload> workloads,
-    int coordinators,
-    int members,
-    Duration recoveryTimeout,
-    boolean stopOnViolation,
-    Path folder) {
+/** The options of a torture run. */
+@Command(
+    name = "scripts/torture",
+    usageHelpWidth = 110,
+    sortOptions = false,
+    description = {
+      "Runs coordinators and the members of a few groups as separate processes, under a workload of"
+          + " clients, watchers and writers. It repeatedly injects a storm of faults, repairs them,"
+          + " and runs the checkers. Exits with 0 if all checkers pass, 1 if one fails, and 2 on a"
+          + " usage error.",
+      "",
+      "As root, or with user namespaces, each machine is a network namespace, and disks can be"
+          + " filled. Otherwise, the processes connect through proxies. Faults that cannot be"
+          + " injected are reported as skipped.",
+      ""
+    })
+public final class TortureOptions {
   /** A workload that runs against the cluster during the faults. */
   public enum Workload {
     /** Active members write to databases. */
@@ -49,31 +45,118 @@ public record TortureOptions(
     WATCH
   }
 
-  /** The usage text that is printed after a usage error. */
-  static final String USAGE =
-      """
-      usage: torture [--minutes N] [--seed S] [--mode every] [--nemesis a,b] [--workload w,x]
-                     [--coordinators 3] [--members 3] [--bound-seconds 60]
-                     [--until-broken] [--folder DIR], or --list; see scripts/torture --help
-      """;
-
   private static final String EVERY = "every";
   private static final List<Mode> MODES =
       List.of(
           Mode.MODE_ACTIVE_PASSIVE, Mode.MODE_N_ACTIVE, Mode.MODE_SHARDED, Mode.MODE_ALL_ACTIVE);
 
-  public TortureOptions {
-    modes = List.copyOf(modes);
-    nemeses = Set.copyOf(nemeses);
-    workloads = Set.copyOf(workloads);
+  private double minutes = 5;
+  private List<Mode> modes = MODES;
+  private Set<String> nemeses = Set.of();
+  private int coordinators = 3;
+  private int members = 3;
+  private Duration recoveryTimeout = Duration.ofSeconds(60);
+
+  @Option(names = "--seed", description = "Generate the same storms again. Their outcome varies.")
+  private long seed = ThreadLocalRandom.current().nextLong(1, 1_000_000_000);
+
+  @Option(
+      names = "--workload",
+      split = ",",
+      description = "Any of exclusion, linearizability and watch. Default: all.")
+  private Set<Workload> workloads = EnumSet.allOf(Workload.class);
+
+  @Option(names = "--until-broken", description = "Stop at the first violation.")
+  private boolean stopOnViolation;
+
+  @Option(names = "--folder", description = "For report.html, history.jsonl and the logs.")
+  private Path folder =
+      Checkout.root().resolve("tests-jepsen-style/target/torture/" + System.currentTimeMillis());
+
+  @Option(names = "--proxies", description = "Use proxies instead of network namespaces.")
+  boolean proxies;
+
+  @Option(names = "--tls", description = "Use mutual TLS on all connections.")
+  boolean tls;
+
+  @Option(names = "--list", description = "List all faults.")
+  boolean list;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this text.")
+  boolean help;
+
+  @Option(names = "--minutes", description = "Start new storms for that long. Default: 5.")
+  void setMinutes(double value) {
+    minutes = within("--minutes", value, 0.1, 10_000);
   }
 
-  /**
-   * Returns the arguments that reproduce the same storms, provided that the same nemeses are
-   * available.
-   */
+  @Option(
+      names = "--mode",
+      description =
+          "Two groups that are active-passive, n-active, sharded or all-active. The default,"
+              + " every, is one group of each mode and a second active-passive group.")
+  void setMode(String name) {
+    modes =
+        MODES.stream()
+            .filter(mode -> name.equals(EVERY) || GroupPlans.name(mode).equals(name))
+            .toList();
+    require(!modes.isEmpty(), "--mode: unknown mode '" + name + "'");
+  }
+
+  @Option(names = "--nemesis", split = ",", description = "Inject only these faults.")
+  void setNemeses(Set<String> names) {
+    for (String name : names) {
+      require(
+          Nemeses.all().stream().anyMatch(nemesis -> nemesis.name().equals(name)),
+          "--nemesis: unknown nemesis '" + name + "'");
+    }
+    nemeses = Set.copyOf(names);
+  }
+
+  @Option(names = "--coordinators", description = "From 3 to 5. Default: 3.")
+  void setCoordinators(int count) {
+    coordinators = (int) within("--coordinators", count, 3, 5);
+  }
+
+  @Option(names = "--members", description = "Per group, from 2 to 5. Default: 3.")
+  void setMembers(int count) {
+    members = (int) within("--members", count, 2, 5);
+  }
+
+  @Option(names = "--bound-seconds", description = "The time to recover from a storm. Default: 60.")
+  void setRecoveryTimeout(int seconds) {
+    recoveryTimeout = Duration.ofSeconds((long) within("--bound-seconds", seconds, 1, 3_600));
+  }
+
+  private static double within(String option, double value, double min, double max) {
+    require(value >= min && value <= max, option + ": " + value + " is out of range");
+    return value;
+  }
+
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new ParameterException(new CommandLine(CommandSpec.create()), message);
+    }
+  }
+
+  /** Returns a parser that fills in these options. */
+  CommandLine parser() {
+    return new CommandLine(this).setCaseInsensitiveEnumValuesAllowed(true);
+  }
+
+  /** Parses arguments that are separated by spaces. */
+  static TortureOptions parse(String arguments) {
+    TortureOptions options = new TortureOptions();
+    options.parser().parseArgs(arguments.isEmpty() ? new String[0] : arguments.split(" ", -1));
+    return options;
+  }
+
+  /** Returns the arguments that reproduce the storms, if the same nemeses are available. */
   String toCommandLine() {
-    return "--seed %d --minutes %s --mode %s --coordinators %d --members %d --workload %s%s"
+    return "--seed %d --minutes %s --mode %s --coordinators %d --members %d --workload %s%s%s%s"
         .formatted(
             seed,
             minutes,
@@ -82,11 +165,13 @@ public record TortureOptions(
             members,
             workloads.stream()
                 .sorted()
-                .map(w -> w.name().toLowerCase(Locale.ROOT))
+                .map(workload -> workload.name().toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining(",")),
             nemeses.isEmpty()
                 ? ""
-                : " --nemesis " + nemeses.stream().sorted().collect(Collectors.joining(",")));
+                : " --nemesis " + nemeses.stream().sorted().collect(Collectors.joining(",")),
+            tls ? " --tls" : "",
+            proxies ? " --proxies" : "");
   }
 
   boolean has(Workload workload) {
@@ -101,104 +186,40 @@ public record TortureOptions(
     return nemeses.contains(Nemeses.BEYOND_DRIFT_BOUND);
   }
 
-  /**
-   * Parses the command line.
-   *
-   * @throws IllegalArgumentException if an argument is invalid
-   */
-  static TortureOptions parse(List<String> arguments) {
-    double minutes = 5;
-    long seed = ThreadLocalRandom.current().nextLong(1, 1_000_000_000);
-    List<Mode> modes = MODES;
-    Set<String> nemeses = Set.of();
-    Set<Workload> workloads = EnumSet.allOf(Workload.class);
-    int coordinators = 3;
-    int members = 3;
-    Duration recoveryTimeout = Duration.ofSeconds(60);
-    Path folder = Path.of("target", "torture");
-    boolean stopOnViolation = false;
-    Iterator<String> rest = arguments.iterator();
-    while (rest.hasNext()) {
-      String name = rest.next();
-      if (name.equals("--until-broken")) {
-        stopOnViolation = true;
-        continue;
-      }
-      if (!rest.hasNext()) {
-        throw new IllegalArgumentException(name + " needs a value");
-      }
-      String value = rest.next();
-      switch (name) {
-        case "--minutes" -> minutes = number(name, value, 0.1, 10_000);
-        case "--seed" -> seed = (long) number(name, value, 0, 1L << 52);
-        case "--mode" -> modes = modes(value);
-        case "--nemesis" -> nemeses = parseNemeses(value);
-        case "--workload" -> workloads = workloads(value);
-        case "--coordinators" -> coordinators = (int) number(name, value, 3, 5);
-        case "--members" -> members = (int) number(name, value, 2, 5);
-        case "--bound-seconds" ->
-            recoveryTimeout = Duration.ofSeconds((long) number(name, value, 1, 3_600));
-        case "--folder" -> folder = Path.of(value);
-        default -> throw new IllegalArgumentException("unknown option " + name);
-      }
-    }
-    return new TortureOptions(
-        minutes,
-        seed,
-        modes,
-        nemeses,
-        workloads,
-        coordinators,
-        members,
-        recoveryTimeout,
-        stopOnViolation,
-        folder);
+  double minutes() {
+    return minutes;
   }
 
-  private static double number(String name, String text, double min, double max) {
-    try {
-      double value = Double.parseDouble(text);
-      if (value >= min && value <= max) {
-        return value;
-      }
-    } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(name + ": '" + text + "' is not a number", e);
-    }
-    throw new IllegalArgumentException(name + ": " + text + " is out of range");
+  long seed() {
+    return seed;
   }
 
-  private static List<Mode> modes(String name) {
-    List<Mode> chosen = MODES.stream().filter(mode -> GroupPlans.name(mode).equals(name)).toList();
-    if (chosen.isEmpty() && !name.equals(EVERY)) {
-      throw new IllegalArgumentException(
-          "--mode: '%s' is not one of %s, every"
-              .formatted(
-                  name, MODES.stream().map(GroupPlans::name).collect(Collectors.joining(", "))));
-    }
-    return chosen.isEmpty() ? MODES : chosen;
+  List<Mode> modes() {
+    return modes;
   }
 
-  private static Set<String> parseNemeses(String list) {
-    Set<String> all = Nemeses.all().stream().map(Nemesis::name).collect(Collectors.toSet());
-    List<String> chosen = List.of(list.split(",", -1));
-    for (String name : chosen) {
-      if (!all.contains(name)) {
-        throw new IllegalArgumentException("--nemesis: unknown nemesis '" + name + "'; see --list");
-      }
-    }
-    return Set.copyOf(chosen);
+  /** Returns the chosen faults. None means all that keep clocks within the drift bound. */
+  Set<String> nemeses() {
+    return nemeses;
   }
 
-  private static Set<Workload> workloads(String list) {
-    List<Workload> chosen = new ArrayList<>();
-    for (String name : list.split(",", -1)) {
-      try {
-        chosen.add(Workload.valueOf(name.toUpperCase(Locale.ROOT)));
-      } catch (IllegalArgumentException e) {
-        throw new IllegalArgumentException(
-            "--workload: '" + name + "' is not one of exclusion, linearizability, watch", e);
-      }
-    }
-    return Set.copyOf(chosen);
+  int coordinators() {
+    return coordinators;
+  }
+
+  int members() {
+    return members;
+  }
+
+  Duration recoveryTimeout() {
+    return recoveryTimeout;
+  }
+
+  boolean stopOnViolation() {
+    return stopOnViolation;
+  }
+
+  Path folder() {
+    return folder;
   }
 }

@@ -9,7 +9,6 @@ import io.baton.jepsen.checker.WatchChecker;
 import io.baton.jepsen.cluster.SchedulingDelayProbe;
 import io.baton.jepsen.environment.GroupPlan;
 import io.baton.jepsen.environment.GroupPlans;
-import io.baton.jepsen.environment.HostFaults;
 import io.baton.jepsen.environment.MemberProcess;
 import io.baton.jepsen.environment.NotRecoveredException;
 import io.baton.jepsen.environment.OnCallOperator;
@@ -19,7 +18,7 @@ import io.baton.jepsen.history.HistoryFile;
 import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.jepsen.nemesis.Nemeses;
 import io.baton.jepsen.nemesis.Nemesis;
-import io.baton.jepsen.net.TestNetwork;
+import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.torture.TortureOptions.Workload;
 import io.baton.jepsen.workload.TargetCluster;
 import java.io.PrintStream;
@@ -115,8 +114,7 @@ public final class TortureRun {
   static TortureResult run(
       TortureOptions options,
       List<Nemesis> nemeses,
-      TestNetwork network,
-      HostFaults hosts,
+      Testbed testbed,
       HistoryFile history,
       PrintStream out)
       throws InterruptedException {
@@ -129,8 +127,7 @@ public final class TortureRun {
             options.recoveryTimeout());
     ActiveIntervals activeIntervals = new ActiveIntervals(TOLERANCE_NANOS);
     try (UncaughtExceptions uncaught = new UncaughtExceptions();
-        TestEnvironment env =
-            TestEnvironment.open(topology, network, hosts, history, activeIntervals)) {
+        TestEnvironment env = TestEnvironment.open(topology, testbed, history, activeIntervals)) {
       return new TortureRun(options, nemeses, env, activeIntervals, uncaught, out).run();
     }
   }
@@ -328,7 +325,6 @@ public final class TortureRun {
     }
     if (!findings.isEmpty()) {
       env.keepFiles();
-      out.println("the cluster's files were kept in " + env.cluster().directory());
     }
   }
 }

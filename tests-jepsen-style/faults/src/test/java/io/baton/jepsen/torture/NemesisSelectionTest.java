@@ -2,7 +2,6 @@ package io.baton.jepsen.torture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.jepsen.environment.HostFaults;
 import io.baton.jepsen.nemesis.Nemesis;
 import io.baton.proto.v1.Mode;
 import java.util.List;
@@ -12,16 +11,14 @@ import org.junit.jupiter.api.Test;
 final class NemesisSelectionTest {
   @Test
   void skipsAndReportsANemesisThatDoesNotApplyToTheSelectedModes() {
-    try (HostFaults hosts = new HostFaults(false)) {
-      Set<String> names = Set.of("switchover", "revoke");
+    Set<String> names = Set.of("switchover", "revoke");
 
-      NemesisSelection sharded = NemesisSelection.of(names, hosts, List.of(Mode.MODE_SHARDED));
-      assertThat(sharded.nemeses()).extracting(Nemesis::name).containsExactly("revoke");
-      assertThat(sharded.skipped()).singleElement().asString().startsWith("switchover: ");
+    NemesisSelection sharded = NemesisSelection.of(names, List.of(Mode.MODE_SHARDED));
+    assertThat(sharded.nemeses()).extracting(Nemesis::name).containsExactly("revoke");
+    assertThat(sharded.skipped()).singleElement().asString().startsWith("switchover: ");
 
-      NemesisSelection both =
-          NemesisSelection.of(names, hosts, List.of(Mode.MODE_SHARDED, Mode.MODE_N_ACTIVE));
-      assertThat(both.nemeses()).hasSize(2);
-    }
+    NemesisSelection both =
+        NemesisSelection.of(names, List.of(Mode.MODE_SHARDED, Mode.MODE_N_ACTIVE));
+    assertThat(both.nemeses()).hasSize(2);
   }
 }

@@ -6,8 +6,6 @@ import io.baton.agent.Lease;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
@@ -30,6 +28,9 @@ import java.util.function.BiFunction;
  * </ul>
  */
 public final class AgentMain {
+  /** The system property with the port on which the agent listens for other members. */
+  static final String PEER_PORT = "member.peer-port";
+
   private final AgentArguments arguments;
   private final EventPrinter events;
   private final RegisterClient register;
@@ -109,18 +110,9 @@ public final class AgentMain {
       builder.stateDirectory(Path.of(arguments.stateDirectory()));
     }
     if (!arguments.peerHost().isEmpty()) {
-      builder
-          .peers(arguments.peerHost() + ":" + freePort(arguments.peerHost()))
-          .insecurePeers(true);
+      builder.peers(arguments.peerHost() + ":" + System.getProperty(PEER_PORT)).insecurePeers(true);
     }
     return builder.host(arguments.machine()).zone(arguments.zone());
-  }
-
-  /** Returns a port that was free a moment ago. Another process may still take it first. */
-  private static int freePort(String host) throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(host))) {
-      return socket.getLocalPort();
-    }
   }
 
   static void startDaemon(String name, Runnable task) {

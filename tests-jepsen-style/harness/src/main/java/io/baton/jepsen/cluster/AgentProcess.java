@@ -4,6 +4,7 @@ import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.machine.ChildProcess;
 import io.baton.jepsen.machine.ProcessLocation;
 import io.baton.jepsen.machine.ProcessSuspension;
+import io.baton.testing.FreePorts;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.File;
@@ -90,6 +91,7 @@ public final class AgentProcess implements AutoCloseable {
     command.addAll(
         List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"));
     command.add("-Dorg.slf4j.simpleLogger.showDateTime=true");
+    command.add("-D" + AgentMain.PEER_PORT + "=" + FreePorts.one());
     command.addAll(plan.location().jvmOptions());
     command.addAll(List.of("-cp", plan.classPath()));
     command.add(main.getName());

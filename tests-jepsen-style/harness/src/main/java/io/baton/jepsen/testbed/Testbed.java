@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,12 +75,18 @@ public final class Testbed implements AutoCloseable {
 
   /** Like {@link #startCluster(ClusterPlan)}, but starts no coordinator. */
   public LocalCluster prepareCluster(ClusterPlan plan) {
+    return prepareCluster(plan, machine -> machine);
+  }
+
+  /** Prepares a cluster, and sets up the machine of each present and future coordinator. */
+  public LocalCluster prepareCluster(ClusterPlan plan, UnaryOperator<Machine> setup) {
     if (cluster != null) {
       throw new IllegalStateException("the test bed already has a cluster");
     }
     LocalCluster prepared =
         LocalCluster.prepared(
-            plan.withPlacement(ids -> ids.stream().map(id -> machine(id).location()).toList()),
+            plan.withPlacement(
+                ids -> ids.stream().map(id -> setup.apply(machine(id)).location()).toList()),
             directory);
     prepared.keepFiles();
     cluster = closeAfterwards(prepared);

@@ -68,7 +68,8 @@ public final class Machine {
 
   /** Returns how to start a process on this machine, for launchers of specific programs. */
   public ProcessLocation location() {
-    ProcessLocation marked = host.withEnvironment(processes.environment());
+    ProcessLocation marked =
+        host.withEnvironment(machines.variables()).withEnvironment(processes.environment());
     if (unshare != null) {
       long pid = init().orElseThrow(() -> new IllegalStateException(name + " is off")).pid();
       marked =

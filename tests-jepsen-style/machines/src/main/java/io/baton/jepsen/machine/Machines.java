@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ public final class Machines implements AutoCloseable {
   private final TestNetwork network;
   private final Map<String, Machine> machines = new LinkedHashMap<>();
   private final List<FaultRepair> repairs = new ArrayList<>();
+  private final Map<String, String> variables = new ConcurrentHashMap<>();
   private @Nullable Shim shim;
 
   /**
@@ -78,6 +80,15 @@ public final class Machines implements AutoCloseable {
   /** Returns the network, for the faults that {@link Machine} has no method for. */
   public TestNetwork network() {
     return network;
+  }
+
+  /** Sets an environment variable for all processes that are placed on a machine from now on. */
+  public void setVariable(String name, String value) {
+    variables.put(name, value);
+  }
+
+  Map<String, String> variables() {
+    return variables;
   }
 
   /** Repairs all faults. It does not restart processes. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.baton.agent.internal.protocol.PromiseResponse;
 import io.baton.proto.v1.AgreeRequest;
 import io.baton.proto.v1.PeerServiceGrpc;
+import io.baton.testing.FreePorts;
 import io.baton.tls.Audit;
 import io.baton.tls.Credentials;
 import io.grpc.ConnectivityState;
@@ -13,7 +14,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -71,9 +71,7 @@ class PeerServerTest {
 
   /** Starts a server that allows one unverified connection and one member connection. */
   private void start(Duration verificationTimeout) throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    port = FreePorts.one();
     String address = "127.0.0.1:" + port;
     Audit lines = new Audit(audit::add);
     opened.push(

@@ -6,11 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.baton.agent.Agent;
 import io.baton.agent.metrics.AgentMetrics;
 import io.baton.proto.v1.Cause;
+import io.baton.testing.FreePorts;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -74,7 +73,7 @@ class AgentMetersTest extends AgentWithCoordinator {
 
   @Test
   void theMetricsEndpointIncludesMetersAddedByASupervisor() throws Exception {
-    String address = "127.0.0.1:" + freePort();
+    String address = "127.0.0.1:" + FreePorts.one();
     try (Agent agent = builder().http(address).start()) {
       activate(agent);
       assertThat(page(address)).contains("baton_agent_active{group=\"orders\",member=\"a\"} 1.0");
@@ -83,12 +82,6 @@ class AgentMetersTest extends AgentWithCoordinator {
           .orElseThrow()
           .addToPage(more -> more.flag("baton_more", "", () -> true));
       assertThat(page(address)).contains("baton_more 1.0");
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
     }
   }
 

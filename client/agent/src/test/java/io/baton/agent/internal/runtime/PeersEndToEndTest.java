@@ -10,6 +10,7 @@ import io.baton.agent.Readiness;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.Peer;
+import io.baton.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -47,10 +48,8 @@ class PeersEndToEndTest {
     coordinatorOfB.close();
   }
 
-  private static String freeAddress() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return "127.0.0.1:" + socket.getLocalPort();
-    }
+  private static String freeAddress() {
+    return "127.0.0.1:" + FreePorts.one();
   }
 
   private static Agent agent(FakeCoordinator coordinator, String member, RecordingListener listener)

@@ -1,4 +1,4 @@
-package io.baton.mutants;
+package io.baton.prove;
 
 /**
  * Replaces text while ignoring whitespace, so that line breaks and indentation do not affect a

@@ -1,5 +1,6 @@
-package io.baton.mutants;
+package io.baton.prove;
 
+import io.baton.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,16 +8,19 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A known bug, read from a file in the {@code mutants} directory. The file has a four-line header,
- * followed by the source edits that introduce the bug. A mutant without edits is the unmodified
- * code and serves as a control.
+ * followed by the source edits that introduce the bug.
  *
  * @param description a description of the bug
  * @param rule the protocol rule or guarantee that the bug violates
- * @param catcher the command that is run to detect the bug
- * @param caughtBy the invariants or checkers that are expected to detect the bug
+ * @param catcher what detects the bug: "simulation" or "torture" with the options of that script,
+ *     or "test" with a tier and CLASS#METHOD
+ * @param caughtBy the invariants or checkers that may detect the bug, or words of the test's
+ *     failure
  */
 public record Mutant(
     String description, String rule, String catcher, List<String> caughtBy, List<Edit> changes) {
@@ -24,6 +28,17 @@ public record Mutant(
 
   /** An edit of one source file: the lines to find, and the lines that replace them. */
   public record Edit(String file, List<String> before, List<String> after) {}
+
+  /** Returns all mutants by name. */
+  static Map<String, Mutant> all() throws IOException {
+    Map<String, Mutant> mutants = new TreeMap<>();
+    try (Stream<Path> files = Files.list(Checkout.root().resolve("tests-jepsen-style/mutants"))) {
+      for (Path file : files.toList()) {
+        mutants.put(file.getFileName().toString().replace(".mutant", ""), read(file));
+      }
+    }
+    return mutants;
+  }
 
   /**
    * Parses a mutant file.

@@ -1,0 +1,171 @@
+package io.baton.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.baton.testing.Area;
+import io.baton.testing.Checkout;
+import io.baton.testing.Need;
+import io.baton.testing.Programs;
+import io.baton.testing.Requires;
+import io.baton.testing.Tier;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Injects each known bug of {@code tests-jepsen-style/mutants}, and expects its catcher to report
+ * it. A crash does not count, and neither does an invariant that the mutant does not list. {@code
+ * -Dmutant=REGEX} selects mutants by name.
+ */
+@Tag(Tier.SOAK)
+@Tag(Area.MUTANTS)
+@Requires({Need.NAMESPACES, Need.C_COMPILER})
+final class MutantsIT {
+  private static final Path ROOT = Checkout.root();
+  private static final Duration TIMEOUT = Duration.ofMinutes(20);
+  private static final Pattern VIOLATION =
+      Pattern.compile("(?m)^(?:(\\w+) broken at |violation of ([a-z ]+): )");
+
+  private final Set<List<String>> cleanSeeds = new HashSet<>();
+  @TempDir Path directory;
+
+  private record Result(int exitCode, String output) {}
+
+  @TestFactory
+  Stream<DynamicTest> everyMutantIsCaught() throws IOException {
+    return Mutant.all().entrySet().stream()
+        .filter(mutant -> mutant.getKey().matches(System.getProperty("mutant", ".*")))
+        .map(mutant -> dynamicTest(mutant.getKey(), () -> expectCaught(mutant.getValue())));
+  }
+
+  private void expectCaught(Mutant mutant) throws Exception {
+    List<String> words = List.of(mutant.catcher().split(" ", -1));
+    List<String> options = words.subList(1, words.size());
+    switch (words.get(0)) {
+      case "simulation" -> expectCaughtBySimulation(mutant, options);
+      case "torture" -> {
+        Path classes = compile(mutant, "faults");
+        ModuleJvm jvm = jvm("faults", Set.of(Need.NAMESPACES), distributionWith(classes));
+        expectViolation(
+            mutant, run(jvm, List.of(classes), "io.baton.jepsen.torture.TortureMain", options));
+      }
+      case "test" -> {
+        List<String> home = distributionWith(compile(mutant, "faults"));
+        Forks forks = new Forks(new Selection(words.get(1), "", words.get(2)), home, directory);
+        List<Check> checks = forks.discover(module("faults"));
+        assertThat(checks).as(mutant.catcher()).hasSize(1);
+        assertThat(forks.run(checks.get(0)).problems())
+            .anyMatch(line -> mutant.caughtBy().stream().anyMatch(line::contains));
+      }
+      default -> throw new IllegalArgumentException("unknown catcher " + mutant.catcher());
+    }
+  }
+
+  /**
+   * Begins at the pinned seed, and searches on if a change of the simulation has made that seed
+   * harmless. The seed that catches the bug must pass without it, or it would prove nothing.
+   */
+  private void expectCaughtBySimulation(Mutant mutant, List<String> options) throws Exception {
+    List<String> search = new ArrayList<>(options);
+    search.addAll(List.of("--hours", "1000", "--threads", "1"));
+    Result result = simulate(List.of(compile(mutant, "simulation")), search);
+    expectViolation(mutant, result);
+
+    String seed = result.output().replaceAll("(?s).*? broken at .*? of seed (\\d+).*", "$1");
+    List<String> control = new ArrayList<>(options);
+    if (!control.set(control.size() - 1, seed).equals(seed)) {
+      System.out.println("The seed has changed; pin it: simulation " + String.join(" ", control));
+    }
+    if (cleanSeeds.add(control)) {
+      Result clean = simulate(List.of(), control);
+      assertThat(clean.exitCode()).as("without the bug: " + clean.output()).isZero();
+    }
+  }
+
+  private static void expectViolation(Mutant mutant, Result result) {
+    List<String> violated =
+        VIOLATION
+            .matcher(result.output())
+            .results()
+            .map(match -> match.group(1) != null ? match.group(1) : match.group(2))
+            .toList();
+    assertThat(violated)
+        .withFailMessage("expected %s, but got %s: %s", mutant.caughtBy(), violated, result)
+        .containsAnyElementsOf(mutant.caughtBy());
+    assertThat(result.exitCode()).isEqualTo(1);
+  }
+
+  private Result simulate(List<Path> overrides, List<String> options) throws Exception {
+    ModuleJvm jvm = jvm("simulation", Set.of(), List.of(ModuleJvm.QUICK_START));
+    return run(jvm, overrides, "io.baton.simulation.SimulationMain", options);
+  }
+
+  private Result run(ModuleJvm jvm, List<Path> overrides, String mainClass, List<String> arguments)
+      throws Exception {
+    Path log = directory.resolve("catcher.log");
+    int code = LoggedCommand.run(jvm.builder(overrides, mainClass, arguments), log, TIMEOUT);
+    return new Result(code, Files.readString(log));
+  }
+
+  /** Compiles only the changed files, and returns the directory of their classes. */
+  private Path compile(Mutant mutant, String module) throws IOException {
+    Path work = Files.createTempDirectory(directory, "mutant");
+    Path classes = Files.createDirectory(work.resolve("classes"));
+    List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", classes.toString()));
+    arguments.addAll(List.of("-cp", jvm(module, Set.of(), List.of()).classPath(List.of())));
+    for (Map.Entry<String, String> source : mutant.sources(ROOT).entrySet()) {
+      Path file = work.resolve(Path.of(source.getKey()).getFileName());
+      arguments.add(Files.writeString(file, source.getValue()).toString());
+    }
+    runTool("javac", arguments);
+    return classes;
+  }
+
+  /** Returns the property that selects a distribution with the mutant's coordinator classes. */
+  private List<String> distributionWith(Path classes) throws IOException {
+    if (!Files.exists(classes.resolve("io/baton/coordinator"))) {
+      return List.of();
+    }
+    Path home = classes.resolveSibling("baton");
+    Programs.run(ROOT, List.of("cp", "-rH", System.getProperty("baton.home"), home.toString()));
+    try (Stream<Path> jars = Files.list(home.resolve("lib"))) {
+      Path jar =
+          jars.filter(path -> path.toString().contains("/baton-coordinator-")).findAny().get();
+      runTool("jar", List.of("--update", "--file", jar.toString(), "-C", classes.toString(), "."));
+    }
+    Programs.run(ROOT, List.of(home.resolve("bin/baton").toString(), "server", "--prepare"));
+    return List.of("-Dbaton.home=" + home);
+  }
+
+  private static void runTool(String name, List<String> arguments) {
+    StringWriter output = new StringWriter();
+    PrintWriter writer = new PrintWriter(output, true);
+    ToolProvider tool = ToolProvider.findFirst(name).orElseThrow();
+    int code = tool.run(writer, writer, arguments.toArray(String[]::new));
+    assertThat(code).as(name + ": " + output).isZero();
+  }
+
+  private ModuleJvm jvm(String module, Set<Need> needs, List<String> options) {
+    return new ModuleJvm(module(module), needs, options, directory);
+  }
+
+  private static Path module(String name) {
+    return ROOT.resolve("tests-jepsen-style").resolve(name);
+  }
+}
