@@ -125,13 +125,14 @@ final class SeedRunner {
   String report(Totals result, long nanos) {
     double minutes = nanos / (double) TimeUnit.MINUTES.toNanos(1);
     return String.format(
-        "seeds %d to %d%n%d schedules, %d faults, %d steps, no invariant violated%n%.1f simulated"
+        "seeds %d to %d%n%d schedules, %d faults, %d steps, %s%n%.1f simulated"
             + " cluster-hours in %.1f s: %.0f hours per minute%n",
         firstSeed,
         result.lastSeed,
         result.runs,
         result.coverage.faults(),
         result.steps,
+        result.coverage.knownViolations().verdict(),
         result.hours(),
         nanos / 1e9,
         result.hours() / minutes);

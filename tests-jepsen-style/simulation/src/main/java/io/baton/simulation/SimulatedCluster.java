@@ -64,6 +64,7 @@ public final class SimulatedCluster {
   private static final long CATCH_UP_NANOS = 10 * SimScheduler.SECOND;
 
   private final Scenario scenario;
+  private final long seed;
   private final SimulationTrace trace;
   private final RandomGenerator random;
   private final SimScheduler scheduler = new SimScheduler();
@@ -98,6 +99,7 @@ public final class SimulatedCluster {
 
   public SimulatedCluster(Scenario scenario, long seed, SimulationTrace trace) {
     this.scenario = scenario;
+    this.seed = seed;
     this.trace = trace;
     this.random = new SplittableRandom(seed);
     this.rounds = scenario.roundsInFlight(seed);
@@ -251,6 +253,12 @@ public final class SimulatedCluster {
     replication.checkAtEnd();
     checkInvariants();
     checkSettled();
+    observer.checkAtEnd();
+    checkInvariants();
+  }
+
+  public long seed() {
+    return seed;
   }
 
   public SimScheduler scheduler() {

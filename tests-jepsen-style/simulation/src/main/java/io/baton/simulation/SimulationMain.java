@@ -76,7 +76,7 @@ public final class SimulationMain {
             : SimulationTrace.OFF;
     Simulation.RunResult result = Simulation.run(scenario, seed, schedule, trace);
     out.print(result.coverage());
-    out.printf("%d steps, no invariant violated%n", result.steps());
+    out.printf("%d steps, %s%n", result.steps(), result.coverage().knownViolations().verdict());
   }
 
   private void runSeeds(long firstSeed) throws InterruptedException {

@@ -20,6 +20,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.simulation.invariant.CallbacksArePaired;
+import io.baton.simulation.invariant.CausesAreTrue;
 import io.baton.simulation.invariant.CommandsTakeEffectOnce;
 import io.baton.simulation.invariant.EpochNeverDecreases;
 import io.baton.simulation.invariant.FenceHolds;
@@ -41,8 +42,11 @@ import io.baton.simulation.node.SimRegister;
 import io.baton.simulation.node.SimSlot;
 import io.baton.simulation.platform.SimProcess;
 import io.baton.simulation.tracking.HealthTracker;
+import io.baton.simulation.tracking.OperatorCommands;
 import io.baton.simulation.tracking.PolicyTracker;
 import io.baton.simulation.tracking.ReleaseTracker;
+import io.baton.simulation.tracking.ReplicaReports;
+import io.baton.simulation.tracking.Roster;
 import io.baton.simulation.tracking.TrueRenewalTimes;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -81,6 +85,10 @@ public final class SimulationObserver {
   private final HealthyMembersKeepLeases healthyMembers;
   private final PolicyTracker policy = new PolicyTracker();
   private final ReleaseTracker releases;
+  private final OperatorCommands operatorCommands = new OperatorCommands();
+  private final Roster roster;
+  private final CausesAreTrue causes;
+  private final ReplicaReports replicaReports;
   private final PeersKeepPromises peers = new PeersKeepPromises();
   private final Map<SimSlot, SimRegister> registers = new HashMap<>();
   private final Map<Long, SimCoordinator> handovers = new HashMap<>();
@@ -91,12 +99,15 @@ public final class SimulationObserver {
 
   SimulationObserver(SimulatedCluster cluster, boolean agentsHealthy) {
     this.cluster = cluster;
+    this.roster = new Roster(cluster, operatorCommands);
+    this.causes = new CausesAreTrue(cluster, operatorCommands, roster);
+    this.replicaReports = new ReplicaReports(roster);
     this.leaseValidity = new ValidLeaseIsCovered(peers);
     this.releases = new ReleaseTracker(cluster, leaseValidity);
     this.healthyMembers = new HealthyMembersKeepLeases(agentsHealthy);
     this.renewalTimes = new TrueRenewalTimes(cluster.scheduler());
     this.health = new HealthTracker(cluster, renewalTimes);
-    this.filled = new SlotIsFilledInTime(renewalTimes);
+    this.filled = new SlotIsFilledInTime(renewalTimes, operatorCommands);
     this.expiries = new NoEarlyExpiry(renewalTimes);
   }
 
@@ -126,11 +137,25 @@ public final class SimulationObserver {
         healthyMembers,
         filled,
         expiries,
-        isolatedLeader);
+        isolatedLeader,
+        causes);
+  }
+
+  public Roster roster() {
+    return roster;
+  }
+
+  public ReplicaReports replicaReports() {
+    return replicaReports;
   }
 
   ReleaseTracker releases() {
     return releases;
+  }
+
+  /** Runs the checks that are reported only if nothing else has failed. */
+  void checkAtEnd() {
+    causes.checkAtEnd();
   }
 
   /** Runs the periodic checks, which detect that something has failed to happen in time. */
@@ -199,6 +224,7 @@ public final class SimulationObserver {
    */
   public void beforeFirstApply(Round round, long term, ClusterState state) {
     long now = cluster.scheduler().now();
+    replicaReports.onRound(round);
     for (Renewal renewal : round.renewals()) {
       Session session = state.session(renewal.session());
       if (session != null && !session.superseded()) {
@@ -280,12 +306,14 @@ public final class SimulationObserver {
   void onEvent(HistoryEvent event, SimCoordinator by) {
     cluster.trace("history", () -> describe(event));
     peers.onEvent(event, by.state().agreement(event.group()));
+    roster.onEvent(event, by.state());
     leaseValidity.onEvent(event, cluster, by);
     commands.onEvent(event);
     restoreWait.onEvent(event, cluster);
     filled.onEvent(event, cluster.scheduler().now());
     healthyMembers.onEvent(event, cluster.scheduler().now());
     policy.onEvent(event, by.state(), cluster);
+    causes.onEvent(event, releases.held(event.epoch()));
     releases.onEvent(event, by.state());
     switch (event.type()) {
       case LEASE_GRANTED -> onLeaseGranted(event);
@@ -360,6 +388,12 @@ public final class SimulationObserver {
     int holds = group == null ? 0 : group.info().holds().size();
     cluster.recordCase(CoverageCase.TTL_LOWERED, holds > 0);
     cluster.recordCase(CoverageCase.TTL_HELD_TWICE, holds > 1);
+  }
+
+  /** Records a command that an operator sends. Each command has a unique actor name. */
+  public void onCommandSent(String actor, Command command) {
+    operatorCommands.onSent(actor, command);
+    releases.onCommandSent(actor, command);
   }
 
   /** Handles the response to an operator's command. */

@@ -78,6 +78,8 @@ public final class RollingUpgrades {
 
   private final int bootstrapLevel;
 
+  private int commandsSent;
+
   /** The levels before and after the upgrade that is in progress. */
   private int from;
 
@@ -327,7 +329,9 @@ public final class RollingUpgrades {
   }
 
   private void submit(SimCoordinator leader, Command command) {
-    CommandRequest request = new CommandRequest(null, new Actor("upgrade", ""), command);
+    Actor actor = new Actor("upgrade-" + ++commandsSent, "");
+    cluster.observer().onCommandSent(actor.name(), command);
+    CommandRequest request = new CommandRequest(null, actor, command);
     leader.runStep(() -> leader.api().submit(request, new IgnoredResponse()));
   }
 

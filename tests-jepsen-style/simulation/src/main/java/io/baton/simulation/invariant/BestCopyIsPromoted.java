@@ -2,29 +2,82 @@ package io.baton.simulation.invariant;
 
 import io.baton.coordinator.state.model.Candidate;
 import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.replication.DataGrant;
 import io.baton.simulation.replication.DataLedger;
+import io.baton.simulation.replication.SimDatabase;
 import io.baton.simulation.replication.WriteLog;
+import io.baton.simulation.tracking.ReplicaReports;
+import io.baton.simulation.tracking.Vacancy;
 import java.util.Comparator;
 import java.util.List;
 
 /**
- * Checks that copies are ranked by lineage and then by offset, that there is no last resort, and
- * that a failover loses no more of the reported writes than {@code max-lag}.
+ * Checks that "the highest position wins, and preferences break ties": no copy is promoted while an
+ * available one has reported more acknowledged writes, unless an operator has accepted the loss.
+ * Also checks that an unhealthy member is not tried as a last resort, and that a failover loses no
+ * more of the reported writes than {@code max-lag}.
  */
 public final class BestCopyIsPromoted extends Invariant {
   private static final Comparator<Candidate> BY_POSITION =
       Comparator.comparingLong(Candidate::lineage).thenComparingLong(Candidate::position);
 
-  public void onGranted(DataGrant grant, DataLedger ledger, SimulatedCluster cluster) {
+  public void onGranted(
+      DataGrant grant, Vacancy vacancy, DataLedger ledger, SimulatedCluster cluster) {
+    for (SimDatabase other : vacancy.rivals(grant, ledger)) {
+      checkRival(grant, other, vacancy, ledger, cluster);
+    }
+    checkLag(grant, ledger);
+    checkExplanation(grant, cluster);
+  }
+
+  private void checkRival(
+      DataGrant grant,
+      SimDatabase other,
+      Vacancy vacancy,
+      DataLedger ledger,
+      SimulatedCluster cluster) {
+    ReplicaReports reports = cluster.observer().replicaReports();
+    ReplicaReport report = reports.beforeRound(grant.event().group(), other.member());
+    if (!vacancy.isFresh(report)
+        || !report.dataId().equals(other.dataId())
+        || !reports.latest(grant.event().group(), other.member()).hasData()) {
+      return;
+    }
+    long discarded = Vacancy.discardedWrites(other.log().prefix(report.offset()), grant, ledger);
+    if (discarded > 0) {
+      recordViolation(
+          "%s, although %s is available and has reported %d more acknowledged writes"
+              .formatted(grant, other, discarded),
+          vacancy.explain(grant, other, ledger),
+          cluster);
+    }
+  }
+
+  private void checkLag(DataGrant grant, DataLedger ledger) {
+    long reported = ledger.records().lineages().latest().highestOffset();
+    WriteLog known = ledger.acknowledged().prefix(reported);
+    long lost = known.length() - known.commonPrefix(grant.holder().log()).length();
+    long maxLag =
+        Math.max(
+            ledger.spec().preference().maxLag(), grant.group().info().spec().preference().maxLag());
+    // The manual lets the highest offset win if no copy has a lineage.
+    boolean isKnownCopy = grant.chosen().lineage() != 0;
+    if (isKnownCopy && lost > maxLag) {
+      recordViolation(
+          grant + ", which lacks " + lost + " reported writes, but max-lag is " + maxLag);
+    }
+  }
+
+  /** Checks what {@code baton explain} says about the grant. No rule excuses anything. */
+  private void checkExplanation(DataGrant grant, SimulatedCluster cluster) {
     Candidate chosen = grant.chosen();
     if (chosen.rule() == FailoverRule.LEAST_BAD) {
       recordViolation(grant + " as a last resort");
     }
     if (chosen.rule() == FailoverRule.MOST_CAUGHT_UP) {
-      // Some of these were not ranked, for example because their promotion had just failed.
       List<Candidate> outranked =
           grant.event().candidates().stream()
               .filter(
@@ -38,16 +91,6 @@ public final class BestCopyIsPromoted extends Invariant {
       if (outranked.isEmpty()) {
         recordViolation(grant + ", which outranks none of " + grant.event().candidates());
       }
-    }
-    long reported = ledger.records().lineages().latest().highestOffset();
-    WriteLog known = ledger.acknowledged().prefix(reported);
-    long lost = known.length() - known.commonPrefix(grant.holder().log()).length();
-    long maxLag =
-        Math.max(
-            ledger.spec().preference().maxLag(), grant.group().info().spec().preference().maxLag());
-    if (chosen.lineage() != 0 && lost > maxLag) {
-      recordViolation(
-          grant + ", which lacks " + lost + " reported writes, but max-lag is " + maxLag);
     }
   }
 }

@@ -107,9 +107,8 @@ public final class DelaysAreRespected extends Invariant {
   private void onLeaseEnded(HistoryEvent event, SimSlot slot, long until) {
     lockDelayEnds.remove(slot);
     lastEndedEpochs.put(slot, event.epoch());
-    boolean stopUnconfirmed =
-        event.cause() == ChangeCause.SESSION_EXPIRED || event.cause() == ChangeCause.FORCED;
-    if (stopUnconfirmed) {
+    // The manual waives the delay only if the holder has reported its stop.
+    if (event.cause() != ChangeCause.STOPPED) {
       lockDelayEnds.put(slot, until);
     }
   }
@@ -133,7 +132,7 @@ public final class DelaysAreRespected extends Invariant {
     }
     ChangeCause cause = event.cause();
     boolean begins = !unfinished.isApproved(slot) && canStartCoolDown(unfinished.pending(slot));
-    if (cause != null && cause.isFailure() && begins) {
+    if (LeaseMoveClassifier.isFailure(cause) && begins) {
       startCoolDown(event, slot, now + minimumNanos(spec.failover().coolDownMillis()));
     }
   }

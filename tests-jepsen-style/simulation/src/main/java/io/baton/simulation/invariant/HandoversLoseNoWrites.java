@@ -2,8 +2,7 @@ package io.baton.simulation.invariant;
 
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.model.ReplicaRecord;
-import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
@@ -32,33 +31,33 @@ public final class HandoversLoseNoWrites extends Invariant {
   private final Map<String, Stop> stops = new HashMap<>();
   private final Set<String> present = new HashSet<>();
 
-  /** Records an event, given the records after its round. */
-  public void onEvent(HistoryEvent event, ReplicatedData records, SimulatedCluster cluster) {
+  public void onEvent(HistoryEvent event, DataLedger ledger, SimulatedCluster cluster) {
     switch (event.type()) {
       case MEMBER_JOINED -> present.add(event.member());
       case MEMBER_GONE -> present.remove(event.member());
       case LEASE_RELEASE_REQUESTED, LEASE_REVOKED ->
           leavingCauses.put(event.epoch(), Objects.requireNonNull(event.cause()));
       case LEASE_RELEASE_ABORTED -> leavingCauses.put(event.epoch(), ChangeCause.HANDOVER_ABORTED);
-      case LEASE_ENDED -> onEnded(event, records, cluster);
+      case LEASE_ENDED -> onEnded(event, ledger, cluster);
       case LEASE_STARTED, DATA_LOSS_ACCEPTED -> stops.remove(event.group());
       default -> {}
     }
   }
 
-  private void onEnded(HistoryEvent event, ReplicatedData records, SimulatedCluster cluster) {
+  private void onEnded(HistoryEvent event, DataLedger ledger, SimulatedCluster cluster) {
     ChangeCause cause = leavingCauses.remove(event.epoch());
     boolean stopped = event.cause() == ChangeCause.STOPPED;
     boolean planned =
         LeaseMoveClassifier.isPlanned(cause) || (cause == ChangeCause.HANDOVER_ABORTED && stopped);
-    ReplicaRecord record = records.replica(event.member());
+    SimDatabase holder = cluster.replication().database(event.member());
+    ReplicaReport report =
+        cluster.observer().replicaReports().latest(event.group(), event.member());
+    String dataId = report.hasData() ? report.dataId() : holder.dataId();
     boolean hasFinalOffset =
         stopped
-            && record.lineage() == event.epoch()
-            && record.lastReport().finalEpoch() == event.epoch();
-    Stop stop =
-        new Stop(
-            event.epoch(), cluster.replication().database(event.member()), planned, hasFinalOffset);
+            && report.finalEpoch() == event.epoch()
+            && dataId.equals(ledger.chosenData(event.epoch()));
+    Stop stop = new Stop(event.epoch(), holder, planned, hasFinalOffset);
     if (planned) {
       cluster.recordCase(CoverageCase.NO_FINAL_OFFSET, !hasFinalOffset);
       stops.put(event.group(), stop);

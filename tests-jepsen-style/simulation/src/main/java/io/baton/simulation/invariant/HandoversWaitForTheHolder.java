@@ -55,7 +55,7 @@ public final class HandoversWaitForTheHolder extends Invariant {
   /**
    * Checks a revocation.
    *
-   * @param handlesRequests whether the coordinators have recorded that the holder handles release
+   * @param handlesRequests whether both the holder's release and the cluster support release
    *     requests
    */
   public void onLeaseRevoked(

@@ -50,9 +50,9 @@ public final class HealthyMembersKeepLeases extends Invariant {
   }
 
   public void onEvent(HistoryEvent event, long now) {
-    boolean expired = event.cause() == io.baton.coordinator.state.model.ChangeCause.SESSION_EXPIRED;
+
     boolean recovering = now > outageEnd + GRACE_NANOS && now < outageEnd + RECOVERY_NANOS;
-    if (enabled && expired && !recovering && event.type() == HistoryEvent.Type.MEMBER_GONE) {
+    if (enabled && !recovering && event.type() == HistoryEvent.Type.MEMBER_GONE) {
       recordViolation(
           event.member() + " was expired although the member and its links were healthy");
     }

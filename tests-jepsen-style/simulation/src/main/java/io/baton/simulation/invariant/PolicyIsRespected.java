@@ -8,6 +8,7 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.SimSlot;
+import io.baton.simulation.tracking.LeaseMoveClassifier;
 import io.baton.simulation.tracking.PendingHandovers;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +23,7 @@ import java.util.Set;
  *   <li>While a group is paused, flapping (it has had too many failovers within its flap window) or
  *       waiting for an operator, no member gets a slot that another member lost, unless an operator
  *       approves it.
+ *   <li>Nor does a failback, a rebalancing or a failover from an unhealthy holder begin then.
  *   <li>A process holds at most one lease per group, unless the group is sharded.
  * </ul>
  */
@@ -57,6 +59,7 @@ public final class PolicyIsRespected extends Invariant {
       case GROUP_ACKNOWLEDGED -> flapping.remove(group);
       case GROUP_REMOVED -> onGroupRemoved(group);
       case LEASE_GRANTED -> checkGrant(event, slot, spec, host, cluster);
+      case LEASE_RELEASE_REQUESTED, LEASE_REVOKED -> checkMove(event, slot, spec);
       case LEASE_ENDED -> holders.remove(slot);
       default -> {}
     }
@@ -67,6 +70,25 @@ public final class PolicyIsRespected extends Invariant {
     drained.removeIf(member -> member.startsWith(group + "/"));
     paused.remove(group);
     flapping.remove(group);
+  }
+
+  /** A move that has begun may be completed at any time, so its beginning must be allowed. */
+  private void checkMove(HistoryEvent event, SimSlot slot, GroupSpec spec) {
+    boolean waitsForOperator =
+        isPaused(slot)
+            || flapping.contains(slot.group())
+            || spec.failover().kind() != FailoverPolicy.Kind.AUTOMATIC;
+    if (waitsForOperator
+        && LeaseMoveClassifier.startsMove(event)
+        && LeaseMoveClassifier.isAutomatic(event.cause())) {
+      recordViolation(
+          "%s was taken from %s (%s), although moves are left to an operator"
+              .formatted(slot, event.member(), event.cause()));
+    }
+  }
+
+  private boolean isPaused(SimSlot slot) {
+    return paused.contains("") || paused.contains(slot.group());
   }
 
   private void checkGrant(
@@ -102,7 +124,7 @@ public final class PolicyIsRespected extends Invariant {
    */
   private String reasonToWait(HistoryEvent event, SimSlot slot, GroupSpec spec) {
     ChangeCause cause = event.cause();
-    if (cause == null || cause.isHandover() || spec.mode() == GroupMode.ALL_ACTIVE) {
+    if (LeaseMoveClassifier.isTaken(cause) || spec.mode() == GroupMode.ALL_ACTIVE) {
       return "";
     }
     boolean lost = cause != ChangeCause.FREE_SLOT;
@@ -112,7 +134,7 @@ public final class PolicyIsRespected extends Invariant {
     if (event.member().equals(event.details().get("previous"))) {
       return "";
     }
-    if (paused.contains("") || paused.contains(slot.group())) {
+    if (isPaused(slot)) {
       return "although automatic failover is paused";
     }
     return lost && spec.failover().kind() != FailoverPolicy.Kind.AUTOMATIC

@@ -1,66 +1,57 @@
 package io.baton.simulation.invariant;
 
-import io.baton.coordinator.state.model.Candidate;
-import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.replication.DataGrant;
 import io.baton.simulation.replication.DataLedger;
 import io.baton.simulation.replication.SimDatabase;
-import io.baton.simulation.replication.WriteLog;
-import java.util.HashMap;
-import java.util.Map;
+import io.baton.simulation.tracking.ReplicaReports;
+import io.baton.simulation.tracking.Vacancy;
 
 /**
- * Checks that a member is chosen on a position that covers what it really had when the previous
- * lease ended, and that a member with more data gets {@code position-wait} to report it.
+ * Checks that positions are compared as they were when the previous lease ended. The chosen
+ * position covers what the copy really had then, and no copy is promoted within {@code
+ * position-wait} while an available one that had more acknowledged writes has yet to report them.
+ * {@link BestCopyIsPromoted} takes over once it has.
  */
 public final class PositionsAreFresh extends Invariant {
-  private record Copy(String dataId, long rewoundFor, WriteLog log) {}
-
-  private final Map<String, Copy> atLeaseEnd = new HashMap<>();
-
-  public void onLeaseEnded(DataLedger ledger) {
-    for (SimDatabase each : ledger.databases()) {
-      atLeaseEnd.put(each.member(), new Copy(each.dataId(), each.rewoundFor(), each.log()));
-    }
-  }
-
-  public void onGranted(DataGrant grant, DataLedger ledger) {
-    SimDatabase holder = grant.holder();
-    Copy before = atLeaseEnd.get(holder.member());
-    if (before == null) {
-      return;
-    }
-    Candidate chosen = grant.chosen();
-    if (before.dataId.equals(holder.dataId())
-        && before.rewoundFor == holder.rewoundFor()
-        && chosen.position() < before.log.length()) {
+  public void onGranted(
+      DataGrant grant, Vacancy vacancy, DataLedger ledger, SimulatedCluster cluster) {
+    Vacancy.Copy before = vacancy.atLeaseEnd(grant.holder());
+    long position = grant.chosen().position();
+    if (before != null && before.survivesIn(grant.holder()) && position < before.log().length()) {
       recordViolation(
-          grant
-              + " at position "
-              + chosen.position()
-              + ", but it had "
-              + before.log
-              + " when the previous lease ended");
+          "%s at position %d, but it had %s when the previous lease ended"
+              .formatted(grant, position, before.log()));
     }
-    boolean compared =
-        chosen.rule() != FailoverRule.TARGET && chosen.rule() != FailoverRule.FORMER_HOLDER;
-    if (compared
-        && grant.isBefore(GroupSetting.POSITION_WAIT)
+    if (grant.isBefore(GroupSetting.POSITION_WAIT)
         && ledger.spec().equals(grant.group().info().spec())) {
-      checkOthersWereAwaited(grant, ledger);
+      for (SimDatabase other : vacancy.rivals(grant, ledger)) {
+        checkAwaited(grant, other, vacancy, ledger, cluster);
+      }
     }
   }
 
-  private void checkOthersWereAwaited(DataGrant grant, DataLedger ledger) {
-    for (Candidate other : grant.event().candidates()) {
-      Copy copy = atLeaseEnd.get(other.member());
-      if (other.rule() == FailoverRule.STALE_POSITION
-          && copy != null
-          && !grant.holder().log().contains(copy.log.commonPrefix(ledger.acknowledged()))) {
-        recordViolation(
-            grant + " without waiting for " + other.member() + ", which had " + copy.log);
-      }
+  private void checkAwaited(
+      DataGrant grant,
+      SimDatabase other,
+      Vacancy vacancy,
+      DataLedger ledger,
+      SimulatedCluster cluster) {
+    Vacancy.Copy copy = vacancy.atLeaseEnd(other);
+    ReplicaReports reports = cluster.observer().replicaReports();
+    String group = grant.event().group();
+    boolean passedOver =
+        !vacancy.isFresh(reports.beforeRound(group, other.member()))
+            && reports.latest(group, other.member()).hasData();
+    if (copy != null
+        && copy.survivesIn(other)
+        && passedOver
+        && Vacancy.discardedWrites(copy.log(), grant, ledger) > 0) {
+      recordViolation(
+          grant + " without regard to " + other.member() + ", which had " + copy.log(),
+          vacancy.explain(grant, other, ledger),
+          cluster);
     }
   }
 }

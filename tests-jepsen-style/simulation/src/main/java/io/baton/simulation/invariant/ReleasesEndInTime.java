@@ -1,7 +1,6 @@
 package io.baton.simulation.invariant;
 
 import io.baton.coordinator.state.model.ChangeCause;
-import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.fault.RollingUpgrades;
@@ -11,6 +10,7 @@ import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.tracking.HealthTracker;
 import io.baton.simulation.tracking.KeepaliveInterval;
 import io.baton.simulation.tracking.LeaseHistory;
+import io.baton.simulation.tracking.LeaseMoveClassifier;
 
 /**
  * Checks that no slot is stuck in a release. While the leader and a majority are healthy, a release
@@ -51,7 +51,7 @@ public final class ReleasesEndInTime extends Invariant {
           && now - connectedSince > SLACK_NANOS + KeepaliveInterval.nanos(spec)) {
         recordViolation(lease + " admits no work, but no release is pending");
       }
-    } else if (!GracefulRelease.isVoluntary(release)) {
+    } else if (!LeaseMoveClassifier.isVoluntary(release)) {
       if (now - from > demote * CLOCK_TOLERANCE + SLACK_NANOS) {
         recordViolation(
             "the release (%s) of %s is still pending after %d ms"

@@ -5,6 +5,7 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -17,6 +18,7 @@ import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.tracking.ExpectedGrants;
 import io.baton.simulation.tracking.HealthTracker;
 import io.baton.simulation.tracking.KeepaliveInterval;
+import io.baton.simulation.tracking.OperatorCommands;
 import io.baton.simulation.tracking.TrueRenewalTimes;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,6 +43,7 @@ import java.util.Set;
  *       checks the limit for a holder that is still connected.
  *   <li>The lease is revoked: the limit is the TTL plus the allowance for clock drift, measured
  *       from the revocation, regardless of the holder's callbacks (protocol rule 16).
+ *   <li>A delay blocks the grant: the limit is the setting of that delay.
  * </ul>
  */
 public final class SlotIsFilledInTime extends Invariant {
@@ -57,7 +60,11 @@ public final class SlotIsFilledInTime extends Invariant {
    */
   private static final long SLACK_NANOS = 1_500 * SimScheduler.MILLI;
 
+  /** The tolerance of a delay for drift, and for time that the leader loses to slow rounds. */
+  private static final double DELAY_TOLERANCE = 1.05;
+
   private final TrueRenewalTimes renewalTimes;
+  private final OperatorCommands commands;
   private final Map<Long, Long> grantedAt = new HashMap<>();
   private final Map<Long, Long> revokedAt = new HashMap<>();
   private final Map<Long, Long> abortedAt = new HashMap<>();
@@ -68,8 +75,12 @@ public final class SlotIsFilledInTime extends Invariant {
 
   private final Map<String, Long> heldBackAt = new HashMap<>();
 
-  public SlotIsFilledInTime(TrueRenewalTimes renewalTimes) {
+  /** When each pending delay was first seen, by group. */
+  private final Map<String, Map<PendingDelay, Long>> delayedSince = new HashMap<>();
+
+  public SlotIsFilledInTime(TrueRenewalTimes renewalTimes, OperatorCommands commands) {
     this.renewalTimes = renewalTimes;
+    this.commands = commands;
   }
 
   /** Records a history event when it is first applied. */
@@ -101,6 +112,7 @@ public final class SlotIsFilledInTime extends Invariant {
     if (!group.info().holds().isEmpty()) {
       heldBackAt.put(name, now);
     }
+    checkDelays(name, leader, health, now);
     Set<Integer> active = active(name, cluster);
     for (Slot slot : group.slots().values()) {
       check(slot, active.contains(slot.index()), group, leader, health, cluster);
@@ -164,6 +176,31 @@ public final class SlotIsFilledInTime extends Invariant {
               + (now - waitingSince) / SimScheduler.MILLI
               + " ms");
     }
+  }
+
+  /** Checks that a delay blocks grants for no longer than an operator has ever configured. */
+  private void checkDelays(String group, SimCoordinator leader, HealthTracker health, long now) {
+    Map<PendingDelay, Long> earlier = delayedSince.getOrDefault(group, Map.of());
+    Map<PendingDelay, Long> current = new HashMap<>();
+    for (PendingDelay delay : leader.state().pendingDelays()) {
+      if (delay.group().equals(group) && ExpectedGrants.blocksGrants(delay)) {
+        long since = earlier.getOrDefault(delay, now);
+        current.put(delay, since);
+        long waited = now - Math.max(since, Math.max(health.healthySince(), health.readyAt()));
+        long millis =
+            commands
+                .specs(group)
+                .mapToLong(spec -> ExpectedGrants.delayMillis(delay, spec))
+                .max()
+                .orElse(0);
+        if (waited > millis * SimScheduler.MILLI * DELAY_TOLERANCE + 2 * SLACK_NANOS) {
+          recordViolation(
+              "%s still blocks grants after %d ms, but is configured to last %d ms"
+                  .formatted(delay, waited / SimScheduler.MILLI, millis));
+        }
+      }
+    }
+    delayedSince.put(group, current);
   }
 
   private static Set<Integer> active(String group, SimulatedCluster cluster) {

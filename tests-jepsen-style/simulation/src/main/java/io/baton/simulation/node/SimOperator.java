@@ -226,7 +226,7 @@ public final class SimOperator {
   private void sendWithRetries(Command command, Consumer<Outcome> onOutcome) {
     long number = ++sequence;
     unanswered.add(number);
-    cluster.releases().onCommandSent(ACTOR_PREFIX + number, command);
+    cluster.observer().onCommandSent(ACTOR_PREFIX + number, command);
     CommandRequest request =
         new CommandRequest(
             new RequestId("operator", number, acknowledged.newest(), unanswered.first()),

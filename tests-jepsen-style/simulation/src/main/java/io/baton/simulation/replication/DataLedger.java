@@ -19,6 +19,7 @@ public final class DataLedger {
   /** The last grant that was allowed to lose writes. Earlier primaries no longer count. */
   private long lastLossyEpoch;
 
+  private long servingEpoch;
   private ReplicatedData records;
   private GroupSpec spec = GroupSpec.DEFAULT;
 
@@ -57,9 +58,27 @@ public final class DataLedger {
     return acknowledgedByEpoch.getOrDefault(epoch, WriteLog.EMPTY);
   }
 
+  /** Returns the latest epoch whose holder was promoted, or was chosen at an operator's risk. */
+  public long servingEpoch() {
+    return servingEpoch;
+  }
+
+  /**
+   * Returns the acknowledged writes that no promotion has discarded. Unlike {@link #acknowledged},
+   * they are not reduced by a grant whose holder is never promoted.
+   */
+  public WriteLog served() {
+    return acknowledgedBy(servingEpoch);
+  }
+
   /** Returns the log with which an epoch's holder was promoted. It is empty until then. */
   public WriteLog promotedWith(long epoch) {
     return promotions.getOrDefault(epoch, WriteLog.EMPTY);
+  }
+
+  /** Returns whether the database of an epoch's holder has really become a primary. */
+  public boolean wasPromoted(long epoch) {
+    return promotions.containsKey(epoch);
   }
 
   /** Returns the data ID with which an epoch's holder was chosen. */
@@ -94,10 +113,12 @@ public final class DataLedger {
       acknowledged = acknowledged.commonPrefix(grant.holder().log());
     }
     acknowledgedByEpoch.put(epoch, acknowledged);
+    servingEpoch = grant.lossAccepted() ? epoch : servingEpoch;
   }
 
   void onPromoted(SimDatabase primary) {
     promotions.put(primary.primaryEpoch(), primary.log());
+    servingEpoch = Math.max(servingEpoch, primary.primaryEpoch());
   }
 
   /**

@@ -21,6 +21,7 @@ import io.baton.simulation.invariant.StandbysDoNotBlockWrites;
 import io.baton.simulation.invariant.SynchronousWritesSurvive;
 import io.baton.simulation.invariant.WipedDataIsNotPromoted;
 import io.baton.simulation.tracking.HealthTracker;
+import io.baton.simulation.tracking.Vacancy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ public final class ReplicationTracker {
   private final OnlyTheHolderLeads authority = new OnlyTheHolderLeads();
   private final SuccessionFaults faults;
   private final Map<String, DataLedger> ledgers = new TreeMap<>();
+  private final Map<String, Vacancy> vacancies = new HashMap<>();
   private final Map<String, String> lossAcceptedFor = new HashMap<>();
   private final Map<String, Long> freeSince = new HashMap<>();
 
@@ -66,10 +68,15 @@ public final class ReplicationTracker {
 
   void addGroup(String group, List<SimDatabase> databases) {
     ledgers.put(group, new DataLedger(group, databases));
+    vacancies.put(group, new Vacancy(cluster.observer().roster()));
   }
 
   DataLedger ledger(String group) {
     return Objects.requireNonNull(ledgers.get(group));
+  }
+
+  private Vacancy vacancy(String group) {
+    return Objects.requireNonNull(vacancies.get(group));
   }
 
   /** Handles a history event, given the state after its round. */
@@ -81,13 +88,10 @@ public final class ReplicationTracker {
     }
     faults.onEvent(event, ledger(event.group()));
     authority.onEvent(event);
-    handovers.onEvent(event, records, cluster);
+    handovers.onEvent(event, ledger(event.group()), cluster);
     switch (event.type()) {
       case LEASE_GRANTED -> onGranted(event, group, records);
-      case LEASE_ENDED -> {
-        freeSince.put(event.group(), cluster.scheduler().now());
-        freshness.onLeaseEnded(ledger(event.group()));
-      }
+      case LEASE_ENDED -> freeSince.put(event.group(), cluster.scheduler().now());
       case DATA_LOSS_ACCEPTED -> lossAcceptedFor.put(event.group(), event.member());
       case CATCH_UP_TIMED_OUT -> cluster.recordCase(CoverageCase.CATCH_UP_TIMED_OUT);
       case IN_SYNC_CHANGED -> {
@@ -98,6 +102,7 @@ public final class ReplicationTracker {
       }
       default -> {}
     }
+    vacancy(event.group()).onEvent(event, ledger(event.group()));
   }
 
   private void onGranted(HistoryEvent event, Group group, ReplicatedData records) {
@@ -117,8 +122,8 @@ public final class ReplicationTracker {
     wipes.onGranted(grant, judged, ledger);
     if (judged) {
       survival.onGranted(grant, ledger);
-      freshness.onGranted(grant, ledger);
-      ranking.onGranted(grant, ledger, cluster);
+      freshness.onGranted(grant, vacancy(event.group()), ledger, cluster);
+      ranking.onGranted(grant, vacancy(event.group()), ledger, cluster);
     }
     recordCases(grant, ledger);
     ledger.onGranted(grant);

@@ -25,6 +25,11 @@ public final class WriteLog {
     return length;
   }
 
+  /** Returns the epoch of the primary that accepted the last write, or 0 if the log is empty. */
+  public long lastEpoch() {
+    return epoch;
+  }
+
   /** Returns this log followed by a positive number of writes of the given epoch. */
   public WriteLog append(long writerEpoch, int writes) {
     return new WriteLog(writerEpoch == epoch ? earlier : this, writerEpoch, length + writes);

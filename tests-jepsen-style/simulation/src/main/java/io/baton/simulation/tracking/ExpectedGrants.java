@@ -15,6 +15,7 @@ import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.CrossZoneFailover;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
 import io.baton.coordinator.state.spec.ReplicationMode;
@@ -59,24 +60,41 @@ public final class ExpectedGrants {
     return group.info().spec().mode() == GroupMode.ALL_ACTIVE && isCandidate(state, group, member);
   }
 
+  /** Returns whether the manual lets a free slot wait for this delay. */
+  public static boolean blocksGrants(PendingDelay delay) {
+    return switch (delay.kind()) {
+      case GATHER, RETURN, POSITIONS, CATCH_UP, LOCK_DELAY -> true;
+      default -> false;
+    };
+  }
+
+  /** Returns for how long a spec lets such a delay block grants. */
+  public static long delayMillis(PendingDelay delay, GroupSpec spec) {
+    return switch (delay.kind()) {
+      case GATHER -> spec.setting(GroupSetting.GATHER);
+      case RETURN -> spec.setting(GroupSetting.RETURN_GRACE) + spec.demoteMillis();
+      case POSITIONS -> spec.setting(GroupSetting.POSITION_WAIT);
+      case CATCH_UP -> spec.setting(GroupSetting.CATCH_UP_DEADLINE);
+      case LOCK_DELAY -> spec.failover().lockDelayMillis();
+      default -> 0;
+    };
+  }
+
   private static boolean isHeldBack(ClusterState state, GroupInfo info, Slot slot) {
     Slot.Handover handover = slot.handover();
     boolean lost =
         handover != null
             && !handover.approved()
             && !handover.resumed()
-            && !handover.cause().isHandover();
+            && !LeaseMoveClassifier.isTaken(handover.cause());
     boolean waits =
         state.pendingDelays().stream()
             .anyMatch(
                 w ->
                     w.group().equals(info.name())
-                        && (w.kind() == PendingDelay.Kind.GATHER
-                            || w.kind() == PendingDelay.Kind.RETURN
-                            || w.kind() == PendingDelay.Kind.POSITIONS
-                            || w.kind() == PendingDelay.Kind.CATCH_UP
-                            || (w.kind() == PendingDelay.Kind.LOCK_DELAY
-                                && w.number() == slot.index())));
+                        && blocksGrants(w)
+                        && (w.kind() != PendingDelay.Kind.LOCK_DELAY
+                            || w.number() == slot.index()));
     return waits
         || info.deleting()
         || info.operating().pause() != null

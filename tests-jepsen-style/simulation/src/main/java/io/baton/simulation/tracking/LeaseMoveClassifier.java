@@ -34,6 +34,36 @@ public final class LeaseMoveClassifier {
         && !event.details().containsKey("queued");
   }
 
+  /** Returns whether the lease was taken from its holder, rather than lost or given up by it. */
+  public static boolean isTaken(@Nullable ChangeCause cause) {
+    return isPlanned(cause)
+        || cause == ChangeCause.REVOKED
+        || cause == ChangeCause.FAILOVER
+        || cause == ChangeCause.UNHEALTHY
+        || cause == ChangeCause.HANDOVER_ABORTED;
+  }
+
+  /** Returns whether the holder itself chose to give up the lease. */
+  public static boolean isVoluntary(@Nullable ChangeCause cause) {
+    return cause == ChangeCause.RESIGNED || cause == ChangeCause.LEFT;
+  }
+
+  /** Returns whether a grant with this cause is a failover: the previous holder has failed. */
+  public static boolean isFailure(@Nullable ChangeCause cause) {
+    return cause == ChangeCause.UNHEALTHY
+        || !(cause == null
+            || cause == ChangeCause.FREE_SLOT
+            || isTaken(cause)
+            || isVoluntary(cause));
+  }
+
+  /** Returns whether the coordinators begin such a move without an operator's command. */
+  public static boolean isAutomatic(@Nullable ChangeCause cause) {
+    return cause == ChangeCause.FAILBACK
+        || cause == ChangeCause.REBALANCED
+        || cause == ChangeCause.UNHEALTHY;
+  }
+
   /** Returns whether a move with this cause waits for a holder that handles release requests. */
   public static boolean isPlanned(@Nullable ChangeCause cause) {
     return cause == ChangeCause.SWITCHOVER

@@ -47,8 +47,8 @@ public final class PendingHandovers {
 
   private void onLeaseGranted(HistoryEvent event, SimSlot slot) {
     ChangeCause cause = event.cause();
-    boolean deliberate = approved.remove(slot) || (cause != null && cause.isHandover());
-    Reason reason = cause != null && cause.isFailure() ? Reason.FAILURE : Reason.FREE;
+    boolean deliberate = approved.remove(slot) || LeaseMoveClassifier.isTaken(cause);
+    Reason reason = LeaseMoveClassifier.isFailure(cause) ? Reason.FAILURE : Reason.FREE;
     open.merge(
         slot,
         deliberate ? Reason.UNDER_WAY : reason,

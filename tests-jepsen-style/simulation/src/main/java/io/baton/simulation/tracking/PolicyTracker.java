@@ -14,8 +14,6 @@ import io.baton.simulation.invariant.HostsDrainSequentially;
 import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.invariant.OnlyOperatorsCrossZones;
 import io.baton.simulation.invariant.PolicyIsRespected;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * Forwards events to the policy invariants, together with the group spec that applies to each
@@ -27,7 +25,6 @@ public final class PolicyTracker {
   private final HostsDrainSequentially hostDrains = new HostsDrainSequentially();
   private final EnoughStayActive minActive = new EnoughStayActive();
   private final OnlyOperatorsCrossZones zones = new OnlyOperatorsCrossZones();
-  private final Map<String, GroupSpec> specs = new HashMap<>();
 
   public Invariant grantPolicy() {
     return grantPolicy;
@@ -61,14 +58,8 @@ public final class PolicyTracker {
    */
   public void onEvent(HistoryEvent event, ClusterState state, SimulatedCluster cluster) {
     Group group = state.group(event.group());
-    if (group != null) {
-      switch (event.type()) {
-        case GROUP_CREATED, GROUP_CHANGED -> specs.put(event.group(), group.info().spec());
-        default -> {}
-      }
-    }
     event.candidates().stream().map(Candidate::rule).forEach(cluster.coverage()::recordRule);
-    GroupSpec spec = specs.getOrDefault(event.group(), GroupSpec.DEFAULT);
+    GroupSpec spec = cluster.observer().roster().spec(event.group());
     Member member = group == null ? null : group.member(event.member());
     String host = member == null ? "" : member.site().host();
     grantPolicy.onEvent(event, spec, host, cluster);

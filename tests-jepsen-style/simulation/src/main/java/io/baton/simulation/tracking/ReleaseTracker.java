@@ -60,7 +60,13 @@ public final class ReleaseTracker {
   private final Map<String, Long> specChangedAt = new HashMap<>();
   private int level = FeatureLevel.FIRST;
 
-  /** The sessions that the coordinators have recorded as handling release requests. */
+  /** The sessions that were opened while the cluster supported release requests. */
+  private final Set<Long> openedAtThirdLevel = new HashSet<>();
+
+  /**
+   * The sessions that the coordinators have recorded as handling release requests. This adds those
+   * that were opened before the level was raised.
+   */
   private final Set<Long> handlingRequests = new HashSet<>();
 
   public ReleaseTracker(SimulatedCluster cluster, ValidLeaseIsCovered leaseValidity) {
@@ -73,6 +79,11 @@ public final class ReleaseTracker {
   }
 
   // ------------------------------------------------------------------ the history
+
+  /** Returns the lease with this epoch, or null if it was never granted or has ended. */
+  public @Nullable LeaseHistory held(long epoch) {
+    return held.get(epoch);
+  }
 
   /** Records a command that an operator sends. Each command has a unique actor name. */
   public void onCommandSent(String actor, Command command) {
@@ -93,6 +104,11 @@ public final class ReleaseTracker {
       case LEVEL_RAISED -> onLevelRaised(state.cluster().featureLevel());
       case MEMBER_JOINED ->
           onMemberJoined(event, group == null ? null : group.member(event.member()));
+      case SESSION_OPENED -> {
+        if (level >= FeatureLevel.THIRD) {
+          openedAtThirdLevel.add(event.session());
+        }
+      }
       case READINESS_CHANGED -> waiting.onReadinessChanged(event);
       case RELEASE_REQUESTS_ENABLED -> {
         handlingRequests.add(event.session());
@@ -191,7 +207,11 @@ public final class ReleaseTracker {
 
   private void onLeaseRevoked(HistoryEvent event, LeaseHistory lease) {
     GroupSpec spec = spec(lease);
-    waiting.onLeaseRevoked(event, lease, handlingRequests.contains(lease.session), spec, cluster);
+    boolean handlesRequests =
+        handlingRequests.contains(lease.session)
+            || (openedAtThirdLevel.contains(lease.session)
+                && agentLevels.getOrDefault(lease.session, 0) >= FeatureLevel.THIRD);
+    waiting.onLeaseRevoked(event, lease, handlesRequests, spec, cluster);
     String trigger = LeaseMoveClassifier.trigger(event);
     long millis = (cluster.scheduler().now() - lease.changedAt) / SimScheduler.MILLI;
     if (trigger.equals(ChangeCause.STOPPED.name()) && millis > MANY_TTLS * spec.ttlMillis()) {

@@ -1,0 +1,296 @@
+package io.baton.simulation.invariant;
+
+import io.baton.agent.internal.protocol.LeaseLifecycle;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.JobCommand;
+import io.baton.coordinator.state.command.LockCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.node.LeaseWork;
+import io.baton.simulation.node.SimSlot;
+import io.baton.simulation.platform.SimScheduler;
+import io.baton.simulation.tracking.LeaseHistory;
+import io.baton.simulation.tracking.LeaseMoveClassifier;
+import io.baton.simulation.tracking.OperatorCommands;
+import io.baton.simulation.tracking.Roster;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that the history tells the truth about why things happened. An event that names an
+ * operator needs the matching command, a move needs the condition that it names, and a grant names
+ * the member that really lost the slot, and how.
+ *
+ * <p>The manual states several exemptions in these terms: a switchover may cross zones, and an
+ * aborted handover returns the slot to a drained member. Other invariants can grant them from the
+ * history only because this one compares the history with the commands that were sent, and with
+ * what the simulated processes did.
+ *
+ * <p>A false cause is reported at the end of the run. If it also breaks a promise, that violation
+ * is reported instead.
+ */
+public final class CausesAreTrue extends Invariant {
+  /** The tolerance for clocks, which run up to 0.5% fast. */
+  private static final double CLOCK_TOLERANCE = 0.99;
+
+  private final SimulatedCluster cluster;
+  private final OperatorCommands commands;
+  private final Roster roster;
+
+  /** When the pause of each group ends by itself. The empty name stands for the cluster. */
+  private final Map<String, Long> pauseEnds = new HashMap<>();
+
+  private final Map<String, Integer> regrantsSinceAcknowledgement = new HashMap<>();
+  private final Set<Long> epochsWithSwitchover = new HashSet<>();
+  private final Set<Long> epochsWithAbort = new HashSet<>();
+  private final Map<Long, ChangeCause> revocations = new HashMap<>();
+  private final Map<SimSlot, Loss> losses = new HashMap<>();
+
+  /** The members to which each slot may return, until its next holder has started. */
+  private final Map<SimSlot, Set<String>> returning = new HashMap<>();
+
+  private @Nullable String firstFalsehood;
+
+  private record Loss(String member, @Nullable ChangeCause cause) {}
+
+  public CausesAreTrue(SimulatedCluster cluster, OperatorCommands commands, Roster roster) {
+    this.cluster = cluster;
+    this.commands = commands;
+    this.roster = roster;
+  }
+
+  /**
+   * Checks a history event.
+   *
+   * @param lease the lease that the event refers to, in its state before the event, or null if
+   *     there is none
+   */
+  public void onEvent(HistoryEvent event, @Nullable LeaseHistory lease) {
+    boolean isTrue =
+        switch (event.type()) {
+          case LEASE_GRANTED -> isTrueGrant(event);
+          case LEASE_RELEASE_REQUESTED, LEASE_REVOKED -> lease != null && isTrueMove(event, lease);
+          case LEASE_RELEASE_ABORTED -> lease != null && isTrueAbort(event, lease);
+          case LEASE_ENDED -> lease != null && isTrueEnd(event, lease);
+          case GROUP_FLAPPING -> hasUsedFlapBudget(event.group());
+          default -> matchesCommand(event);
+        };
+    if (!isTrue && firstFalsehood == null) {
+      firstFalsehood =
+          "at %d ms, nothing accounts for %s (%s) of %s in %s with %s; its command is %s"
+              .formatted(
+                  cluster.scheduler().now() / SimScheduler.MILLI,
+                  event.type(),
+                  event.cause(),
+                  event.member(),
+                  new SimSlot(event.group(), event.slot()),
+                  event.details(),
+                  commands.of(event));
+    }
+    record(event);
+  }
+
+  /** Continues from a backup, which has no last holders, and may have an older flap budget. */
+  public void onRestored() {
+    losses.clear();
+    pauseEnds.clear();
+    cluster
+        .groups()
+        .forEach(group -> regrantsSinceAcknowledgement.put(group, Integer.MAX_VALUE / 2));
+  }
+
+  public void checkAtEnd() {
+    if (firstFalsehood != null) {
+      recordViolation(firstFalsehood);
+    }
+  }
+
+  private boolean matchesCommand(HistoryEvent event) {
+    Command command = commands.of(event);
+    String group = event.group();
+    HistoryEvent.Type type = event.type();
+    return switch (type) {
+      case MEMBER_DRAINED, MEMBER_UNDRAINED ->
+          new OperatorCommand.DrainMember(
+                  group, event.member(), type == HistoryEvent.Type.MEMBER_DRAINED)
+              .equals(command);
+      case HOST_DRAINED, HOST_UNDRAINED ->
+          new OperatorCommand.DrainHost(
+                  detail(event, "host"), type == HistoryEvent.Type.HOST_DRAINED)
+              .equals(command);
+      case ZONE_DRAINED, ZONE_UNDRAINED ->
+          new OperatorCommand.DrainZone(
+                  detail(event, "zone"), type == HistoryEvent.Type.ZONE_DRAINED)
+              .equals(command);
+      case GROUP_PAUSED, CLUSTER_PAUSED ->
+          command instanceof OperatorCommand.Pause pause && pause.group().equals(group);
+      case GROUP_RESUMED, CLUSTER_RESUMED ->
+          new OperatorCommand.Resume(group).equals(command)
+              || cluster.scheduler().now() >= pauseEnds.getOrDefault(group, 0L)
+              || !cluster.isWithinDriftBound();
+      case GROUP_ACKNOWLEDGED -> new OperatorCommand.Acknowledge(group).equals(command);
+      case SWITCHOVER_PLANNED -> isSwitchover(event);
+      case FAILOVER_APPROVED -> isFailover(event);
+      case DATA_LOSS_ACCEPTED ->
+          command instanceof OperatorCommand.Failover failover
+              && failover.acceptDataLoss()
+              && failover.to().equals(event.member());
+      case GROUP_CREATED, GROUP_CHANGED -> commands.specOf(event) != null;
+      case GROUP_DELETED -> isDeletion(event);
+      case JOB_DELETED -> new JobCommand.DeleteJob(group, detail(event, "job")).equals(command);
+      case LOCK_REVOKED -> new LockCommand.RevokeLock(group, detail(event, "lock")).equals(command);
+      default -> true;
+    };
+  }
+
+  private boolean isSwitchover(HistoryEvent event) {
+    return commands.of(event) instanceof OperatorCommand.Switchover switchover
+        && switchover.group().equals(event.group())
+        && switchover.slot() == event.slot()
+        && (switchover.to().isEmpty() || switchover.to().equals(detail(event, "target")));
+  }
+
+  /** The slot is not compared, because one command approves all of a zone's waiting shards. */
+  private boolean isFailover(HistoryEvent event) {
+    return commands.of(event) instanceof OperatorCommand.Failover failover
+        && failover.group().equals(event.group())
+        && failover.to().equals(detail(event, "target"));
+  }
+
+  private boolean isDeletion(HistoryEvent event) {
+    return commands.of(event) instanceof GroupCommand.DeleteGroup delete
+        && delete.group().equals(event.group());
+  }
+
+  private boolean isTrueMove(HistoryEvent event, LeaseHistory lease) {
+    ChangeCause cause = Objects.requireNonNull(event.cause());
+    if (!LeaseMoveClassifier.startsMove(event) && cause == lease.release) {
+      return true; // checked when the release was requested
+    }
+    String group = event.group();
+    GroupSpec spec = roster.spec(group);
+    LeaseWork work = lease.work;
+    return switch (cause) {
+      case SWITCHOVER -> isSwitchover(event) || epochsWithSwitchover.contains(lease.epoch);
+      case REVOKED ->
+          commands.of(event) instanceof OperatorCommand.Revoke revoke
+              && revoke.group().equals(group)
+              && revoke.slot() == event.slot();
+      case FAILOVER -> isFailover(event);
+      case GROUP_DELETED -> isDeletion(event);
+      case DRAINED -> roster.isDrained(group, event.member());
+      case UNHEALTHY -> roster.is(MemberReadiness.UNHEALTHY, group, event.member());
+      case FAILBACK -> spec.failover().failback() == FailoverPolicy.Failback.PREFERRED;
+      case REBALANCED -> spec.mode() == GroupMode.SHARDED;
+      case SPEC_CHANGED ->
+          Roster.hasNegativePriority(spec, event.member()) || event.slot() >= spec.slots();
+      case HANDOVER_ABORTED -> epochsWithAbort.contains(lease.epoch);
+      // An agent also gives up a lease whose start is held up by the stop of another.
+      case RESIGNED -> !lease.started || work == null || work.isGivenUp();
+      case LEFT -> work == null || work.isGivenUp();
+      case LAPSED, PROMOTION_FAILED -> !isActive(lease);
+      case SERVICE_FAILED -> !isActive(lease) || cluster.isReplicated(group);
+      case SUPERSEDED -> true; // NoEarlyExpiry checks the takeover
+      default -> false;
+    };
+  }
+
+  private boolean isActive(LeaseHistory lease) {
+    return cluster.agents().stream().anyMatch(agent -> agent.isActiveUnder(lease.epoch));
+  }
+
+  private boolean isTrueAbort(HistoryEvent event, LeaseHistory lease) {
+    return switch (detail(event, "reason")) {
+      case "operator" -> commands.of(event) instanceof OperatorCommand.AbortHandover;
+      case "deadline" -> event.cause() == ChangeCause.DEADLINE_PASSED;
+      case "undrained" ->
+          lease.release == ChangeCause.DRAINED && !roster.isDrained(event.group(), event.member());
+      case "spec_changed" ->
+          lease.release == ChangeCause.SPEC_CHANGED && commands.specOf(event) != null;
+      case "no_successor" -> roster.spec(event.group()).minActive() > 0;
+      default -> false;
+    };
+  }
+
+  private boolean isTrueEnd(HistoryEvent event, LeaseHistory lease) {
+    LeaseWork work = lease.work;
+    return switch (Objects.requireNonNull(event.cause())) {
+      case STOPPED, LEFT -> work == null || work.lifecycle.phase() == LeaseLifecycle.Phase.STOPPED;
+      case PROVEN_DEAD, CRASHED ->
+          cluster.agents().stream()
+              .noneMatch(agent -> agent.process().alive() && agent.session() == lease.session);
+      case DISCONNECTED -> cluster.operator().hasGivenUpOneHolder(event.group());
+      case SESSION_EXPIRED, FORCED -> true; // ValidLeaseIsCovered checks that the TTL has passed
+      default -> false;
+    };
+  }
+
+  private boolean isTrueGrant(HistoryEvent event) {
+    SimSlot slot = new SimSlot(event.group(), event.slot());
+    Loss named = new Loss(detail(event, "previous"), event.cause());
+    boolean returns =
+        named.equals(new Loss(event.member(), ChangeCause.HANDOVER_ABORTED))
+            && returning.getOrDefault(slot, Set.of()).contains(event.member());
+    return returns || named.equals(losses.getOrDefault(slot, new Loss("", ChangeCause.FREE_SLOT)));
+  }
+
+  private boolean hasUsedFlapBudget(String group) {
+    int budget = roster.spec(group).failover().flapBudget();
+    return budget > 0 && regrantsSinceAcknowledgement.getOrDefault(group, 0) >= budget;
+  }
+
+  private void record(HistoryEvent event) {
+    String group = event.group();
+    SimSlot slot = new SimSlot(group, event.slot());
+    switch (event.type()) {
+      case GROUP_PAUSED, CLUSTER_PAUSED -> {
+        long millis =
+            commands.of(event) instanceof OperatorCommand.Pause pause ? pause.millis() : 0;
+        long nanos = (long) (millis * SimScheduler.MILLI * CLOCK_TOLERANCE);
+        pauseEnds.put(group, millis == 0 ? Long.MAX_VALUE : cluster.scheduler().now() + nanos);
+      }
+      case GROUP_ACKNOWLEDGED -> regrantsSinceAcknowledgement.remove(group);
+      case SWITCHOVER_PLANNED -> epochsWithSwitchover.add(event.epoch());
+      case LEASE_RELEASE_ABORTED -> epochsWithAbort.add(event.epoch());
+      case LEASE_REVOKED -> revocations.put(event.epoch(), Objects.requireNonNull(event.cause()));
+      case LEASE_GRANTED ->
+          regrantsSinceAcknowledgement.merge(group, losses.containsKey(slot) ? 1 : 0, Integer::sum);
+      case LEASE_STARTED -> returning.remove(slot);
+      case LEASE_ENDED -> onLeaseEnded(event, slot);
+      case GROUP_REMOVED -> losses.keySet().removeIf(each -> each.group().equals(group));
+      case CLUSTER_RESTORED -> onRestored();
+      default -> {}
+    }
+  }
+
+  private void onLeaseEnded(HistoryEvent event, SimSlot slot) {
+    ChangeCause revocation = revocations.remove(event.epoch());
+    ChangeCause cause = revocation != null ? revocation : event.cause();
+    GroupSpec spec = roster.spec(event.group());
+    if (spec.mode() == GroupMode.ALL_ACTIVE || event.slot() >= spec.slots()) {
+      losses.remove(slot); // the slot ends with its lease
+    } else {
+      losses.put(slot, new Loss(event.member(), cause));
+    }
+    // With replication, a planned move also returns if no successor catches up.
+    if (cause == ChangeCause.HANDOVER_ABORTED
+        || (LeaseMoveClassifier.isPlanned(cause) && cluster.isReplicated(event.group()))) {
+      returning.computeIfAbsent(slot, first -> new HashSet<>()).add(event.member());
+    }
+  }
+
+  private static String detail(HistoryEvent event, String key) {
+    return event.details().getOrDefault(key, "");
+  }
+}
