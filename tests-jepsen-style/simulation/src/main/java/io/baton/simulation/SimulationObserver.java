@@ -174,6 +174,8 @@ public final class SimulationObserver {
   void onRestored(ClusterState restored, boolean vouched) {
     restoreWait.onRestored(restored, vouched, cluster);
     leaseValidity.onRestored(restored, cluster.scheduler().now());
+    roster.onRestored(restored);
+    causes.onRestored();
     policy.onRestored(restored, cluster);
     releases.onRestored(restored);
   }

@@ -269,7 +269,7 @@ public final class CausesAreTrue extends Invariant {
       case LEASE_STARTED -> returning.remove(slot);
       case LEASE_ENDED -> onLeaseEnded(event, slot);
       case GROUP_REMOVED -> losses.keySet().removeIf(each -> each.group().equals(group));
-      case CLUSTER_RESTORED -> onRestored();
+
       default -> {}
     }
   }

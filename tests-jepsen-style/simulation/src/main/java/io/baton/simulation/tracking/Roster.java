@@ -56,7 +56,7 @@ public final class Roster {
     switch (event.type()) {
       case GROUP_CREATED, GROUP_CHANGED ->
           specs.compute(event.group(), (group, old) -> commands.specOf(event));
-      case CLUSTER_RESTORED -> onRestored(state);
+
       case MEMBER_JOINED -> members.put(member, new Membership(event.revision(), readiness));
       case READINESS_CHANGED ->
           members.computeIfPresent(
@@ -98,6 +98,9 @@ public final class Roster {
         .forEach(
             (name, group) -> {
               specs.put(name, group.info().spec());
+              if (state.agreement(name) != null) {
+                peers.put(name, new Peers(0, 0, List.of()));
+              }
               group
                   .info()
                   .operating()
