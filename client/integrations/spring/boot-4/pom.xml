@@ -167,7 +167,7 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- For "scripts/compat tests", whose own launcher does not match this module's JUnit version. -->
+    <!-- For ReleasedTestsIT, whose own launcher does not match this module's JUnit version. -->
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>

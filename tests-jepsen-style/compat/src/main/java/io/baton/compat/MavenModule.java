@@ -94,7 +94,7 @@ record MavenModule(Path root, String name, String pom) {
     return resolve("target/" + artifact() + "-" + version + ".jar");
   }
 
-  /** Returns the jar and the test dependencies, which {@code scripts/compat} has had Maven list. */
+  /** Returns the jar and the test dependencies, which {@code scripts/prove} has had Maven list. */
   String classPath() {
     return jar() + File.pathSeparator + read(resolve("target/test-class-path")).strip();
   }

@@ -1,6 +1,5 @@
 package io.baton.compat;
 
-import io.baton.compat.TestResult.Status;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The tests of one module of a release. They run in their own JVM, in the release's directory. */
 record Suite(
@@ -23,61 +21,25 @@ record Suite(
     SuiteCompiler compiler) {
   private static final int TIMEOUT_MINUTES = 45;
 
-  /** Runs the tests, prints a report, and returns whether it has no problems. */
-  boolean run(boolean withServers) throws InterruptedException {
-    long start = System.nanoTime();
-    List<TestResult> results = List.of();
-    List<String> problems;
-    try {
-      List<String> classes =
-          sources.keySet().stream()
-              .filter(name -> name.matches(".*(Tests?|IT|Properties)"))
-              .toList();
-      Files.deleteIfExists(log());
-      results =
-          repeatFailed(
-              execute(classes.stream().filter(rules::runs).toList(), withServers), withServers);
-      problems = rules.problems(classes, results);
-    } catch (IOException e) {
-      problems = List.of(e.toString());
-    }
-    StringBuilder report =
-        new StringBuilder(
-            "%-7s %s %s: %s (%d s)"
-                .formatted(
-                    problems.isEmpty() ? "ok" : "FAILED",
-                    version,
-                    released.name(),
-                    summary(results, withServers),
-                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start)));
-    problems.stream().distinct().forEach(problem -> report.append("\n          ").append(problem));
-    System.out.println(
-        problems.isEmpty() ? report.toString() : report + "\n          see " + log());
-    return problems.isEmpty();
+  /** Returns the release's version and the module's directory. */
+  String name() {
+    return version + " " + released.name();
   }
 
   /**
-   * Runs the classes with failures once more, because a released test's timeouts cannot be raised.
+   * Runs the tests once, prints their numbers, and returns the failures and the stale exclusions.
+   *
+   * @param servers the variables with the servers' addresses, or none to run the other tests
    */
-  private List<TestResult> repeatFailed(List<TestResult> first, boolean withServers)
-      throws IOException, InterruptedException {
-    List<String> failed =
-        first.stream()
-            .filter(result -> result.status() == Status.FAILED && !rules.excludes(result.name()))
-            .map(TestResult::testClass)
-            .distinct()
-            .toList();
-    if (failed.isEmpty()) {
-      return first;
-    }
-    System.out.println("again   " + version + " " + released.name() + ": " + failed);
-    return Stream.concat(
-            first.stream().filter(result -> !failed.contains(result.testClass())),
-            execute(failed, withServers).stream())
-        .toList();
+  List<String> run(Map<String, String> servers) throws IOException, InterruptedException {
+    List<String> classes =
+        sources.keySet().stream().filter(name -> name.matches(".*(Tests?|IT|Properties)")).toList();
+    List<TestResult> results = execute(classes.stream().filter(rules::runs).toList(), servers);
+    System.out.println(name() + ": " + summary(results));
+    return rules.problems(classes, results);
   }
 
-  private String summary(List<TestResult> results, boolean withServers) {
+  private String summary(List<TestResult> results) {
     Map<String, Integer> counts = new LinkedHashMap<>(Map.of("passed", 0));
     for (TestResult result : results) {
       String label =
@@ -85,7 +47,7 @@ record Suite(
             case PASSED -> "passed";
             case FAILED -> rules.excludes(result.name()) ? "excluded" : "failed";
             case SKIPPED -> "skipped";
-            case NOT_SELECTED -> withServers ? "run without --servers" : "need --servers";
+            case NOT_SELECTED -> "in the other run";
           };
       counts.merge(label, 1, Integer::sum);
     }
@@ -94,18 +56,20 @@ record Suite(
         .collect(Collectors.joining(", "));
   }
 
-  private List<TestResult> execute(List<String> classes, boolean withServers)
+  private List<TestResult> execute(List<String> classes, Map<String, String> servers)
       throws IOException, InterruptedException {
     Path results = released.resolve("target/results.tsv");
     List<String> command = javaCommand();
     command.addAll(
-        List.of(SuiteMain.class.getName(), results.toString(), String.valueOf(withServers)));
+        List.of(SuiteMain.class.getName(), results.toString(), String.valueOf(!servers.isEmpty())));
     command.addAll(classes);
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().putAll(servers);
     Process process =
-        new ProcessBuilder(command)
+        builder
             .directory(released.resolve("").toFile())
             .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
+            .redirectOutput(log().toFile())
             .start();
     if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -143,7 +107,8 @@ record Suite(
     return command;
   }
 
-  private Path log() {
+  /** Returns the output of the tests. */
+  Path log() {
     return released.resolve("target/tests.log");
   }
 }

@@ -21,10 +21,6 @@ record TestResult(String name, Status status, String detail) {
     return new TestResult(fields[0], Status.valueOf(fields[1]), fields[2]);
   }
 
-  String testClass() {
-    return name.replaceFirst("#.*", "");
-  }
-
   String toLine() {
     return name + "\t" + status + "\t" + detail.replaceAll("\\s+", " ");
   }

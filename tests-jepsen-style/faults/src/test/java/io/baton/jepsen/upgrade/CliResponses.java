@@ -1,14 +1,9 @@
-package io.baton.jepsen.trials.upgrade;
+package io.baton.jepsen.upgrade;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,11 +55,12 @@ final class CliResponses {
    * Runs each subcommand, and collects the output. A subcommand is given with its arguments,
    * separated by spaces.
    */
-  static CliResponses of(Path home, String endpoint, List<String> subcommands)
+  static CliResponses of(InstalledRelease cli, List<String> subcommands)
       throws InterruptedException {
     Map<String, JsonElement> bySubcommand = new TreeMap<>();
     for (String subcommand : subcommands) {
-      bySubcommand.put(subcommand, JsonParser.parseString(run(home, endpoint, subcommand)));
+      bySubcommand.put(
+          subcommand, JsonParser.parseString(cli.baton("--output json " + subcommand)));
     }
     // In the status, atMillis is the time of the response. In events it is the time of the change,
     // and is compared.
@@ -73,43 +69,6 @@ final class CliResponses {
       status.getAsJsonObject().remove("atMillis");
     }
     return new CliResponses(bySubcommand);
-  }
-
-  /**
-   * Runs a subcommand, and returns its JSON output.
-   *
-   * @throws IllegalStateException if the subcommand fails
-   */
-  static String run(Path home, String endpoint, String subcommand) throws InterruptedException {
-    return run(home, endpoint, "json", subcommand);
-  }
-
-  /** Runs a subcommand with the given value of {@code --output}, and returns its output. */
-  static String run(Path home, String endpoint, String format, String subcommand)
-      throws InterruptedException {
-    List<String> command = new ArrayList<>();
-    command.add(home.resolve("bin/baton").toString());
-    command.addAll(List.of("--endpoints", endpoint, "--output", format, "--timeout", "60s"));
-    command.addAll(List.of(subcommand.split(" ", -1)));
-    try {
-      Process process = new ProcessBuilder(command).start();
-      process.getOutputStream().close();
-      // Standard error gets a few lines at most, so the process cannot block before it is read.
-      String output = text(process.getInputStream());
-      String errors = text(process.getErrorStream());
-      int status = process.waitFor();
-      if (status != 0) {
-        throw new IllegalStateException(
-            "baton " + subcommand + " exited with status " + status + ": " + errors);
-      }
-      return output;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static String text(InputStream stream) throws IOException {
-    return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
   }
 
   /**

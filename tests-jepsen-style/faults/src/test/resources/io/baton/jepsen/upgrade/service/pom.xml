@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A small service that embeds the agent. scripts/compat selects a profile and sets beside.version. -->
+<!-- A small service that embeds the agent. AgentBesideLibrariesIT selects a profile and sets beside.version. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
 

@@ -1,5 +1,0 @@
-/** Rolling upgrades from released versions. */
-@NullMarked
-package io.baton.jepsen.trials.upgrade;
-
-import org.jspecify.annotations.NullMarked;
