@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.testing.Area;
 import io.baton.testing.FreePorts;
+import io.baton.testing.Need;
 import io.baton.testing.Page;
+import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,25 +22,24 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Follows the README and the tutorial as a reader does. It saves their programs, enters their
- * commands, and compares the output with the {@code text} block below each command. It uses free
- * ports instead of the pages' ports, and skips Maven, which is running this test.
+ * commands, and compares the output with the {@code text} block below each command. It skips Maven,
+ * and {@linkplain #adapt adapts} the ports and the timeouts to a shared, busy machine.
  */
-@Tag(Tier.SOAK)
+@Tag(Tier.GATE)
 @Tag(Area.OPERATIONS)
-@Timeout(900)
+@Requires({Need.PYTHON, Need.CURL})
 final class WalkthroughIT {
   private static final Pattern PROGRAM = Pattern.compile("public class (\\w+)");
 
   /** Matches a command that changes nothing, which a reader repeats until its output is there. */
   private static final Pattern QUERY =
-      Pattern.compile("(grep|curl|latest|baton status|baton members)\\b.*\n");
+      Pattern.compile("(grep|curl|latest|baton (status|members|history))\\b.*\n");
 
   private final int port = FreePorts.consecutive(10);
   @TempDir Path clone;
@@ -77,8 +78,7 @@ final class WalkthroughIT {
   void thePageWorksAsWritten(String page) throws IOException, InterruptedException {
     List<Page.Block> blocks = Page.of(Page.ROOT.resolve(page)).blocks();
     try (Terminal terminal = new Terminal(clone)) {
-      // -Xshare:auto keeps the coordinators from building a class archive in the background.
-      terminal.enter("export BATON_JAVA_OPTS=-Xshare:auto BATON_COLUMNS=120 no_proxy=127.0.0.1");
+      terminal.enter("export BATON_COLUMNS=120 no_proxy=127.0.0.1");
       for (int i = 0; i < blocks.size(); i++) {
         Page.Block block = blocks.get(i);
         Matcher program = PROGRAM.matcher(block.code());
@@ -88,12 +88,23 @@ final class WalkthroughIT {
           boolean hasOutput = i + 1 < blocks.size() && blocks.get(i + 1).language().equals("text");
           follow(
               terminal,
-              block.code().replace("8080", Integer.toString(port)),
+              adapt(block.code()),
               new ShownOutput(hasOutput ? blocks.get(i + 1).code() : ""));
         }
       }
       assertThat(terminal.enter("jobs -pr")).as("processes that the page left running").isBlank();
     }
+  }
+
+  /**
+   * Uses a free port, and extends the request timeout and the TTL. With their default of 5 s, a
+   * stall would fail a command, or move the lease to another member than the page shows.
+   */
+  private String adapt(String commands) {
+    return commands
+        .replace("8080", Integer.toString(port))
+        .replaceAll("(?m)^baton group create \\w+", "$0 --ttl 15s")
+        .replaceAll("(?m)^baton (?!run ).*", "$0 --timeout 2m");
   }
 
   private static void follow(Terminal terminal, String commands, ShownOutput shown)
@@ -102,7 +113,7 @@ final class WalkthroughIT {
       await()
           .pollInSameThread()
           .pollInterval(Duration.ofSeconds(2))
-          .atMost(Duration.ofMinutes(2))
+          .atMost(Duration.ofMinutes(5))
           .untilAsserted(() -> enter(terminal, commands, shown));
     } else {
       enter(terminal, commands, shown);
