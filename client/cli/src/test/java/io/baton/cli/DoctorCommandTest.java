@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests {@code baton doctor} from the gRPC API to the terminal, against a fake coordinator. {@code
- * scripts/doctor-faults} tests it against real coordinators.
+ * DoctorIT} tests it against real coordinators.
  */
 @Timeout(300)
 final class DoctorCommandTest {

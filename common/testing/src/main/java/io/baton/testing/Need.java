@@ -63,7 +63,9 @@ public enum Need {
   NGINX(debian("nginx", "nginx")),
   HAPROXY(debian("haproxy", "haproxy")),
 
-  PROMETHEUS(debian("promtool", "prometheus")),
+  PROMETHEUS(
+      debian("promtool", "prometheus"),
+      debian("/usr/lib/python3/dist-packages/prometheus_client", "python3-prometheus-client")),
   CHROMIUM(debian("chromium", "chromium"), debian("npm", "npm")),
 
   ETCD(debian("etcd", "etcd-server")),

@@ -2,12 +2,69 @@ package io.baton.jepsen.net;
 
 import io.baton.jepsen.machine.ProcessLocation;
 import io.baton.testing.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A network whose hosts share the loopback interface. It rejects all network faults. */
+/** A network whose hosts share the loopback interface. It rejects all faults between hosts. */
 public final class LoopbackNetwork implements TestNetwork {
+  private static final String PROXY_HOST = "127.0.0.2";
+
   private final Map<String, ProcessLocation> hosts = new ConcurrentHashMap<>();
+  private final Map<Integer, ProxyLink> proxies = new ConcurrentHashMap<>();
+  private boolean proxied;
+
+  /** Returns a network whose hosts advertise a proxy for each port, which a test can disturb. */
+  public static LoopbackNetwork withProxies() {
+    LoopbackNetwork network = new LoopbackNetwork();
+    network.proxied = true;
+    return network;
+  }
+
+  /** Closes the proxy of a port, like a firewall that rejects connections. */
+  public FaultRepair block(int port) {
+    Objects.requireNonNull(proxies.remove(port), "the port has no proxy").close();
+    return FaultRepair.once(() -> openProxy(port));
+  }
+
+  /** Delays the traffic through the proxy of a port, in each direction. */
+  public void delay(int port, long millis) {
+    Objects.requireNonNull(proxies.get(port), "the port has no proxy")
+        .setFaults(new LinkFaults(false, false, millis, 0));
+  }
+
+  private void openProxy(int port) {
+    try {
+      proxies.put(
+          port,
+          ProxyLink.open(
+              new InetSocketAddress(PROXY_HOST, port), new InetSocketAddress(harnessHost(), port)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private ProcessLocation newLocation() {
+    List<Integer> ports = FreePorts.free(3);
+    if (!proxied) {
+      return ProcessLocation.loopback(ports);
+    }
+    ports.forEach(this::openProxy);
+    return new ProcessLocation(
+        harnessHost(),
+        PROXY_HOST,
+        harnessHost(),
+        ports.get(0),
+        ports.get(1),
+        ports.get(2),
+        List.of(),
+        Map.of(),
+        List.of());
+  }
 
   @Override
   public String kind() {
@@ -16,7 +73,7 @@ public final class LoopbackNetwork implements TestNetwork {
 
   @Override
   public ProcessLocation coordinator(String host) {
-    return hosts.computeIfAbsent(host, name -> ProcessLocation.loopback(FreePorts.free(3)));
+    return hosts.computeIfAbsent(host, name -> newLocation());
   }
 
   @Override
@@ -62,5 +119,7 @@ public final class LoopbackNetwork implements TestNetwork {
   public void heal() {}
 
   @Override
-  public void close() {}
+  public void close() {
+    proxies.values().forEach(ProxyLink::close);
+  }
 }

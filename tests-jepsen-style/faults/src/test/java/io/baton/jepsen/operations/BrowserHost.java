@@ -1,4 +1,4 @@
-package io.baton.jepsen.browser;
+package io.baton.jepsen.operations;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -32,18 +32,18 @@ import java.util.Objects;
  * leave     MEMBER
  * </pre>
  */
-public final class HostMain {
+public final class BrowserHost {
   private final AgentRuntime runtime = new AgentRuntime(4);
   private final Map<String, Agent> agents = new HashMap<>();
   private final List<String> args;
 
-  private HostMain(List<String> args) {
+  private BrowserHost(List<String> args) {
     this.args = args;
   }
 
   /** Runs until standard input is closed. */
   public static void main(String[] args) throws IOException {
-    HostMain host = new HostMain(List.of(args));
+    BrowserHost host = new BrowserHost(List.of(args));
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
       host.execute(List.of(line.split("\t", -1)));

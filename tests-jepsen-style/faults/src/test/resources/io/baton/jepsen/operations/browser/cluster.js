@@ -1,9 +1,7 @@
 // Runs real coordinators and members on the loopback interface, and manages them with the CLI.
 
 import { execFile, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -11,7 +9,7 @@ import { promisify } from 'node:util';
 
 export const TIMEOUT_MILLIS = 90_000;
 
-const { BATON_COMMAND, BATON_JAVA, BATON_CLASSPATH } = process.env;
+const { BATON_COMMAND, BATON_JAVA, BATON_CLASSPATH, BATON_PORTS } = process.env;
 
 /** Polls until the check returns a truthy value, and returns that value. An exception counts as not ready yet. */
 export async function until(condition, check) {
@@ -27,20 +25,6 @@ export async function until(condition, check) {
   }
 }
 
-/** Returns free ports below the ephemeral port range. */
-async function freePorts(count) {
-  const ports = new Set();
-  while (ports.size < count) {
-    const port = 20_000 + Math.floor(Math.random() * 12_000);
-    const server = createServer().listen(port, '127.0.0.1');
-    if (await once(server, 'listening').then(() => true, () => false)) {
-      ports.add(port);
-      await once(server.close(), 'close');
-    }
-  }
-  return [...ports];
-}
-
 export class Cluster {
   directory = mkdtempSync(join(tmpdir(), 'baton-browser-'));
   #processes = new Map();
@@ -52,7 +36,7 @@ export class Cluster {
     process.on('exit', () => this.stop());
     ['SIGINT', 'SIGTERM'].forEach((signal) => process.on(signal, () => process.exit(1)));
     this.#tls = tls;
-    const ports = await freePorts(3 * size);
+    const ports = BATON_PORTS.split(',');
     for (let n = 1; n <= size; n++) this.#ports.set(`n${n}`, ports.splice(0, 3));
     const lines = [...this.#ports].map(([id, [api, http, raft]]) =>
       `  - {id: ${id}, api: "127.0.0.1:${api}", http: "127.0.0.1:${http}", raft: "127.0.0.1:${raft}"}`);
@@ -100,9 +84,9 @@ export class Cluster {
     this.#run(id, BATON_COMMAND, args, { ...process.env, BATON_NODE_ID: id });
   }
 
-  /** Starts a host process, and returns a function that sends it the commands that HostMain describes. */
+  /** Starts a host process, and returns a function that sends it the commands that BrowserHost describes. */
   startHost(name, host, zone) {
-    const args = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', BATON_CLASSPATH, 'io.baton.jepsen.browser.HostMain'];
+    const args = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', BATON_CLASSPATH, 'io.baton.jepsen.operations.BrowserHost'];
     const { stdin } = this.#run(name, BATON_JAVA, [...args, this.#endpoints(), host, zone], this.#as('member'));
     return (...words) => stdin.write(`${words.join('\t')}\n`);
   }

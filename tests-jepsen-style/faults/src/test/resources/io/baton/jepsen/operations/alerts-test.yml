@@ -1,7 +1,7 @@
 # Unit tests for "promtool test rules". Each assertion lists all firing alerts, so it also verifies that no other alert
 # fires. Input series have one sample per minute.
 rule_files:
-  - ../../deploy/src/main/dist/monitoring/alerts.yml
+  - alerts.yml
 evaluation_interval: 30s
 
 tests:
