@@ -35,7 +35,7 @@ public record Page(Path path, String text) {
                       "deploy/src/main/dist/examples/site-drills.md",
                       "tests-jepsen-style/README.md",
                       "tests-jepsen-style/simulation.md",
-                      "tests-jepsen-style/real-processes.md")
+                      "tests-jepsen-style/torture.md")
                   .map(ROOT::resolve),
               docs.filter(path -> path.toString().endsWith(".md")).sorted())
           .map(Page::of)
