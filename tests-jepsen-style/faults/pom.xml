@@ -180,33 +180,6 @@
               <outputDirectory>${project.basedir}/../target/job-faults/lib</outputDirectory>
             </configuration>
           </execution>
-          <!-- Bound to no phase: scripts/real-programs runs it, to start JUnit outside of Maven. -->
-          <execution>
-            <id>real-programs</id>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.junit.platform</groupId>
-                  <artifactId>junit-platform-console-standalone</artifactId>
-                  <version>1.14.4</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.assertj</groupId>
-                  <artifactId>assertj-core</artifactId>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.awaitility</groupId>
-                  <artifactId>awaitility</artifactId>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.hamcrest</groupId>
-                  <artifactId>hamcrest</artifactId>
-                  <version>2.1</version>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.directory}/real-programs-lib</outputDirectory>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -4,12 +4,13 @@ import static io.baton.cli.LiveCluster.eventually;
 import static io.baton.cli.NamedService.nameAt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.baton.cli.output.ProcessStreams;
 import io.baton.proto.v1.Mode;
 import io.baton.testing.Area;
 import io.baton.testing.FreePorts;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -43,9 +44,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag(Tier.SOAK)
 @Tag(Area.NETWORK)
+@Requires(Need.HAPROXY)
 @Timeout(180)
 final class HaproxyTest {
-  private static final String HAPROXY = System.getProperty("haproxy", "/usr/sbin/haproxy");
+  private static final String HAPROXY = System.getProperty("haproxy", "haproxy");
 
   /** Covers one periodic update after the first update. */
   private static final Duration TWO_UPDATES = Duration.ofSeconds(7);
@@ -60,7 +62,6 @@ final class HaproxyTest {
 
   @BeforeEach
   void open() throws IOException {
-    assumeTrue(Files.isExecutable(Path.of(HAPROXY)), "HAProxy is not installed");
     cluster = new LiveCluster();
     resources.push(cluster);
     cluster.createGroup("jobs", Mode.MODE_ACTIVE_PASSIVE);

@@ -1,9 +1,12 @@
 package io.baton.jepsen.real;
 
-import io.baton.jepsen.addresses.RoutingCluster;
+import io.baton.jepsen.addresses.RoutedService;
 import io.baton.jepsen.addresses.RoutingMethod;
-import io.baton.jepsen.database.DatabaseServer;
 import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.server.Postgres;
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.testing.Need;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -11,11 +14,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * The entry point of {@code scripts/demo-real}. Submits jobs to a scheduler during a switchover and
@@ -38,51 +39,49 @@ public final class SchedulerDemoMain {
    * program is not installed.
    */
   public static void main(String[] arguments) throws Exception {
-    Optional<String> skipReason =
-        Stream.of(DatabaseServer.Kind.POSTGRESQL.skipReason(), RoutingMethod.POLLED.skipReason())
-            .flatMap(Optional::stream)
-            .findFirst();
-    if (skipReason.isPresent()) {
-      System.out.println("skipped: " + skipReason.get());
+    if (!Need.POSTGRES.isMet() || !Need.HAPROXY.isMet()) {
+      System.out.println("skipped: a program is missing: apt install postgresql haproxy");
       System.exit(EXIT_SKIPPED);
     }
     System.exit(run(System.out) ? 0 : 1);
   }
 
   private static boolean run(PrintStream out) throws Exception {
-    try (DatabaseServer database = DatabaseServer.start(DatabaseServer.Kind.POSTGRESQL)) {
+    try (Testbed testbed = new Testbed();
+        Postgres database = Postgres.start(testbed.machine("database"))) {
       try (Connection connection = database.connect()) {
         JobLedger.createTables(connection);
       }
-      try (RoutingCluster cluster =
-          RoutingCluster.open(port -> runArguments(port, database.url()))) {
-        String unused = cluster.awaitActiveAndStandby();
-        int port = cluster.startRouting(RoutingMethod.POLLED);
-        Set<String> accepted;
-        out.println("| event | jobs accepted | rejected and retried | longest pause, s |");
-        out.println("| --- | --- | --- | --- |");
-        try (JobClients clients = new JobClients(port)) {
-          runEvent(out, clients, "none", () -> {});
-          runEvent(out, clients, "switchover", cluster::switchover);
-          runEvent(
-              out,
-              clients,
-              "kill -9 of the scheduler",
-              () -> cluster.kill(cluster.awaitActiveAndStandby()));
-          runEvent(
-              out,
-              clients,
-              "the active node is frozen",
-              () -> cluster.freeze(cluster.awaitActiveAndStandby()));
-          runEvent(out, clients, "PostgreSQL is restarted", database::restart);
-          accepted = clients.accepted();
-        }
-        boolean passed = verifyJobs(out, database, accepted);
-        if (!passed) {
-          out.println("logs are in " + cluster.keepFiles());
-        }
-        return passed;
+      testbed.startCluster(3);
+      RoutedService cluster =
+          new RoutedService(
+              testbed, GroupSpec.getDefaultInstance(), port -> runArguments(port, database.url()));
+      String unused = cluster.awaitActiveAndStandby();
+      int port = cluster.startRouting(RoutingMethod.POLLED);
+      Set<String> accepted;
+      out.println("| event | jobs accepted | rejected and retried | longest pause, s |");
+      out.println("| --- | --- | --- | --- |");
+      try (JobClients clients = new JobClients(port)) {
+        runEvent(out, clients, "none", () -> {});
+        runEvent(out, clients, "switchover", cluster::switchover);
+        runEvent(
+            out,
+            clients,
+            "kill -9 of the scheduler",
+            () -> cluster.kill(cluster.awaitActiveAndStandby()));
+        runEvent(
+            out,
+            clients,
+            "the active node is frozen",
+            () -> cluster.freeze(cluster.awaitActiveAndStandby()));
+        runEvent(out, clients, "PostgreSQL is restarted", database::restart);
+        accepted = clients.accepted();
       }
+      boolean passed = verifyJobs(out, database, accepted);
+      if (!passed) {
+        testbed.keepFiles();
+      }
+      return passed;
     }
   }
 
@@ -122,7 +121,7 @@ public final class SchedulerDemoMain {
    * Prints the totals, and returns whether every accepted job was executed exactly once and not
    * with a stale epoch.
    */
-  private static boolean verifyJobs(PrintStream out, DatabaseServer database, Set<String> accepted)
+  private static boolean verifyJobs(PrintStream out, Postgres database, Set<String> accepted)
       throws SQLException, InterruptedException {
     try (Connection connection = database.connect()) {
       Set<String> missing = new TreeSet<>(accepted);

@@ -3,7 +3,6 @@ package io.baton.jepsen.trials;
 import static java.util.Map.entry;
 
 import io.baton.jepsen.cluster.BusyLoops;
-import io.baton.jepsen.supervised.ContainmentOption;
 import io.baton.jepsen.trials.coordinator.CpuStarvationTrial;
 import io.baton.jepsen.trials.coordinator.DeposedLeaderTrial;
 import io.baton.jepsen.trials.coordinator.DiskFullTrial;
@@ -20,22 +19,16 @@ import io.baton.jepsen.trials.member.DoubleFailureTrial;
 import io.baton.jepsen.trials.member.DrainTrial;
 import io.baton.jepsen.trials.member.FenceTrial;
 import io.baton.jepsen.trials.member.FreezeTrial;
-import io.baton.jepsen.trials.member.LongStopTrial;
 import io.baton.jepsen.trials.member.ManualFailoverTrial;
 import io.baton.jepsen.trials.member.ManyAgentsTrial;
 import io.baton.jepsen.trials.member.ManyJobsTrial;
 import io.baton.jepsen.trials.member.ManyLocksTrial;
 import io.baton.jepsen.trials.member.NActiveTrial;
 import io.baton.jepsen.trials.member.PeerAgreementTrial;
-import io.baton.jepsen.trials.member.QuickHandoverTrial;
-import io.baton.jepsen.trials.member.RoutingTrial;
 import io.baton.jepsen.trials.member.ShardsDrainTrial;
 import io.baton.jepsen.trials.member.ShardsTrial;
-import io.baton.jepsen.trials.member.SupervisedTrial;
 import io.baton.jepsen.trials.member.SwitchoverTrial;
 import io.baton.jepsen.trials.member.UnhealthyTrial;
-import io.baton.jepsen.trials.sites.DrillTrial;
-import io.baton.jepsen.trials.sites.DrillTrial.Layout;
 import io.baton.jepsen.trials.witness.WitnessTrial;
 import java.util.Map;
 import java.util.TreeMap;
@@ -74,16 +67,6 @@ public final class TrialsMain {
               entry("unhealthy", UnhealthyTrial::experiment),
               entry("manual", ManualFailoverTrial::experiment),
               entry("peers", PeerAgreementTrial::experiment),
-              entry("supervised", () -> new SupervisedTrial(ContainmentOption.PID_NAMESPACE)),
-              entry("supervised-subreaper", () -> new SupervisedTrial(ContainmentOption.SUBREAPER)),
-              entry("long-stop", LongStopTrial::new),
-              entry("quick-handover", QuickHandoverTrial::new),
-              entry("addresses", RoutingTrial::new),
-              entry("drills", () -> new DrillTrial(Layout.values())),
-              entry("drill-three-sites", () -> new DrillTrial(Layout.THREE_SITES)),
-              entry("drill-tiebreaker", () -> new DrillTrial(Layout.TIEBREAKER)),
-              entry("drill-two-machines", () -> new DrillTrial(Layout.TWO_MACHINES)),
-              entry("drill-two-sites", () -> new DrillTrial(Layout.TWO_SITES)),
               entry("secured", SecurityRolloutTrial::new),
               entry("restored", RestoreTrial::experiment),
               entry("replaced", ReplacementTrial::new),

@@ -1,12 +1,9 @@
 package io.baton.jepsen.programs;
 
-import io.baton.jepsen.cluster.Distribution;
-import io.baton.jepsen.machine.TemporaryDirectories;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.machine.Machine;
+import io.baton.jepsen.testbed.Member;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.stream.Stream;
 
 /**
  * Private copies of the JDK and the distribution, which a test can upgrade while they are in use.
@@ -25,65 +22,58 @@ final class Installation {
       exec "$0.real" "$@"
       """;
 
-  private final Path javaHome;
-  private final Path batonHome;
-
-  Installation(Scenario scenario) throws IOException, InterruptedException {
-    javaHome = scenario.file("jdk");
-    batonHome = scenario.file("baton");
-    installJava();
-    installBaton();
-  }
-
-  Path javaHome() {
-    return javaHome;
-  }
-
-  Distribution distribution() {
-    return new Distribution(batonHome);
-  }
-
   /** Follows symbolic links, so that nothing in the copy refers to the machine's JDK. */
-  private void installJava() throws IOException, InterruptedException {
-    Files.createDirectory(javaHome);
-    Tools.output(
-        "sh",
-        "-ec",
-        "cd \"$1\"; find -L bin/java conf lib release -type f ! -name src.zip"
-            + " -exec cp -L --parents -t \"$2\" {} +",
-        "sh",
-        System.getProperty("java.home"),
-        javaHome.toString());
+  private static final String INSTALL_JAVA =
+      """
+      rm -rf jdk && mkdir jdk && copy=$PWD/jdk
+      (cd '%s' && find -L bin/java conf lib release -type f ! -name src.zip -exec cp -L --parents -t "$copy" {} +)
+      """
+          .formatted(System.getProperty("java.home"));
+
+  private static final String INSTALL_BATON =
+      "rm -rf baton && mkdir baton && cp -rL '%1$s/bin' '%1$s/lib' baton\n"
+          .formatted(ClusterPlan.of(1).home());
+
+  private final Machine host;
+
+  Installation(Machine host) {
+    this.host = host;
+    host.run(INSTALL_JAVA + INSTALL_BATON);
   }
 
-  private void installBaton() throws IOException, InterruptedException {
-    Path source = Scenario.DISTRIBUTION.home();
-    Files.createDirectory(batonHome);
-    Tools.output("cp", "-rL", source + "/bin", source + "/lib", batonHome.toString());
+  /** Lets the member run from these copies. */
+  Member use(Member member) {
+    return member
+        .from(host.directory().resolve("baton"))
+        .variable("JAVA_HOME", host.directory() + "/jdk");
+  }
+
+  /** Returns a distribution whose coordinator uses this JDK, and builds no class-data archive. */
+  Path coordinatorHome() {
+    host.write(
+        "coordinator/bin/baton",
+        """
+        #!/bin/sh
+        JAVA_HOME='%s/jdk' BATON_JAVA_OPTS="$BATON_JAVA_OPTS -Xshare:auto" exec '%s/bin/baton' "$@"
+        """
+            .formatted(host.directory(), ClusterPlan.of(1).home()));
+    host.run("chmod +x coordinator/bin/baton");
+    return host.directory().resolve("coordinator");
   }
 
   void removeJava() {
-    TemporaryDirectories.delete(javaHome);
+    host.run("rm -r jdk");
   }
 
   /** Replaces every file of the JDK. */
-  void upgradeJava() throws IOException, InterruptedException {
-    removeJava();
-    installJava();
-    Path helper = javaHome.resolve("lib/jspawnhelper");
-    Files.move(helper, helper.resolveSibling("jspawnhelper.real"));
-    Files.writeString(helper, NEW_SPAWN_HELPER);
-    Files.setPosixFilePermissions(helper, PosixFilePermissions.fromString("rwxr-xr-x"));
+  void upgradeJava() {
+    host.run(INSTALL_JAVA + "mv jdk/lib/jspawnhelper{,.real}");
+    host.write("jdk/lib/jspawnhelper", NEW_SPAWN_HELPER);
+    host.run("chmod +x jdk/lib/jspawnhelper");
   }
 
   /** Replaces every file of the distribution. The jars get other names, as with a new version. */
-  void upgradeBaton() throws IOException, InterruptedException {
-    TemporaryDirectories.delete(batonHome);
-    installBaton();
-    try (Stream<Path> files = Files.list(batonHome.resolve("lib"))) {
-      for (Path jar : files.filter(file -> file.toString().endsWith(".jar")).toList()) {
-        Files.move(jar, Path.of(jar.toString().replaceFirst("\\.jar$", "-next.jar")));
-      }
-    }
+  void upgradeBaton() {
+    host.run(INSTALL_BATON + "for jar in baton/lib/*.jar; do mv $jar ${jar%.jar}-next.jar; done");
   }
 }

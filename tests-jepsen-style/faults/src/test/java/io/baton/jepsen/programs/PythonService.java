@@ -2,7 +2,6 @@ package io.baton.jepsen.programs;
 
 import io.baton.jepsen.cluster.SupervisorProcess;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -10,12 +9,14 @@ import java.util.List;
 final class PythonService {
   private static final String STARTED = "started ";
 
-  private final Path script;
-  private final Path events;
+  private final ProgramTestBase test;
+  private final String script;
+  private final String events;
 
-  PythonService(Scenario scenario, String member) throws IOException {
-    this.script = Tools.resource("service.py", scenario.directory());
-    this.events = scenario.file(member + "-service.log");
+  PythonService(ProgramTestBase test, String member) throws IOException {
+    this.test = test;
+    this.script = test.resource("service.py");
+    this.events = member + "-service.log";
   }
 
   List<String> command() {
@@ -26,18 +27,19 @@ final class PythonService {
   List<String> command(Duration startTime, Duration stopTime) {
     return List.of(
         "/usr/bin/python3",
-        script.toString(),
-        events.toString(),
+        script,
+        events,
         Long.toString(startTime.toSeconds()),
         Long.toString(stopTime.toSeconds()));
   }
 
   List<String> events() throws IOException {
-    return Tools.text(events).lines().toList();
+    return test.text(events).lines().toList();
   }
 
   void await(String event) {
-    Scenario.await("the service records " + event).until(this::events, all -> all.contains(event));
+    ProgramTestBase.await("the service records " + event)
+        .until(this::events, all -> all.contains(event));
   }
 
   /** Returns the PID of each start, in the service's own PID namespace. */

@@ -7,44 +7,14 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An unpacked Baton distribution: this version's, or that of a release to compare with. */
 public record Distribution(Path home) {
-  private static final Set<String> OPTIONS_SINCE_0_3 =
-      Set.of(
-          "--containment",
-          "--forking",
-          "--host",
-          "--insecure-peers",
-          "--metadata",
-          "--peers",
-          "--start-timeout",
-          "--state-directory",
-          "--stop-signal",
-          "--weight",
-          "--zone");
-
   /** Returns the path of {@code bin/baton}. */
   public String launcher() {
     return home.resolve("bin/baton").toString();
-  }
-
-  /**
-   * Returns the options of {@code baton run} without those that this distribution predates. A test
-   * against release 0.2.0 then fails for what that release does, and not for a usage error.
-   *
-   * @param options each as one word, {@code --name} or {@code --name=value}
-   */
-  public List<String> supported(List<String> options) {
-    if (jars().stream().noneMatch(jar -> jar.startsWith("baton-cli-0.2."))) {
-      return options;
-    }
-    return options.stream()
-        .filter(option -> !OPTIONS_SINCE_0_3.contains(option.split("=", 2)[0]))
-        .toList();
   }
 
   /** Returns a class path with this distribution's agent, the given program and the harness. */

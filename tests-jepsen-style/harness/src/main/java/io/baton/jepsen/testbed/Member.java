@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Builds and starts {@code baton run} for one member. It can start the member again. */
@@ -89,5 +90,27 @@ public final class Member {
     variables.put("BATON_JAVA_OPTS", String.join(" ", machine().location().jvmOptions()));
     variables.putAll(environment);
     return SupervisorProcess.start(id, builder);
+  }
+
+  /** Starts the member, and waits until it is ready. */
+  public SupervisorProcess startReady(List<String> command) throws InterruptedException {
+    return startAndAwait(command, "ready", view -> view.isReady(id));
+  }
+
+  /** Starts the member, and waits until it is active. */
+  public SupervisorProcess startActive(List<String> command) throws InterruptedException {
+    return startAndAwait(command, "active", view -> view.actives().contains(id));
+  }
+
+  private SupervisorProcess startAndAwait(
+      List<String> command, String state, Predicate<TestGroup> reached)
+      throws InterruptedException {
+    SupervisorProcess process = start(command);
+    TestGroup view = new TestGroup(testbed.operator(), group);
+    view.await(id + " to be " + state, () -> !process.isAlive() || reached.test(view));
+    if (!process.isAlive()) {
+      throw new IllegalStateException(id + " has exited:\n" + machine().readLog(group + "." + id));
+    }
+    return process;
   }
 }

@@ -11,6 +11,7 @@ import io.baton.jepsen.machine.Machines;
 import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.jepsen.net.TestNetwork;
 import io.baton.operator.Operator;
+import io.baton.proto.v1.GroupSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Deque;
@@ -118,6 +119,12 @@ public final class Testbed implements AutoCloseable {
       admin = closeAfterwards(new AdminClient(cluster().harnessEndpoints()));
     }
     return admin;
+  }
+
+  /** Creates a group. */
+  public TestGroup createGroup(String name, GroupSpec spec) {
+    operator().groups().create(name, spec);
+    return new TestGroup(operator(), name);
   }
 
   /** Returns a shell in which {@code baton} talks to the cluster. */
