@@ -109,7 +109,7 @@ final class HandoverModel {
    * Returns whether an operator approved granting this slot, which overrides any rule that holds it
    * back.
    */
-  boolean isApproved(ObservedEvent grant) {
+  private boolean isApproved(ObservedEvent grant) {
     return approved.contains(grant.name());
   }
 

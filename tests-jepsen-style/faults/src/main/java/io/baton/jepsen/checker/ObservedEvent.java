@@ -62,6 +62,11 @@ public record ObservedEvent(
     return details.getOrDefault("previous", "");
   }
 
+  /** For a join or a change of readiness, returns the readiness that the member reported. */
+  String readiness() {
+    return details.getOrDefault("readiness", "");
+  }
+
   /** For a drain, returns the host. */
   String host() {
     return details.getOrDefault("host", "");

@@ -24,6 +24,8 @@ import java.util.TreeMap;
  *   <li>No process holds two slots of a group, unless the group is sharded.
  * </ul>
  *
+ * <p>{@link CauseChecker} verifies the causes on which the exemptions depend.
+ *
  * <p>After a gap in the history, the checker discards its state and rebuilds it from the events
  * that follow. Not thread-safe.
  */
@@ -92,7 +94,7 @@ public final class PolicyChecker {
 
   /** Processes the next event. A gap in the revisions resets the checker's state. */
   public void onEvent(ObservedEvent change) {
-    if (change.revision() != lastRevision + 1) {
+    if (change.revision() != lastRevision + 1 && !change.isBootstrap()) {
       clear();
     }
     lastRevision = change.revision();
@@ -127,6 +129,7 @@ public final class PolicyChecker {
       case "GROUP_REMOVED" -> onGroupRemoved(group);
       default -> {}
     }
+    lags.onEvent(change);
     failovers.onEvent(change);
     handovers.onEvent(change);
   }
@@ -221,9 +224,7 @@ public final class PolicyChecker {
               + change.cause()
               + ") although the flap budget is exhausted");
     }
-    boolean byOperator =
-        handovers.isApproved(change) || change.cause().equals("FAILOVER") || regained;
-    checkLag(change, lags.lagAtGrant(change, byOperator), "another");
+    checkLag(change, lags.lagAtGrant(change), "another");
   }
 
   /**

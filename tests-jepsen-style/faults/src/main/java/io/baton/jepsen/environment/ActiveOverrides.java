@@ -1,5 +1,6 @@
 package io.baton.jepsen.environment;
 
+import io.baton.jepsen.checker.SentCommands;
 import io.baton.proto.v1.AcknowledgeRequest;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.FailoverRequest;
@@ -115,6 +116,7 @@ final class ActiveOverrides {
   private String failover(String group, int slot) {
     String description = group + "/" + slot + " is waiting for an operator";
     FailoverRequest.Builder request = FailoverRequest.newBuilder().setGroup(group).setSlot(slot);
+    admin.sentCommands().record(SentCommands.Kind.FAILOVER, group, slot);
     try {
       var unused = admin.command((stub, id) -> stub.failover(request.setId(id).build()));
       return description;

@@ -1,5 +1,6 @@
 package io.baton.jepsen.environment;
 
+import io.baton.jepsen.checker.SentCommands;
 import io.baton.jepsen.workload.CallResult;
 import io.baton.jepsen.workload.CallResults;
 import io.baton.jepsen.workload.TargetCoordinator;
@@ -38,9 +39,15 @@ public final class LeaderAdminClient {
   private final Supplier<List<TargetCoordinator>> coordinators;
   private final String client = UUID.randomUUID().toString();
   private final AtomicLong sequence = new AtomicLong();
+  private final SentCommands sentCommands = new SentCommands();
 
   LeaderAdminClient(Supplier<List<TargetCoordinator>> coordinators) {
     this.coordinators = coordinators;
+  }
+
+  /** Returns the record in which callers enter each switchover, revocation and failover. */
+  public SentCommands sentCommands() {
+    return sentCommands;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.baton.jepsen.nemesis;
 
+import io.baton.jepsen.checker.SentCommands;
 import io.baton.jepsen.environment.GroupPlan;
 import io.baton.jepsen.environment.GroupPlans;
 import io.baton.jepsen.environment.MemberProcess;
@@ -77,6 +78,9 @@ final class PolicyActions {
             .setForce(random.nextInt(4) == 0)
             .setTo(named ? to.member() : "")
             .setWaitMillis(named ? random.nextInt(MAX_WAIT_MILLIS) : 0);
+    env.admin()
+        .sentCommands()
+        .record(SentCommands.Kind.SWITCHOVER, request.getGroup(), request.getSlot());
     return TemporaryCommand.inBackground(
         env,
         from.group() + " from " + from.id() + (named ? " to " + to.member() : ""),
@@ -90,6 +94,9 @@ final class PolicyActions {
             .setActor(ACTOR)
             .setGroup(from.group())
             .setSlot(slot(from, random));
+    env.admin()
+        .sentCommands()
+        .record(SentCommands.Kind.REVOKED, request.getGroup(), request.getSlot());
     return TemporaryCommand.inBackground(
         env,
         from.group() + "/" + request.getSlot() + " of " + from.id(),
@@ -110,6 +117,9 @@ final class PolicyActions {
             .setGroup(groupPlan.name())
             .setSlot(random.nextInt(Math.max(1, groupPlan.spec().getSlots())))
             .setTo(named ? to.member() : "");
+    env.admin()
+        .sentCommands()
+        .record(SentCommands.Kind.FAILOVER, request.getGroup(), request.getSlot());
     return TemporaryCommand.inBackground(
         env,
         groupPlan.name() + "/" + request.getSlot() + (named ? " to " + to.member() : ""),

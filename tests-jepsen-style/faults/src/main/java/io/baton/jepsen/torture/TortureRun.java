@@ -1,6 +1,7 @@
 package io.baton.jepsen.torture;
 
 import io.baton.jepsen.checker.ActiveIntervals;
+import io.baton.jepsen.checker.CauseChecker;
 import io.baton.jepsen.checker.CleanStopChecker;
 import io.baton.jepsen.checker.ObservedEvent;
 import io.baton.jepsen.checker.PolicyChecker;
@@ -21,6 +22,7 @@ import io.baton.jepsen.nemesis.Nemesis;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.torture.TortureOptions.Workload;
 import io.baton.jepsen.workload.TargetCluster;
+import io.baton.proto.v1.Mode;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -76,6 +78,7 @@ public final class TortureRun {
   private final UncaughtExceptions uncaught;
   private final WatchChecker watchChecker = new WatchChecker();
   private final PolicyChecker policy;
+  private final CauseChecker causes;
   private final CleanStopChecker stops = new CleanStopChecker();
   private final CheckerFindings findings;
   private final FaultLog faults;
@@ -101,6 +104,7 @@ public final class TortureRun {
     this.random = new SplittableRandom(options.seed());
     this.history = env.history();
     this.policy = policyOf(env.groupPlans());
+    this.causes = causesOf(env);
     this.findings = new CheckerFindings(history);
     this.faults = new FaultLog(history);
     scheduled.removeIf(each -> nemeses.stream().noneMatch(n -> n.name().equals(each.name())));
@@ -132,14 +136,28 @@ public final class TortureRun {
     }
   }
 
-  private static PolicyChecker policyOf(List<GroupPlan> groupPlans) {
+  private static Map<String, String> hostsOf(List<GroupPlan> groupPlans) {
     Map<String, String> hosts = new HashMap<>();
     groupPlans.forEach(
         t ->
             t.members()
                 .forEach(memberPlan -> hosts.put(memberPlan.member(), memberPlan.machine())));
+    return hosts;
+  }
+
+  private static CauseChecker causesOf(TestEnvironment env) {
+    Set<String> allActive =
+        env.groupPlans().stream()
+            .filter(plan -> plan.mode() == Mode.MODE_ALL_ACTIVE)
+            .map(GroupPlan::name)
+            .collect(Collectors.toSet());
+    return new CauseChecker(env.admin().sentCommands(), hostsOf(env.groupPlans()), allActive);
+  }
+
+  private static PolicyChecker policyOf(List<GroupPlan> groupPlans) {
     return new PolicyChecker(
-        hosts, groupPlans.stream().collect(Collectors.toMap(GroupPlan::name, GroupPlan::spec)));
+        hostsOf(groupPlans),
+        groupPlans.stream().collect(Collectors.toMap(GroupPlan::name, GroupPlan::spec)));
   }
 
   private TortureResult run() throws InterruptedException {
@@ -311,9 +329,11 @@ public final class TortureRun {
   private void checkPolicy() {
     for (ObservedEvent change : watchChecker.eventsAfter(policy.lastRevision())) {
       policy.onEvent(change);
+      causes.onEvent(change);
       stops.onEvent(change);
     }
     findings.addNew(POLICY, "decisions", policy.violations());
+    findings.addNew(POLICY, "causes", causes.violations());
   }
 
   private void keepLogs() {

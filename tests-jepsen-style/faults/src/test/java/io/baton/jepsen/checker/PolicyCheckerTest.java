@@ -345,7 +345,10 @@ final class PolicyCheckerTest {
   void reportsAGrantToALaggingMemberUnlessAnOperatorApprovedIt() {
     grantWithPositions("m1", "MOST_CAUGHT_UP", 1_000, 1_100);
     assertThat(policy.violations()).isEmpty();
+    reportReadiness("m1", "UNHEALTHY");
     grantWithPositions("m1", "LEAST_BAD", 1_000, 1_200);
+    reportReadiness("m1", "READY");
+    emit("FAILOVER_APPROVED", "bounded", "", 0, "FAILOVER", Map.of("target", "m1"), List.of(), 0);
     grantWithPositions("m1", "TARGET", 1_000, 1_200);
     assertThat(policy.violations()).isEmpty();
 
@@ -354,10 +357,18 @@ final class PolicyCheckerTest {
 
     assertThat(policy.violations())
         .containsExactly(
-            "at revision 9, the lease of bounded/0 for m1 was granted although the member is 101"
+            "at revision 11, the lease of bounded/0 for m1 was granted although the member is 101"
                 + " behind another",
-            "at revision 11, the lease of bounded/0 for m1 was granted although the member is 102"
+            "at revision 13, the lease of bounded/0 for m1 was granted although the member is 102"
                 + " behind another");
+  }
+
+  @Test
+  void aReadyMemberIsNoLastResortWhateverRuleIsNamed() {
+    reportReadiness("m1", "READY");
+    grantWithPositions("m1", "LEAST_BAD", 1_000, 1_200);
+
+    assertThat(policy.violations()).singleElement().asString().contains("200 behind another");
   }
 
   @Test
@@ -440,9 +451,7 @@ final class PolicyCheckerTest {
    */
   private void grantWithPositions(String member, String rule, long position, long otherPosition) {
     slot("LEASE_ENDED", "bounded", member, 0, "STOPPED");
-    if (rule.equals("TARGET") && otherPosition == 1_200) {
-      slot("FAILOVER_APPROVED", "bounded", "", 0, "FAILOVER");
-    }
+
     emit(
         ObservedEvent.GRANT,
         "bounded",
@@ -453,6 +462,18 @@ final class PolicyCheckerTest {
         List.of(
             new ObservedEvent.Candidate(member, rule, position),
             new ObservedEvent.Candidate("m9", "NOT_FIRST", otherPosition)),
+        0);
+  }
+
+  private void reportReadiness(String member, String readiness) {
+    emit(
+        "READINESS_CHANGED",
+        "bounded",
+        member,
+        0,
+        "",
+        Map.of("readiness", readiness),
+        List.of(),
         0);
   }
 
