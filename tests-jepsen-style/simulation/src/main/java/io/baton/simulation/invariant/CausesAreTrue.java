@@ -122,24 +122,27 @@ public final class CausesAreTrue extends Invariant {
     HistoryEvent.Type type = event.type();
     return switch (type) {
       case MEMBER_DRAINED, MEMBER_UNDRAINED ->
-          new OperatorCommand.DrainMember(
-                  group, event.member(), type == HistoryEvent.Type.MEMBER_DRAINED)
-              .equals(command);
+          Objects.equals(
+              command,
+              new OperatorCommand.DrainMember(
+                  group, event.member(), type == HistoryEvent.Type.MEMBER_DRAINED));
       case HOST_DRAINED, HOST_UNDRAINED ->
-          new OperatorCommand.DrainHost(
-                  detail(event, "host"), type == HistoryEvent.Type.HOST_DRAINED)
-              .equals(command);
+          Objects.equals(
+              command,
+              new OperatorCommand.DrainHost(
+                  detail(event, "host"), type == HistoryEvent.Type.HOST_DRAINED));
       case ZONE_DRAINED, ZONE_UNDRAINED ->
-          new OperatorCommand.DrainZone(
-                  detail(event, "zone"), type == HistoryEvent.Type.ZONE_DRAINED)
-              .equals(command);
+          Objects.equals(
+              command,
+              new OperatorCommand.DrainZone(
+                  detail(event, "zone"), type == HistoryEvent.Type.ZONE_DRAINED));
       case GROUP_PAUSED, CLUSTER_PAUSED ->
           command instanceof OperatorCommand.Pause pause && pause.group().equals(group);
       case GROUP_RESUMED, CLUSTER_RESUMED ->
-          new OperatorCommand.Resume(group).equals(command)
+          Objects.equals(command, new OperatorCommand.Resume(group))
               || cluster.scheduler().now() >= pauseEnds.getOrDefault(group, 0L)
               || !cluster.isWithinDriftBound();
-      case GROUP_ACKNOWLEDGED -> new OperatorCommand.Acknowledge(group).equals(command);
+      case GROUP_ACKNOWLEDGED -> Objects.equals(command, new OperatorCommand.Acknowledge(group));
       case SWITCHOVER_PLANNED -> isSwitchover(event);
       case FAILOVER_APPROVED -> isFailover(event);
       case DATA_LOSS_ACCEPTED ->
@@ -148,8 +151,10 @@ public final class CausesAreTrue extends Invariant {
               && failover.to().equals(event.member());
       case GROUP_CREATED, GROUP_CHANGED -> commands.specOf(event) != null;
       case GROUP_DELETED -> isDeletion(event);
-      case JOB_DELETED -> new JobCommand.DeleteJob(group, detail(event, "job")).equals(command);
-      case LOCK_REVOKED -> new LockCommand.RevokeLock(group, detail(event, "lock")).equals(command);
+      case JOB_DELETED ->
+          Objects.equals(command, new JobCommand.DeleteJob(group, detail(event, "job")));
+      case LOCK_REVOKED ->
+          Objects.equals(command, new LockCommand.RevokeLock(group, detail(event, "lock")));
       default -> true;
     };
   }
