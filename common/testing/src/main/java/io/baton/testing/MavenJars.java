@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 /** Artifacts that the build does not use. A {@link Need} downloads them into the cache. */
 public enum MavenJars implements Prerequisite {
   KAFKA("org.apache.kafka:kafka_2.13:4.4.0"),
-  ARTEMIS("org.apache.artemis:artemis-server:2.57.0");
+  ARTEMIS("org.apache.artemis:artemis-server:2.57.0"),
+  H2_2_1("com.h2database:h2:2.1.214");
 
   private static final String POM =
       """
@@ -36,7 +37,8 @@ public enum MavenJars implements Prerequisite {
     return directory() + "/*";
   }
 
-  private Path directory() {
+  /** Returns the directory with the jars. */
+  public Path directory() {
     return Checkout.cache().resolve("jars").resolve(artifact.replace(':', '-'));
   }
 

@@ -4,6 +4,7 @@ import static io.baton.testing.Prerequisite.conda;
 import static io.baton.testing.Prerequisite.debian;
 import static io.baton.testing.Prerequisite.given;
 
+import java.nio.file.Files;
 import java.util.List;
 
 /** Something that a test {@link Requires}, with the way to detect and to install it. */
@@ -54,6 +55,14 @@ public enum Need {
   PGBOUNCER(debian("pgbouncer", "pgbouncer")),
   MARIADB(debian("mariadbd", "mariadb-server")),
   GALERA(debian("/usr/lib/galera/libgalera_smm.so", "galera-4")),
+  H2_2_1(MavenJars.H2_2_1),
+
+  /** MySQL 5.7 in the cache's directory {@code mysql}, so that it shadows no other program. */
+  MYSQL_5_7(
+      Prerequisite.of(
+          () -> Files.exists(Checkout.cache().resolve("mysql/bin/mysqld")),
+          () -> Prerequisite.installFromConda(Checkout.cache().resolve("mysql"), "mysql=5.7"))),
+
   REDIS(debian("redis-server", "redis-server")),
 
   RABBITMQ(debian("rabbitmq-server", "rabbitmq-server")),

@@ -17,7 +17,6 @@ import io.baton.jepsen.trials.member.AllModesTrial;
 import io.baton.jepsen.trials.member.CrashTrial;
 import io.baton.jepsen.trials.member.DoubleFailureTrial;
 import io.baton.jepsen.trials.member.DrainTrial;
-import io.baton.jepsen.trials.member.FenceTrial;
 import io.baton.jepsen.trials.member.FreezeTrial;
 import io.baton.jepsen.trials.member.ManualFailoverTrial;
 import io.baton.jepsen.trials.member.ManyAgentsTrial;
@@ -69,8 +68,7 @@ public final class TrialsMain {
               entry("peers", PeerAgreementTrial::experiment),
               entry("secured", SecurityRolloutTrial::new),
               entry("restored", RestoreTrial::experiment),
-              entry("replaced", ReplacementTrial::new),
-              entry("fence", FenceTrial::new)));
+              entry("replaced", ReplacementTrial::new)));
 
   private TrialsMain() {}
 

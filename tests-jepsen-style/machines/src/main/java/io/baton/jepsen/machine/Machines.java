@@ -29,6 +29,7 @@ public final class Machines implements AutoCloseable {
   private final List<FaultRepair> repairs = new ArrayList<>();
   private final Map<String, String> variables = new ConcurrentHashMap<>();
   private @Nullable Shim shim;
+  private boolean ownsDirectory;
 
   /**
    * Takes over a network that has no hosts.
@@ -46,6 +47,13 @@ public final class Machines implements AutoCloseable {
   public static Machines in(Path directory) {
     return new Machines(
         directory, Need.NAMESPACES.isMet() ? new NamespaceNetwork() : new LoopbackNetwork());
+  }
+
+  /** Like {@link #in}, in a temporary directory that {@link #close} deletes. */
+  public static Machines temporary() {
+    Machines machines = in(TemporaryDirectories.create("baton-machines."));
+    machines.ownsDirectory = true;
+    return machines;
   }
 
   /** Returns the machine of that name, and creates it on the first call. */
@@ -149,5 +157,8 @@ public final class Machines implements AutoCloseable {
   public void close() {
     all().forEach(this::remove);
     network.close();
+    if (ownsDirectory) {
+      TemporaryDirectories.delete(directory);
+    }
   }
 }

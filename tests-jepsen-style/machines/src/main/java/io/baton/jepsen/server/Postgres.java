@@ -3,6 +3,7 @@ package io.baton.jepsen.server;
 import io.baton.jepsen.machine.ChildProcess;
 import io.baton.jepsen.machine.CommandResult;
 import io.baton.jepsen.machine.Machine;
+import io.baton.jepsen.machine.TemporaryDirectories;
 import io.baton.testing.Need;
 import java.io.File;
 import java.net.URLEncoder;
@@ -70,6 +71,7 @@ public final class Postgres extends SqlServer {
       command.add("--pwfile=" + append("password", password));
     }
     machine().run(command);
+    TemporaryDirectories.delete(directory().resolve("password"));
     append(
         "data/pg_hba.conf",
         "host all all samenet " + method,

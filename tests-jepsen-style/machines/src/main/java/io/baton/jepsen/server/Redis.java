@@ -16,7 +16,7 @@ public final class Redis extends Server {
   /** Creates a server that is not running yet, with additional lines for redis.conf. */
   public Redis(Machine machine, String... settings) {
     super(machine, "redis");
-    configure("bind " + machine.address(), "port " + port(), "dir " + directory());
+    configure("bind " + machine.address(), "port " + port(), "dir \"" + directory() + "\"");
     configure("protected-mode no", "repl-diskless-sync-delay 0");
     configure(settings);
   }

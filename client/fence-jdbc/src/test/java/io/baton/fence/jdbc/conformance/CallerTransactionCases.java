@@ -2,7 +2,6 @@ package io.baton.fence.jdbc.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariConfig;
 import io.baton.fence.FencedException;
@@ -92,24 +91,6 @@ interface CallerTransactionCases extends Cases {
     connection.commit();
 
     assertThat(db().rows(17)).isEqualTo(1);
-  }
-
-  @Test
-  default void aLateCheckDoesNotDelayOtherTransactionsIfThePoolHasRoom() throws Exception {
-    assumeTrue(db().server.hasSharedLocks());
-    Member active = db().member("a");
-    try (Connection one = active.begin();
-        Connection two = active.begin()) {
-      assertThat(one).as("two idle connections").isNotSameAs(two);
-    }
-    Connection outer = db().closeLater(active.begin());
-    Fixture.append(outer, 17);
-    active.check(outer, 17);
-
-    active.write(17);
-
-    outer.commit();
-    assertThat(db().rows(17)).isEqualTo(2);
   }
 
   @Test

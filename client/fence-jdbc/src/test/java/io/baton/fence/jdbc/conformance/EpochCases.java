@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.baton.fence.FencedException;
 import io.baton.fence.jdbc.Fence;
@@ -75,18 +74,6 @@ interface EpochCases extends Cases {
           .isThrownBy(() -> db().member("a").check(connection, 17))
           .withMessageContaining("auto-commit");
     }
-  }
-
-  @Test
-  default void transactionsOfOneEpochAreOpenAtTheSameTime() throws Exception {
-    assumeTrue(db().server.hasSharedLocks());
-    Member active = db().member("a");
-    Connection first = db().openTransaction(active, 17);
-
-    active.write(17);
-    first.commit();
-
-    assertThat(db().rows(17)).isEqualTo(2);
   }
 
   @Test

@@ -4,13 +4,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.fence.jdbc.servers.MariadbServer;
 import io.baton.fence.jdbc.servers.Server;
+import io.baton.jepsen.server.Mariadb;
+import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
+import io.baton.testing.Tier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The suite on a single MariaDB server. */
-final class MariadbIT extends Conformance implements SlowCases {
+@Tag(Tier.GATE)
+@Tag(Area.DATABASES)
+@Requires(Need.MARIADB)
+final class MariadbIT extends Conformance implements SharedLockCases, SlowCases {
   @Override
   Server startServer() throws Exception {
-    return MariadbServer.start();
+    return new MariadbServer(Mariadb.start(machine()));
   }
 
   @Test

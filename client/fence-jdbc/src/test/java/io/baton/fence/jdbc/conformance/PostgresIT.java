@@ -2,11 +2,19 @@ package io.baton.fence.jdbc.conformance;
 
 import io.baton.fence.jdbc.servers.PostgresServer;
 import io.baton.fence.jdbc.servers.Server;
+import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
+import io.baton.testing.Tier;
+import org.junit.jupiter.api.Tag;
 
 /** The suite on PostgreSQL. */
-final class PostgresIT extends Conformance implements SlowCases, PostgresCases {
+@Tag(Tier.GATE)
+@Tag(Area.DATABASES)
+@Requires(Need.POSTGRES)
+final class PostgresIT extends Conformance implements SharedLockCases, SlowCases, PostgresCases {
   @Override
   Server startServer() throws Exception {
-    return PostgresServer.start();
+    return PostgresServer.start(machine());
   }
 }

@@ -5,14 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.fence.jdbc.servers.Account;
 import io.baton.fence.jdbc.servers.PostgresServer;
 import io.baton.fence.jdbc.servers.Server;
+import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
+import io.baton.testing.Tier;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The suite on PostgreSQL, with a table that a migration for an earlier release has created. */
-final class PostgresWithoutTriggerIT extends Conformance implements SlowCases {
+@Tag(Tier.SOAK)
+@Tag(Area.DATABASES)
+@Requires(Need.POSTGRES)
+final class PostgresWithoutTriggerIT extends Conformance implements SharedLockCases, SlowCases {
   @Override
   Server startServer() throws Exception {
-    return PostgresServer.start();
+    return PostgresServer.start(machine());
   }
 
   @Override

@@ -9,16 +9,24 @@ import io.baton.fence.FencedException;
 import io.baton.fence.jdbc.servers.Account;
 import io.baton.fence.jdbc.servers.PostgresServer;
 import io.baton.fence.jdbc.servers.Server;
+import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
+import io.baton.testing.Tier;
 import java.sql.Connection;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The suite on a promoted PostgreSQL standby, and a promotion that loses the last claim. */
-final class PromotedStandbyIT extends Conformance implements PostgresCases {
+@Tag(Tier.SOAK)
+@Tag(Area.DATABASES)
+@Requires(Need.POSTGRES)
+final class PromotedStandbyIT extends Conformance implements SharedLockCases, PostgresCases {
   @Override
   Server startServer() throws Exception {
     PostgresServer standby;
-    try (PostgresServer primary = PostgresServer.start()) {
+    try (PostgresServer primary = PostgresServer.start(machine())) {
       standby = primary.startStandby();
     }
     standby.administer("SELECT pg_promote()");
@@ -27,7 +35,7 @@ final class PromotedStandbyIT extends Conformance implements PostgresCases {
 
   @Test
   void theActiveRestoresAClaimThatTheStandbyNeverReceived() throws Exception {
-    PostgresServer primary = db().closeLater(PostgresServer.start());
+    PostgresServer primary = db().closeLater(PostgresServer.start(machine()));
     Fixture before = db().closeLater(new Fixture(primary));
     before.member("a").write(5);
     PostgresServer standby = db().closeLater(primary.startStandby());

@@ -2,6 +2,8 @@ package io.baton.fence.jdbc.conformance;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.baton.fence.jdbc.servers.Server;
+import io.baton.jepsen.machine.Machine;
+import io.baton.jepsen.machine.Machines;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -14,10 +16,19 @@ import org.junit.jupiter.api.Timeout;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 abstract class ServerSuite implements Cases {
+  private Machines machines;
   private Server server;
   private Fixture fixture;
 
   abstract Server startServer() throws Exception;
+
+  /** Returns the machine for real servers, which ends with the class. */
+  final Machine machine() {
+    if (machines == null) {
+      machines = Machines.temporary();
+    }
+    return machines.machine("database");
+  }
 
   /** Whether this version's {@code createTable} runs on the table that release 0.2.0 made. */
   boolean upgradesTable() {
@@ -25,6 +36,7 @@ abstract class ServerSuite implements Cases {
   }
 
   @BeforeAll
+  @Timeout(600)
   final void start() throws Exception {
     server = startServer();
   }
@@ -52,5 +64,8 @@ abstract class ServerSuite implements Cases {
   @AfterAll
   final void stop() {
     server.close();
+    if (machines != null) {
+      machines.close();
+    }
   }
 }

@@ -7,16 +7,11 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 import io.baton.fence.FencedException;
 import io.baton.fence.jdbc.Fence;
-import io.baton.fence.jdbc.FencedWork;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.concurrent.Future;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cases that take too long for the default build. */
 interface SlowCases extends PoolCases {
@@ -88,55 +83,18 @@ interface SlowCases extends PoolCases {
                         .isEmpty()));
   }
 
-  /** Prints the ratios that docs/operations/performance.md quotes. */
-  @ParameterizedTest
-  @ValueSource(ints = {1, 10})
-  default void theCostOfAFencedTransactionIsMeasured(int inserts) throws Exception {
-    DataSource pool = db().pool(1);
-    Member current = db().member(pool, "a");
-    Member old = Member.released("0.2.0", pool, "old", "a", Fixture.GRACE_PERIOD);
-    current.claim(1);
-    old.claim(1);
-    FencedWork<Boolean, Exception> work =
-        connection -> {
-          for (int i = 0; i < inserts; i++) {
-            Fixture.append(connection, 1);
-          }
-          return true;
-        };
-    Fixture.Task unfenced = () -> managed(current, false, work);
-
-    double[] ratios =
-        Cost.ratios(
-            unfenced,
-            () -> managed(current, true, work),
-            () -> current.inTransaction(1, work),
-            () -> old.inTransaction(1, work));
-
-    System.out.printf(
-        Locale.ROOT,
-        "cost: %s, %d inserts: unfenced %.0f us; check %.2f, inTransaction %.2f, release 0.2.0"
-            + " %.2f%n",
-        getClass().getSimpleName(),
-        inserts,
-        ratios[0] / 1000,
-        ratios[1],
-        ratios[2],
-        ratios[3]);
-    assertThat(db().rows(1)).isEqualTo(4 * inserts * Cost.RUNS);
-    assertThat(db().log)
-        .as("an uncontended fence never waits")
-        .noneMatch(line -> line.contains("has waited"));
+  @Test
+  default void aProcessThatIsFrozenAtARandomMomentCommitsNothingAfterItsSuccessorsClaim()
+      throws Exception {
+    assertThat(WriterProcess.freeze(db(), true, 10))
+        .extracting(WriterProcess.Result::lateWrites)
+        .containsOnly(0);
   }
 
-  private static void managed(Member member, boolean fenced, FencedWork<Boolean, Exception> work)
-      throws Exception {
-    try (Connection connection = member.begin()) {
-      if (fenced) {
-        member.check(connection, 1);
-      }
-      work.run(connection);
-      connection.commit();
-    }
+  @Test
+  default void withoutTheFenceAFrozenProcessCommitsAfterItsSuccessorsClaim() throws Exception {
+    assertThat(WriterProcess.freeze(db(), false, 2))
+        .extracting(WriterProcess.Result::lateWrites)
+        .doesNotContain(0);
   }
 }

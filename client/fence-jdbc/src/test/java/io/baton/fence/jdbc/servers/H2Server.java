@@ -1,5 +1,6 @@
 package io.baton.fence.jdbc.servers;
 
+import io.baton.testing.FreePorts;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -25,7 +26,7 @@ public final class H2Server extends Server {
 
   public static H2Server overTcp() throws SQLException {
     System.setProperty("h2.bindAddress", "127.0.0.1");
-    String port = Integer.toString(ServerProcess.freePort());
+    String port = Integer.toString(FreePorts.one());
     return new H2Server(org.h2.tools.Server.createTcpServer("-tcpPort", port).start());
   }
 

@@ -1,69 +1,15 @@
 package io.baton.fence.jdbc.servers;
 
-import java.io.IOException;
-import java.nio.file.Path;
+import io.baton.jepsen.server.Mariadb;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
 
-/** MariaDB from the system's packages. A schema is a database. */
+/** MariaDB or MySQL. A schema is a database. */
 public final class MariadbServer extends Server {
-  private final ServerProcess process = new ServerProcess("KILL");
+  private final Mariadb server;
 
-  private MariadbServer() throws IOException, InterruptedException {}
-
-  public static MariadbServer start(String... options) throws IOException, InterruptedException {
-    MariadbServer server = new MariadbServer();
-    Path data = server.process.directory.resolve("data");
-    server.process.run(
-        ServerProcess.program("mariadb-install-db"),
-        "--no-defaults",
-        "--datadir=" + data,
-        "--skip-test-db",
-        "--auth-root-authentication-method=normal");
-    return server.serve(ServerProcess.program("mariadbd"), data, options);
-  }
-
-  private MariadbServer serve(String program, Path data, String... options) throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                program,
-                "--no-defaults",
-                "--datadir=" + data,
-                "--port=" + process.port,
-                "--bind-address=127.0.0.1",
-                "--socket=" + data.resolve("socket")));
-    command.addAll(List.of(options));
-    process.start(this::answers, command.toArray(String[]::new));
-    return this;
-  }
-
-  /**
-   * Starts the MySQL 5.7 that is installed in the directory. It needs the same statements for
-   * schemas and users.
-   */
-  public static MariadbServer startMysql(Path home) throws IOException, InterruptedException {
-    MariadbServer server = new MariadbServer();
-    String mysqld = home.resolve("bin/mysqld").toString();
-    Path data = server.process.directory.resolve("data");
-    server.process.run(mysqld, "--no-defaults", "--datadir=" + data, "--initialize-insecure");
-    return server.serve(mysqld, data, "--loose-show-compatibility-56");
-  }
-
-  /** Starts the first node of a Galera cluster. */
-  public static MariadbServer startGalera() throws IOException, InterruptedException {
-    return start(
-        "--wsrep-on=ON",
-        "--wsrep-provider=/usr/lib/galera/libgalera_smm.so",
-        "--wsrep-cluster-address=gcomm://",
-        "--wsrep-node-address=127.0.0.1",
-        "--wsrep-provider-options=gcache.size=8M;gmcast.listen_addr=tcp://127.0.0.1:"
-            + ServerProcess.freePort(),
-        "--binlog-format=ROW",
-        "--innodb-autoinc-lock-mode=2");
+  public MariadbServer(Mariadb server) {
+    this.server = server;
   }
 
   @Override
@@ -113,15 +59,15 @@ public final class MariadbServer extends Server {
 
   @Override
   public Connection admin() throws SQLException {
-    return DriverManager.getConnection(url(), "root", "");
+    return server.connect();
   }
 
   private String url() {
-    return "jdbc:mariadb://127.0.0.1:" + process.port + "/";
+    return "jdbc:mariadb://" + server.address() + "/";
   }
 
   @Override
   public void close() {
-    process.close();
+    server.close();
   }
 }

@@ -1,92 +1,44 @@
 package io.baton.fence.jdbc.servers;
 
 import com.zaxxer.hikari.HikariConfig;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.baton.jepsen.machine.Machine;
+import io.baton.jepsen.server.PgBouncer;
+import io.baton.jepsen.server.Postgres;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** PostgreSQL from the system's packages, optionally behind PgBouncer in transaction mode. */
+/** PostgreSQL, optionally behind PgBouncer in transaction mode. */
 public final class PostgresServer extends Server {
   private static final int MAX_USERS = 2_000;
 
-  private final ServerProcess process = new ServerProcess("QUIT");
-  private final String data = process.directory.resolve("data").toString();
-  private @Nullable ServerProcess pooler;
+  private final Postgres server;
+  private @Nullable PgBouncer pooler;
 
-  private PostgresServer() throws IOException, InterruptedException {}
+  private PostgresServer(Postgres server) {
+    this.server = server;
+  }
 
-  public static PostgresServer start() throws IOException, InterruptedException {
-    PostgresServer server = new PostgresServer();
-    server.process.run(
-        ServerProcess.program("initdb"), "-D", server.data, "-U", "admin", "-A", "trust", "-N");
-    return server.launch();
+  public static PostgresServer start(Machine machine) throws InterruptedException {
+    return new PostgresServer(Postgres.start(machine, "max_connections = 300"));
   }
 
   /** Starts an asynchronous streaming standby of this server. */
-  public PostgresServer startStandby() throws IOException, InterruptedException {
-    PostgresServer standby = new PostgresServer();
-    standby.process.run(
-        ServerProcess.program("pg_basebackup"),
-        "--dbname=postgresql://admin@" + address() + "/postgres",
-        "--pgdata=" + standby.data,
-        "--write-recovery-conf",
-        "--checkpoint=fast",
-        "--no-sync");
-    return standby.launch();
-  }
-
-  private PostgresServer launch() throws IOException {
-    process.start(
-        this::answers,
-        ServerProcess.program("postgres"),
-        "-D" + data,
-        "--port=" + process.port,
-        "--listen_addresses=127.0.0.1",
-        "--unix_socket_directories=",
-        "--max_connections=300");
-    return this;
+  public PostgresServer startStandby() throws InterruptedException {
+    return new PostgresServer(server.startStandby(server.machine()));
   }
 
   /** Sends the accounts that are created from now on through PgBouncer. */
-  public PostgresServer behindPgBouncer() throws IOException, InterruptedException {
-    ServerProcess bouncer = new ServerProcess("KILL");
-    pooler = bouncer;
-    Path users = bouncer.directory.resolve("users");
-    Files.write(users, IntStream.range(0, MAX_USERS).mapToObj(i -> "\"u" + i + "\" \"\"").toList());
-    Path settings = bouncer.directory.resolve("pgbouncer.ini");
-    Files.writeString(
-        settings,
-        """
-        [databases]
-        postgres = host=127.0.0.1 port=%d
-        [pgbouncer]
-        listen_addr = 127.0.0.1
-        listen_port = %d
-        unix_socket_dir =
-        auth_type = trust
-        auth_file = %s
-        pool_mode = transaction
-        default_pool_size = 40
-        max_client_conn = 500
-        server_idle_timeout = 3
-        ignore_startup_parameters = extra_float_digits
-        """
-            .formatted(process.port, bouncer.port, users));
-    bouncer.start(
-        () -> Files.readString(bouncer.directory.resolve("log")).contains("process up"),
-        ServerProcess.program("pgbouncer"),
-        settings.toString());
+  public PostgresServer behindPgBouncer() throws InterruptedException {
+    pooler = new PgBouncer(server, IntStream.range(0, MAX_USERS).mapToObj(i -> "u" + i).toList());
+    pooler.start();
     return this;
   }
 
   /** The server's own host and port. */
   public String address() {
-    return "127.0.0.1:" + process.port;
+    return server.address();
   }
 
   @Override
@@ -112,7 +64,7 @@ public final class PostgresServer extends Server {
     String url =
         pooler == null
             ? "jdbc:postgresql://" + address() + "/postgres"
-            : "jdbc:postgresql://127.0.0.1:" + pooler.port + "/postgres?prepareThreshold=0";
+            : "jdbc:postgresql://" + pooler.address() + "/postgres?prepareThreshold=0";
     return new Account(url, user, schema);
   }
 
@@ -158,7 +110,7 @@ public final class PostgresServer extends Server {
 
   @Override
   public Connection admin() throws SQLException {
-    return DriverManager.getConnection("jdbc:postgresql://" + address() + "/postgres", "admin", "");
+    return server.connect();
   }
 
   @Override
@@ -166,6 +118,6 @@ public final class PostgresServer extends Server {
     if (pooler != null) {
       pooler.close();
     }
-    process.close();
+    server.close();
   }
 }

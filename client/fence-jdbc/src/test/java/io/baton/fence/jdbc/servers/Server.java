@@ -65,14 +65,6 @@ public abstract class Server implements AutoCloseable {
     }
   }
 
-  final boolean answers() {
-    try (Connection connection = admin()) {
-      return connection.isValid(1);
-    } catch (SQLException notYet) {
-      return false;
-    }
-  }
-
   static String newName() {
     return "u" + NAMES.incrementAndGet();
   }

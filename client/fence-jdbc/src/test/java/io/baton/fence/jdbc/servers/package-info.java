@@ -1,4 +1,4 @@
-/** Database servers for tests, each on a loopback port and in a temporary directory. */
+/** The accounts and administrative statements that the suite needs on each kind of database. */
 @NullMarked
 package io.baton.fence.jdbc.servers;
 

@@ -4,25 +4,29 @@ import static io.baton.spring.Instances.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Agent;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.support.GenericApplicationContext;
 
 /**
  * Starts applications that listen to a new destination of a real broker. Their error handlers give
- * up on a message at its first failure. {@code scripts/spring-listeners} starts the brokers.
+ * up on a message at its first failure.
  */
-@Tag("brokers")
-abstract class BrokerFixture {
+@Tag(Tier.SOAK)
+@Tag(Area.FRAMEWORKS)
+@ExtendWith(Servers.class)
+abstract class BrokerFixture implements AutoCloseable {
   /** The message that tests block in the listener. */
   static final String HELD = "m10";
 
@@ -31,9 +35,11 @@ abstract class BrokerFixture {
   final String destination = "orders-" + UUID.randomUUID();
   private final List<ConfigurableApplicationContext> started = new ArrayList<>();
   private final CompletableFuture<Boolean> jobMayEnd = new CompletableFuture<>();
+  boolean virtualThreads;
 
   @AfterEach
-  void stop() {
+  @Override
+  public void close() {
     inbox.release();
     jobMayEnd.complete(true);
     instances.close();
@@ -63,11 +69,6 @@ abstract class BrokerFixture {
     return true;
   }
 
-  static String environment(String variable) {
-    return Objects.requireNonNull(
-        System.getenv(variable), variable + " is not set; run scripts/spring-listeners");
-  }
-
   ConfigurableApplicationContext start(String member, Class<?> listener, String... properties) {
     return start(member, listener, Inbox.Worker::new, properties);
   }
@@ -79,6 +80,7 @@ abstract class BrokerFixture {
       String... properties) {
     List<String> all = new ArrayList<>(brokerProperties());
     all.addAll(List.of("test.excluded=", "test.destination=" + destination));
+    all.add("spring.threads.virtual.enabled=" + virtualThreads);
     all.addAll(List.of(properties));
     ConfigurableApplicationContext context =
         instances.start(
@@ -142,7 +144,7 @@ abstract class BrokerFixture {
 
   /** Makes sure that a run for virtual threads really has them. */
   void assertThreadsMatchTheConfiguration() {
-    boolean virtual = Boolean.getBoolean("spring.threads.virtual.enabled") && usesTaskExecutor();
+    boolean virtual = virtualThreads && usesTaskExecutor();
     assertThat(inbox.processed())
         .extracting(each -> each.thread().getClass().getSimpleName().equals("VirtualThread"))
         .containsOnly(virtual);

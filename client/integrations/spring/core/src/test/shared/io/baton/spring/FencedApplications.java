@@ -15,7 +15,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Two fenced applications, "a" (active) and "b", that share a database with the table {@code
- * payment}. The database is the PostgreSQL server at {@code POSTGRES_URL} if that is set, else H2.
+ * payment}. The database is H2, unless a URL is given.
  */
 final class FencedApplications implements AutoCloseable {
   /** Runs a test's code as the body of a guarded method. */
@@ -37,11 +37,16 @@ final class FencedApplications implements AutoCloseable {
 
   final Instances instances = new Instances();
   private final String schema = "s" + UUID.randomUUID().toString().replace("-", "");
-  private final String url =
-      System.getenv().getOrDefault("POSTGRES_URL", "jdbc:h2:mem:" + schema + ";LOCK_TIMEOUT=30000");
-  private final HikariDataSource observer = pool();
+  private final String url;
+  private final HikariDataSource observer;
 
   FencedApplications() {
+    this("jdbc:h2:mem:" + UUID.randomUUID() + ";LOCK_TIMEOUT=30000");
+  }
+
+  FencedApplications(String url) {
+    this.url = url;
+    this.observer = pool();
     unfenced().execute("CREATE SCHEMA " + schema);
     unfenced().execute("CREATE TABLE payment (id VARCHAR(40) PRIMARY KEY)");
   }

@@ -27,8 +27,12 @@ import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The writes of a superseded instance do not commit, however the application makes them. */
-final class JdbcFencingTest {
-  private final FencedApplications applications = new FencedApplications();
+class JdbcFencingTest {
+  private final FencedApplications applications = newApplications();
+
+  FencedApplications newApplications() {
+    return new FencedApplications();
+  }
 
   @AfterEach
   void stop() {

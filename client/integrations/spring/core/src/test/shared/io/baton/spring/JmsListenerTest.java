@@ -2,6 +2,8 @@ package io.baton.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.TextMessage;
@@ -21,6 +23,7 @@ import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.core.JmsTemplate;
 
 /** JMS listeners on an Artemis queue. */
+@Requires(Need.ARTEMIS)
 final class JmsListenerTest extends BrokerListenerContract {
   /** Spring's own defaults: AUTO_ACKNOWLEDGE, on Spring Boot's caching connection factory. */
   private static final String BARE_FACTORY = "test.factory=bare";
@@ -70,7 +73,7 @@ final class JmsListenerTest extends BrokerListenerContract {
     public Object postProcessAfterInitialization(Object bean, String name) {
       if (bean instanceof DefaultJmsListenerContainerFactory factory) {
         factory.setErrorHandler(failure -> inbox.deadLetters.add(failure.toString()));
-        if (Boolean.getBoolean("spring.threads.virtual.enabled")) {
+        if (virtualThreads) {
           factory.setTaskExecutor(new VirtualThreadTaskExecutor());
         }
       }
@@ -91,7 +94,7 @@ final class JmsListenerTest extends BrokerListenerContract {
   @Override
   List<String> brokerProperties() {
     return List.of(
-        "spring.artemis.broker-url=" + environment("ARTEMIS_URL"),
+        "spring.artemis.broker-url=" + Servers.artemis().url(),
         "spring.jms.template.delivery-mode=non_persistent");
   }
 

@@ -30,13 +30,17 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** JPA defers its writes until the commit, which may come after the guarded method has returned. */
 @Tag(Tier.SOAK)
 @Tag(Area.FRAMEWORKS)
-final class JpaFencingTest {
-  private final FencedApplications applications = new FencedApplications();
+class JpaFencingTest {
+  private final FencedApplications applications = newApplications();
 
   @Entity
   @Table(name = "payment")
   static class Payment {
     @Id String id = "";
+  }
+
+  FencedApplications newApplications() {
+    return new FencedApplications();
   }
 
   @AfterEach

@@ -1,5 +1,7 @@
 package io.baton.spring;
 
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
 import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -15,6 +17,7 @@ import org.springframework.kafka.listener.KafkaListenerErrorHandler;
 import org.springframework.util.backoff.FixedBackOff;
 
 /** What Kafka's record and batch listeners have in common. */
+@Requires(Need.KAFKA)
 abstract class KafkaListenerContract extends BrokerListenerContract {
   /** The number of retries after a failure. */
   int retries = 0;
@@ -22,7 +25,7 @@ abstract class KafkaListenerContract extends BrokerListenerContract {
   @Override
   List<String> brokerProperties() {
     return List.of(
-        "spring.kafka.bootstrap-servers=" + environment("KAFKA_BOOTSTRAP_SERVERS"),
+        "spring.kafka.bootstrap-servers=" + Servers.kafka().address(),
         "spring.kafka.consumer.group-id=" + destination,
         "spring.kafka.consumer.auto-offset-reset=earliest",
         "spring.kafka.listener.concurrency=${test.concurrency:1}");

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.Channel;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
 import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -27,6 +29,7 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.messaging.handler.annotation.Header;
 
 /** What RabbitMQ's simple and direct containers have in common. */
+@Requires(Need.RABBITMQ)
 abstract class RabbitListenerContract extends BrokerListenerContract {
   /** Longer than the 5 s after which a stopping container gives up on its listener. */
   private static final Duration LONG_MESSAGE = Duration.ofSeconds(7);
@@ -99,7 +102,7 @@ abstract class RabbitListenerContract extends BrokerListenerContract {
     String prefix = "spring.rabbitmq.listener." + type();
     return List.of(
         "spring.rabbitmq.host=127.0.0.1",
-        "spring.rabbitmq.port=" + environment("RABBITMQ_PORT"),
+        "spring.rabbitmq.port=" + Servers.rabbitMq().port(),
         "spring.rabbitmq.listener.type=" + type(),
         prefix + ".default-requeue-rejected=false",
         prefix + ".retry.enabled=${test.retry:true}",

@@ -29,8 +29,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /** With the fence, the transaction of a retried {@code @RunOnce} method commits exactly once. */
 @ExtendWith(OutputCaptureExtension.class)
-final class RunOnceFencingTest {
-  private final FencedApplications applications = new FencedApplications();
+class RunOnceFencingTest {
+  private final FencedApplications applications = newApplications();
   private final FakeAgent agent = new FakeAgent(Instances.GROUP, "a");
   private final Diary diary = new Diary();
 
@@ -55,6 +55,10 @@ final class RunOnceFencingTest {
     public void pay() {
       super.pay();
     }
+  }
+
+  FencedApplications newApplications() {
+    return new FencedApplications();
   }
 
   @AfterEach

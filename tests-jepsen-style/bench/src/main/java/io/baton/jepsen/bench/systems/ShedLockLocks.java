@@ -2,7 +2,8 @@ package io.baton.jepsen.bench.systems;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.baton.jepsen.bench.LockService;
-import io.baton.jepsen.database.DatabaseServer;
+import io.baton.jepsen.machine.Machines;
+import io.baton.jepsen.server.Postgres;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,12 +16,13 @@ import org.springframework.jdbc.core.JdbcTemplate;
 public final class ShedLockLocks implements LockService {
   private static final int CONNECTIONS = 20;
 
-  private final DatabaseServer server;
+  private final Machines machines = Machines.temporary();
+  private final Postgres server;
   private final HikariDataSource pool = new HikariDataSource();
   private final LockProvider provider;
 
   public ShedLockLocks() throws InterruptedException {
-    server = DatabaseServer.start(DatabaseServer.Kind.POSTGRESQL);
+    server = Postgres.start(machines.machine("database"), "shared_buffers = 128MB");
     pool.setJdbcUrl(server.url());
     pool.setMaximumPoolSize(CONNECTIONS);
     JdbcTemplate database = new JdbcTemplate(pool);
@@ -48,5 +50,6 @@ public final class ShedLockLocks implements LockService {
   public void close() {
     pool.close();
     server.close();
+    machines.close();
   }
 }

@@ -1,0 +1,137 @@
+package io.baton.fence.jdbc.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.fence.jdbc.Fence;
+import io.baton.fence.jdbc.FencedWork;
+import io.baton.fence.jdbc.servers.H2Server;
+import io.baton.fence.jdbc.servers.MariadbServer;
+import io.baton.fence.jdbc.servers.PostgresServer;
+import io.baton.fence.jdbc.servers.Server;
+import io.baton.jepsen.machine.Machine;
+import io.baton.jepsen.machine.Machines;
+import io.baton.jepsen.server.Mariadb;
+import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
+import io.baton.testing.Tier;
+import java.sql.Connection;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Measures what the fence costs a transaction, and how long a frozen writer delays a claim. */
+@Tag(Tier.BENCHMARK)
+@Tag(Area.DATABASES)
+@Requires({Need.POSTGRES, Need.PGBOUNCER, Need.MARIADB})
+final class FenceBenchmark {
+  private static final int RUNS = 1_500;
+  private static final int WARM_UP = 500;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PostgreSQL", "PgBouncer", "MariaDB", "H2"})
+  void measure(String setup) throws Exception {
+    try (Machines machines = Machines.temporary();
+        Server server = start(setup, machines.machine("database"))) {
+      for (int inserts : new int[] {1, 10}) {
+        try (Fixture db = new Fixture(server)) {
+          measureTransactions(setup, db, inserts);
+        }
+      }
+      try (Fixture db = new Fixture(server)) {
+        double baseline = longestClaimMillis(db, false);
+        double blocked = longestClaimMillis(db, true);
+        System.out.printf(
+            Locale.ROOT,
+            "%s: longest claim %.0f ms; %.0f ms if nothing blocks it%n",
+            setup,
+            blocked,
+            baseline);
+        // A claim waits for one grace period, and then for the end of the writer's session.
+        assertThat((blocked - baseline) / Fence.GRACE_PERIOD.toMillis()).isLessThan(4);
+      }
+    }
+  }
+
+  private static Server start(String setup, Machine machine) throws Exception {
+    return switch (setup) {
+      case "PostgreSQL" -> PostgresServer.start(machine);
+      case "PgBouncer" -> PostgresServer.start(machine).behindPgBouncer();
+      case "MariaDB" -> new MariadbServer(Mariadb.start(machine));
+      default -> H2Server.overTcp();
+    };
+  }
+
+  private static double longestClaimMillis(Fixture db, boolean fenced) throws Exception {
+    return WriterProcess.freeze(db, fenced, 10).stream()
+        .mapToDouble(WriterProcess.Result::claimMillis)
+        .max()
+        .orElseThrow();
+  }
+
+  /** The variants take turns, so that the machine's load affects all alike. */
+  private static void measureTransactions(String setup, Fixture db, int inserts) throws Exception {
+    DataSource pool = db.pool(1);
+    Member current = db.member(pool, "a");
+    Member old = Member.released("0.2.0", pool, "old", "a", Fixture.GRACE_PERIOD);
+    current.createTable();
+    current.claim(1);
+    old.claim(1);
+    FencedWork<Boolean, Exception> work =
+        connection -> {
+          for (int i = 0; i < inserts; i++) {
+            Fixture.append(connection, 1);
+          }
+          return true;
+        };
+
+    double[] nanos =
+        medians(
+            () -> managed(current, false, work),
+            () -> managed(current, true, work),
+            () -> current.inTransaction(1, work),
+            () -> old.inTransaction(1, work));
+
+    System.out.printf(
+        Locale.ROOT,
+        "%s, %d inserts: unfenced %.0f us; check %.2f, inTransaction %.2f, release 0.2.0 %.2f%n",
+        setup,
+        inserts,
+        nanos[0] / 1000,
+        nanos[1] / nanos[0],
+        nanos[2] / nanos[0],
+        nanos[3] / nanos[0]);
+    assertThat(db.rows(1)).isEqualTo(4 * inserts * RUNS);
+    assertThat(db.log)
+        .as("an uncontended fence never waits")
+        .noneMatch(line -> line.contains("has waited"));
+  }
+
+  private static double[] medians(Fixture.Task... tasks) throws Exception {
+    long[][] nanos = new long[tasks.length][RUNS];
+    for (int run = 0; run < RUNS; run++) {
+      for (int task = 0; task < tasks.length; task++) {
+        long start = System.nanoTime();
+        tasks[task].run();
+        nanos[task][run] = System.nanoTime() - start;
+      }
+    }
+    Stream.of(nanos).forEach(times -> Arrays.sort(times, WARM_UP, RUNS));
+    return Stream.of(nanos).mapToDouble(times -> (double) times[(WARM_UP + RUNS) / 2]).toArray();
+  }
+
+  private static void managed(Member member, boolean fenced, FencedWork<Boolean, Exception> work)
+      throws Exception {
+    try (Connection connection = member.begin()) {
+      if (fenced) {
+        member.check(connection, 1);
+      }
+      work.run(connection);
+      connection.commit();
+    }
+  }
+}
