@@ -68,6 +68,7 @@ public enum Need {
   RABBITMQ(debian("rabbitmq-server", "rabbitmq-server")),
   KAFKA(MavenJars.KAFKA),
   ARTEMIS(MavenJars.ARTEMIS),
+  SPRING_EXAMPLE(new SpringExample()),
 
   NGINX(debian("nginx", "nginx")),
   HAPROXY(debian("haproxy", "haproxy")),

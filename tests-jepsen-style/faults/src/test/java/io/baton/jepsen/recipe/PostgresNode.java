@@ -3,7 +3,9 @@ package io.baton.jepsen.recipe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.testing.FreePorts;
+import io.baton.jepsen.machine.Machine;
+import io.baton.jepsen.server.Postgres;
+import io.baton.jepsen.server.Server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,32 +34,24 @@ final class PostgresNode {
     }
   }
 
-  final String port = FreePorts.free(1).get(0).toString();
+  final Postgres fixture;
+  final String port;
   final List<String> command = new ArrayList<>();
   final Map<String, String> environment = new HashMap<>();
   private final String member;
-  private final Path home;
-  private final List<ProcessHandle> processes = new ArrayList<>();
   private Call server;
 
-  PostgresNode(String member, Path parent, Path programs) throws Exception {
+  PostgresNode(String member, Machine machine) {
     this.member = member;
-    home = Files.createDirectory(parent.resolve(member));
-    Files.setOwner(home, Files.getOwner(parent));
-    command.addAll(List.of("postgres", "-D", "data", "-p", port, "-k", parent.toString()));
+    fixture = new Postgres(machine, PASSWORD);
+    port = Integer.toString(fixture.port());
+    command.addAll(
+        List.of("postgres", "-D", "data", "-p", port, "-k", machine.directory().toString()));
     command.add("--fsync=off");
-    environment.putAll(
-        Map.of(
-            "PATH",
-            programs + ":" + System.getenv("PATH"),
-            "PGUSER",
-            "postgres",
-            "PGPASSWORD",
-            PASSWORD,
-            "BATON_MEMBER",
-            member,
-            "BATON_ADDRESS",
-            "127.0.0.1:" + port));
+    environment.putAll(fixture.credentials());
+    environment.put("PATH", Postgres.programs() + ":" + System.getenv("PATH"));
+    environment.put("BATON_MEMBER", member);
+    environment.put("BATON_ADDRESS", "127.0.0.1:" + port);
   }
 
   static void eventually(Callable<Boolean> condition) {
@@ -68,9 +62,8 @@ final class PostgresNode {
         .until(condition);
   }
 
-  PostgresNode initdb() throws Exception {
-    shell(
-        "initdb data -N -U postgres --wal-segsize 1 -A scram-sha-256 --pwfile <(echo $PGPASSWORD)");
+  PostgresNode initdb() {
+    fixture.initdb();
     return this;
   }
 
@@ -101,7 +94,6 @@ final class PostgresNode {
 
   /** Kills only the postmaster. */
   PostgresNode crash() throws Exception {
-    server.process().descendants().forEach(processes::add);
     server.process().destroyForcibly().waitFor();
     return this;
   }
@@ -197,33 +189,16 @@ final class PostgresNode {
     return launch(List.of("bash", "-ec", script)).expect(0);
   }
 
-  void killAll() {
-    for (ProcessHandle process : processes) {
-      if (process.isAlive()) {
-        List<ProcessHandle> children = process.descendants().toList();
-        // A postmaster that is asked to stop removes its shared memory.
-        process.destroy();
-        children.forEach(ProcessHandle::destroyForcibly);
-      }
-    }
-    eventually(() -> !isRunning());
-    processes.forEach(ProcessHandle::destroyForcibly);
-  }
-
   private boolean isRunning() {
     return server != null && server.process().isAlive();
   }
 
   private Call launch(List<String> words) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder("env").directory(home.toFile());
-    builder.command().addAll(PostgresNodes.AS_OWNER);
-    builder.command().addAll(words);
-    builder.environment().clear();
+    ProcessBuilder builder = fixture.machine().command(member, Server.unprivileged(words));
+    builder.directory(fixture.directory().toFile()).environment().clear();
     builder.environment().putAll(environment);
-    Path log = Files.createTempFile(home.getParent(), member, ".log");
-    Files.setOwner(log, Files.getOwner(home));
-    Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    processes.add(process.toHandle());
-    return new Call(process, log);
+    Path log = Files.createTempFile(fixture.machine().directory(), member, ".log");
+    Files.setOwner(log, Files.getOwner(fixture.directory()));
+    return new Call(builder.redirectOutput(log.toFile()).start(), log);
   }
 }

@@ -2,22 +2,31 @@ package io.baton.jepsen.recipe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests how the PostgreSQL recipe rewinds and clones, against real servers. */
 @Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
+@Requires({Need.ROOT, Need.NAMESPACES, Need.POSTGRES})
+@WithTestbed
 @Timeout(300)
 final class PostgresRepairIT {
   private static final String COUNT_OLD_COPIES =
       "find data -path '*.old-*/global/pg_control' | wc -l";
 
-  @RegisterExtension final PostgresNodes nodes = new PostgresNodes();
+  private final PostgresNodes nodes;
+
+  PostgresRepairIT(Testbed testbed) {
+    nodes = new PostgresNodes(testbed);
+  }
 
   @Test
   void aDivergedPrimaryIsRewoundAndKeepsItsOwnFiles() throws Exception {

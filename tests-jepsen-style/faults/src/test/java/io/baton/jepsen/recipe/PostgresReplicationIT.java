@@ -3,24 +3,33 @@ package io.baton.jepsen.recipe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.jepsen.recipe.PostgresNode.Call;
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the PostgreSQL recipe's standbys and role changes, against real servers. */
 @Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
+@Requires({Need.ROOT, Need.NAMESPACES, Need.POSTGRES})
+@WithTestbed
 @Timeout(300)
 final class PostgresReplicationIT {
   private static final String WAITING =
       "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
   private static final String SLOTS = "SELECT slot_name FROM pg_replication_slots ORDER BY 1";
 
-  @RegisterExtension final PostgresNodes nodes = new PostgresNodes();
+  private final PostgresNodes nodes;
+
+  PostgresReplicationIT(Testbed testbed) {
+    nodes = new PostgresNodes(testbed);
+  }
 
   @Test
   void aCommitWaitsForEveryStandbyUntilItIsRemoved() throws Exception {

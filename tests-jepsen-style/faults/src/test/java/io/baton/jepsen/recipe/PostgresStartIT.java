@@ -2,21 +2,30 @@ package io.baton.jepsen.recipe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests how the PostgreSQL recipe checks, starts and identifies a node, against real servers. */
 @Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
+@Requires({Need.ROOT, Need.NAMESPACES, Need.POSTGRES})
+@WithTestbed
 @Timeout(300)
 final class PostgresStartIT {
-  @RegisterExtension final PostgresNodes nodes = new PostgresNodes();
+  private final PostgresNodes nodes;
+
+  PostgresStartIT(Testbed testbed) {
+    nodes = new PostgresNodes(testbed);
+  }
 
   @Test
   void aCrashedPrimaryRestartsAsAReplicaWithItsWholeOffset() throws Exception {
@@ -82,7 +91,9 @@ final class PostgresStartIT {
   void debiansLayoutWorksWithAPasswordFile() throws Exception {
     PostgresNode a = nodes.empty("a").initdb();
     PostgresNode b = nodes.empty("b");
-    a.shell("mkdir etc; mv data/{postgresql,pg_hba,pg_ident}.conf etc; cp -r etc ../b");
+    a.shell(
+        "mkdir etc; mv data/{postgresql,pg_hba,pg_ident}.conf etc; cp -r etc "
+            + b.fixture.directory());
     for (PostgresNode node : List.of(a, b)) {
       node.shell(
           """

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.machine.ChildProcess;
-import io.baton.testing.FreePorts;
+import io.baton.jepsen.machine.Machine;
+import io.baton.jepsen.server.Redis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,50 +21,37 @@ import java.util.stream.Stream;
 
 /**
  * A real Redis server, controlled through the shipped recipe in the way that {@code baton run}
- * does. The system property {@code redis.server} selects another program, such as valkey-server.
+ * does.
  */
-final class RedisNode implements AutoCloseable {
-  private static final String SERVER = System.getProperty("redis.server", "redis-server");
+final class RedisNode {
   private static final Path RECIPE =
       ClusterPlan.of(1)
           .home()
-          .toAbsolutePath()
-          .resolve(SERVER.endsWith("valkey-server") ? "recipes/valkey" : "recipes/redis");
+          .resolve(Redis.PROGRAM.endsWith("valkey-server") ? "recipes/valkey" : "recipes/redis");
 
   private record Result(int exitCode, String output, String errors) {}
 
+  final Redis fixture;
   final Path directory;
   final Map<String, String> environment = new HashMap<>();
-  private final String port = FreePorts.free(1).get(0).toString();
+  private final String port;
   private ChildProcess server;
 
-  RedisNode(Path directory) throws IOException {
-    this.directory = Files.createDirectories(directory);
+  RedisNode(Machine machine, String... settings) {
     // Debian's configuration also has "daemonize yes".
-    configure("bind 127.0.0.1", "daemonize yes", "save \"\"", "repl-diskless-sync-delay 0");
+    fixture = new Redis(machine, "daemonize yes", "save \"\"").configure(settings);
+    directory = fixture.directory();
+    port = Integer.toString(fixture.port());
   }
 
   static void eventually(Callable<Boolean> condition) {
     await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(60)).until(condition);
   }
 
-  void configure(String... lines) throws IOException {
-    Files.write(
-        directory.resolve("redis.conf"),
-        List.of(lines),
-        StandardOpenOption.CREATE,
-        StandardOpenOption.APPEND);
-  }
-
   /** Starts the server, without waiting for it. */
   void launch() throws Exception {
     run("check").forEach((key, value) -> environment.put(key.replace("env.", ""), value));
-    server =
-        ChildProcess.start(
-            "redis",
-            recipe("start")
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("server.log").toFile()));
+    server = ChildProcess.start("redis", recipe("start"));
   }
 
   RedisNode start() throws Exception {
@@ -74,16 +61,12 @@ final class RedisNode implements AutoCloseable {
   }
 
   void crashAndRestart() throws Exception {
-    close();
+    server.kill9();
     start();
   }
 
   ChildProcess server() {
     return server;
-  }
-
-  int port() {
-    return Integer.parseInt(port);
   }
 
   RedisNode withPrimary(RedisNode primary) {
@@ -142,11 +125,12 @@ final class RedisNode implements AutoCloseable {
 
   private ProcessBuilder recipe(String action) {
     environment.put("BATON_SERVICE", server != null && server.isAlive() ? "running" : "stopped");
-    return process(List.of(RECIPE.toString(), action, SERVER, "redis.conf", "--port", port));
+    return process(List.of(RECIPE.toString(), action, Redis.PROGRAM, "redis.conf", "--port", port));
   }
 
   private ProcessBuilder process(List<String> command) {
-    ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
+    ProcessBuilder builder =
+        fixture.machine().command("redis-" + port, command).directory(directory.toFile());
     builder.environment().putAll(environment);
     return builder;
   }
@@ -155,18 +139,15 @@ final class RedisNode implements AutoCloseable {
     Path output = directory.resolve("stdout");
     Path errors = directory.resolve("stderr");
     Process process =
-        builder.redirectOutput(output.toFile()).redirectError(errors.toFile()).start();
+        builder
+            .redirectErrorStream(false)
+            .redirectOutput(output.toFile())
+            .redirectError(errors.toFile())
+            .start();
     try {
       return new Result(process.waitFor(), Files.readString(output), Files.readString(errors));
     } finally {
       process.destroyForcibly();
-    }
-  }
-
-  @Override
-  public void close() {
-    if (server != null && server.isAlive()) {
-      server.kill9();
     }
   }
 }

@@ -4,36 +4,38 @@ import static io.baton.jepsen.recipe.RedisNode.eventually;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.jepsen.machine.Machine;
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the actions of the Redis recipe against real servers. Requires redis-server. */
+/** Tests the actions of the Redis recipe against real servers. */
 @Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
+@Requires(Need.REDIS)
+@WithTestbed
 @Timeout(180)
 final class RedisRecipeIT {
   private static final String AOF = "appendonly yes\nappendfsync always";
 
-  private final List<RedisNode> nodes = new ArrayList<>();
-  @TempDir Path directory;
+  private final Machine machine;
 
-  @AfterEach
-  void stopServers() {
-    nodes.forEach(RedisNode::close);
+  RedisRecipeIT(Testbed testbed) {
+    machine = testbed.machine("a path with spaces");
   }
 
   @Test
@@ -139,7 +141,7 @@ final class RedisRecipeIT {
   @ValueSource(strings = {"PING", "SUBSCRIBE channel"})
   void aDemotionDisconnectsClients(String command) throws Exception {
     RedisNode primary = primary();
-    try (Socket client = new Socket(InetAddress.getLoopbackAddress(), primary.port())) {
+    try (Socket client = new Socket(InetAddress.getLoopbackAddress(), primary.fixture.port())) {
       client.setSoTimeout(30_000);
       client.getOutputStream().write((command + "\r\n").getBytes(US_ASCII));
       assertThat(client.getInputStream().read()).isPositive();
@@ -206,8 +208,8 @@ final class RedisRecipeIT {
     RedisNode node = primary("rdbcompression no");
     node.request("-r 5000 EVAL redis.call('SET',redis.call('INCR','n'),string.rep('x',1024)) 0");
     node.request("SAVE");
-    node.close();
-    node.configure("key-load-delay 50000", "loading-process-events-interval-bytes 1024");
+    node.server().kill9();
+    node.fixture.configure("key-load-delay 50000", "loading-process-events-interval-bytes 1024");
 
     node.launch();
     eventually(() -> node.run("probe").get("role").equals("replica"));
@@ -228,7 +230,7 @@ final class RedisRecipeIT {
   @ParameterizedTest
   @ValueSource(strings = {"\"s3cret \\\"$x' \\\\ \\x41\"", "'s3cret \\' \"\\n'", "s3cret#*"})
   void requirepassInAnIncludedFileIsEnoughToReplicate(String password) throws Exception {
-    Files.writeString(directory.resolve("auth.conf"), "RequirePass " + password);
+    machine.write("auth.conf", "RequirePass " + password);
     RedisNode replica = node("include ../auth*.conf").start();
 
     replica.follow(primary("include ../auth.conf")).awaitValue("key", "value");
@@ -244,7 +246,7 @@ final class RedisRecipeIT {
             + " +bgsave +sync +psync +replconf";
     RedisNode first = node("user default off", user);
     RedisNode second = node("user default off", user);
-    for (RedisNode node : nodes) {
+    for (RedisNode node : List.of(first, second)) {
       node.environment.put("BATON_REDIS_USER", "baton");
       node.environment.put("REDISCLI_AUTH", "s3cret");
       node.start();
@@ -279,11 +281,8 @@ final class RedisRecipeIT {
         () -> !node.request("INFO").matches("(?s).*aof_rewrite_(in_progress|scheduled):1.*"));
   }
 
-  private RedisNode node(String... settings) throws Exception {
-    RedisNode node = new RedisNode(directory.resolve("node " + nodes.size()));
-    nodes.add(node);
-    node.configure(settings);
-    return node;
+  private RedisNode node(String... settings) {
+    return new RedisNode(machine, settings);
   }
 
   private RedisNode primary(String... settings) throws Exception {

@@ -1,8 +1,0 @@
-/**
- * Runs two processes of the Spring Boot example against real brokers and PostgreSQL, through
- * planned and unplanned failovers, and judges the outcome from the database.
- */
-@NullMarked
-package io.baton.jepsen.spring;
-
-import org.jspecify.annotations.NullMarked;

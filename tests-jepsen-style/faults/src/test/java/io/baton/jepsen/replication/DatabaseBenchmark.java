@@ -1,0 +1,164 @@
+package io.baton.jepsen.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.jepsen.testbed.WithTestbed;
+import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
+import io.baton.testing.Seed;
+import io.baton.testing.Tier;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Compares write pauses and lost commits under Baton with those under Patroni and Sentinel. Both
+ * clusters run at the same time, so that they see the same load. The options are {@code
+ * -Drepetitions=5}, {@code -Dfaults}, and {@code -Dconfiguration}, such as async-2 or sync-3.
+ */
+@Tag(Tier.BENCHMARK)
+@Tag(Area.DATABASES)
+@Requires({Need.ROOT, Need.NAMESPACES})
+@WithTestbed
+final class DatabaseBenchmark {
+  @Test
+  @Requires({Need.POSTGRES, Need.PATRONI, Need.ETCD})
+  void postgres(Testbed testbed) throws Exception {
+    compare(testbed, Database.POSTGRES, "sync-3", "Patroni", PatroniManager::new);
+  }
+
+  @Test
+  @Requires({Need.REDIS, Need.SENTINEL})
+  void redis(Testbed testbed) throws Exception {
+    compare(testbed, Database.REDIS, "async-3", "Sentinel", SentinelManager::new);
+  }
+
+  private static void compare(
+      Testbed testbed,
+      Database database,
+      String byDefault,
+      String rival,
+      FailoverManager.Factory factory)
+      throws Exception {
+    Configuration configuration =
+        Configuration.parse(System.getProperty("configuration", byDefault));
+    BatonManager.startCoordinators(testbed, 3);
+    Callable<DatabaseCluster> buildRival =
+        () -> new DatabaseCluster(testbed, database, configuration, factory);
+    Callable<DatabaseCluster> buildBaton =
+        () -> new DatabaseCluster(testbed, database, configuration, BatonManager::new);
+    // No measurement begins while the other cluster is still being built.
+    DatabaseCluster rivalCluster = buildRival.call();
+    DatabaseCluster batonCluster = buildBaton.call();
+    var rivalRun = new FutureTask<>(() -> measure(rivalCluster, buildRival));
+    new Thread(rivalRun, rival).start();
+    Map<Fault, List<FaultResult>> baton = measure(batonCluster, buildBaton);
+    Map<Fault, List<FaultResult>> other = rivalRun.get();
+
+    System.out.printf(
+        "%s: the median (and range) of the longest pause / of the lost commits%n", configuration);
+    System.out.printf("| Measurement | Baton | %s |%n| --- | --- | --- |%n", rival);
+    baton.forEach(
+        (fault, runs) ->
+            System.out.printf(
+                "| %s | %s | %s |%n", fault.title, cell(runs), cell(other.get(fault))));
+    baton.forEach(
+        (fault, runs) ->
+            assertThat(runs)
+                .as(fault.title)
+                .hasSize(repetitions())
+                .allSatisfy(run -> assertGuarantees(run, configuration, fault)));
+  }
+
+  private static void assertGuarantees(FaultResult run, Configuration configuration, Fault fault) {
+    assertThat(run.violations(configuration, fault.isPlanned())).isEmpty();
+    assertThat(
+            run.observation().times().getOrDefault(FaultProcedures.PAUSE_WHILE_AWAY, Duration.ZERO))
+        .isLessThanOrEqualTo(FailoverManager.RENEWAL_INTERVAL);
+  }
+
+  private static int repetitions() {
+    return Integer.getInteger("repetitions", 5);
+  }
+
+  /** A cluster that does not converge has no result for that fault, and is built again. */
+  private static Map<Fault, List<FaultResult>> measure(
+      DatabaseCluster first, Callable<DatabaseCluster> build) throws Exception {
+    Map<Fault, List<FaultResult>> results = new EnumMap<>(Fault.class);
+    // In the same order, both clusters would need the CPU at the same moments.
+    Random random = new Random(Seed.get() ^ ((long) first.name.hashCode() << 16));
+    DatabaseCluster cluster = first;
+    for (int i = 0; i < repetitions(); i++) {
+      for (Fault fault : Fault.shuffled(cluster.database, random)) {
+        List<FaultResult> runs = results.computeIfAbsent(fault, key -> new ArrayList<>());
+        try {
+          runs.add(cluster.suffer(fault.title, fault.procedure, random));
+        } catch (IOException | IllegalStateException e) {
+          cluster.note(fault.title + " failed: " + e);
+          cluster.close();
+          cluster = build.call();
+        }
+      }
+    }
+    return results;
+  }
+
+  /** Leaves refusals out of the pauses, because those last until the test restarts the primary. */
+  private static String cell(List<FaultResult> runs) {
+    List<FaultResult> resumed = runs.stream().filter(run -> !run.observation().refused()).toList();
+    List<String> parts = new ArrayList<>();
+    parts.add(
+        seconds(resumed.stream().map(FaultResult::pause))
+            + " / "
+            + summary("%.0f", runs.stream().mapToDouble(FaultResult::lost)));
+    if (resumed.size() < runs.size()) {
+      parts.add("refused in " + (runs.size() - resumed.size()));
+    }
+    if (runs.stream().anyMatch(run -> run.fromSecondPrimary() > 0)) {
+      parts.add(
+          summary("%.0f", runs.stream().mapToDouble(FaultResult::fromSecondPrimary))
+              + " from a second primary");
+    }
+    for (String title :
+        runs.isEmpty() ? Set.<String>of() : runs.get(0).observation().times().keySet()) {
+      parts.add(
+          title + ": " + seconds(runs.stream().map(run -> run.observation().times().get(title))));
+    }
+    if (runs.size() < repetitions()) {
+      parts.add("**did not converge in " + (repetitions() - runs.size()) + "**");
+    }
+    return String.join("; ", parts);
+  }
+
+  private static String seconds(Stream<Duration> times) {
+    return summary("%.1f", times.mapToDouble(time -> time.toMillis() / 1e3)) + " s";
+  }
+
+  private static String summary(String format, DoubleStream values) {
+    double[] sorted = values.sorted().toArray();
+    if (sorted.length == 0) {
+      return "-";
+    }
+    double median = (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    return String.format(
+        Locale.ROOT,
+        "# (# to #)".replace("#", format),
+        median,
+        sorted[0],
+        sorted[sorted.length - 1]);
+  }
+}

@@ -1,0 +1,76 @@
+package io.baton.jepsen.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.jepsen.net.FaultRepair;
+import io.baton.jepsen.server.Server;
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.jepsen.testbed.WithTestbed;
+import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
+import io.baton.testing.Seed;
+import io.baton.testing.Tier;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Synchronous PostgreSQL under Baton loses no commit, whichever faults follow each other. */
+@Tag(Tier.SOAK)
+@Tag(Area.DATABASES)
+@Requires({Need.ROOT, Need.NAMESPACES, Need.POSTGRES})
+@WithTestbed
+final class SynchronousPostgresIT {
+  private static final Duration LENGTH = Duration.ofMinutes(Integer.getInteger("minutes", 10));
+
+  private final Random random = new Random(Seed.get());
+
+  /** The seed reproduces the sequence of faults, but not the timing of the processes. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void randomFaultsLoseNothingAndNeedNoOperator(int nodes, Testbed testbed) throws Exception {
+    DatabaseCluster cluster = start(testbed, nodes);
+    long start = System.nanoTime();
+    do {
+      assertSurvives(cluster, new RandomFaults(random));
+    } while (System.nanoTime() - start < LENGTH.toNanos());
+  }
+
+  @Test
+  void aStandbyThatHasMissedCommitsIsNotPromotedWhenItIsAlone(Testbed testbed) throws Exception {
+    assertSurvives(start(testbed, 2), SynchronousPostgresIT::leaveStaleStandby);
+  }
+
+  private static Observation leaveStaleStandby(
+      DatabaseCluster cluster, Server primary, Server standby)
+      throws IOException, InterruptedException {
+    FaultRepair startStandby = cluster.kill(standby);
+    cluster.awaitCommit();
+    FaultRepair startPrimary = cluster.kill(primary);
+    startStandby.repair();
+    cluster.await(
+        "the standby to accept connections", () -> Optional.of(standby).filter(Server::responds));
+
+    assertThat(FaultProcedures.refusesToPromote(cluster)).as("it stays read-only").isTrue();
+    assertThat(cluster.manager.explain().lines())
+        .anyMatch(line -> line.contains(standby.machine().name()) && line.contains("NOT_IN_SYNC"));
+    startPrimary.repair();
+    return Observation.REFUSED;
+  }
+
+  private static DatabaseCluster start(Testbed testbed, int nodes) throws Exception {
+    BatonManager.startCoordinators(testbed, 3);
+    return new DatabaseCluster(
+        testbed, Database.POSTGRES, new Configuration(true, nodes), BatonManager::new);
+  }
+
+  private void assertSurvives(DatabaseCluster cluster, Fault.Procedure faults) throws Exception {
+    assertThat(cluster.suffer("faults", faults, random).violations(cluster.configuration, false))
+        .isEmpty();
+  }
+}

@@ -1,0 +1,44 @@
+package io.baton.jepsen.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.jepsen.testbed.WithTestbed;
+import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
+import io.baton.testing.Tier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The example loses no message, and no instance commits after its successor. */
+@Tag(Tier.SOAK)
+@Tag(Area.FRAMEWORKS)
+@Requires({
+  Need.NAMESPACES,
+  Need.ROOT,
+  Need.POSTGRES,
+  Need.KAFKA,
+  Need.RABBITMQ,
+  Need.ARTEMIS,
+  Need.SPRING_EXAMPLE
+})
+@WithTestbed
+final class SpringExampleIT {
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4})
+  void failoversCauseNoDamage(int boot, Testbed testbed) throws Exception {
+    SpringTrialResult result = SpringTrialRun.run(testbed, boot, false, true);
+
+    assertThat(result.isClean()).as(result.summary()).isTrue();
+  }
+
+  @Test
+  void anElectionWithoutGuardsCausesEveryKindOfDamage(Testbed testbed) throws Exception {
+    SpringTrialResult result = SpringTrialRun.run(testbed, 3, false, false);
+
+    assertThat(result.showsAllDamage()).as(result.summary()).isTrue();
+  }
+}
