@@ -63,26 +63,6 @@ find_java() {
   at_least "${version:-0}" 17 || fail "JDK 17 or later is required, but $java is version ${version:-unknown}. Set JAVA_HOME to a newer JDK."
 }
 
-# Sets java21 to a Java executable that supports virtual threads. Returns 1 if there is none.
-find_java21() {
-  local home
-  for home in "${JAVA_HOME:-}" /usr/lib/jvm/* "$root/tests-jepsen-style/target/jdk/lib/jvm"; do
-    java21=$home/bin/java
-    [[ -x $java21 && -e $home/release ]] &&
-      at_least "$(sed -n 's/^JAVA_VERSION="\(.*\)"/\1/p' "$home/release")" 21 && return
-  done
-  return 1
-}
-
-install_java21() {
-  echo "Installing Java 21 ..."
-  if ((EUID == 0)) && apt-get -q -y install --no-install-recommends openjdk-21-jre-headless &>/dev/null; then
-    find_java21
-  else
-    command -v micromamba >/dev/null && micromamba create -q -y -p "$root/tests-jepsen-style/target/jdk" -c conda-forge openjdk=21 && find_java21
-  fi
-}
-
 check_build_tools() {
   [[ -x $(dirname "$java")/javac || -x $(dirname "$(readlink -f "$java")")/javac ]] ||
     fail "$java is not part of a JDK: javac is missing. Install a JDK 17 or later (Debian: apt install openjdk-17-jdk), or set JAVA_HOME."

@@ -60,7 +60,7 @@
       <artifactId>HikariCP</artifactId>
       <version>${hikari.version}</version>
     </dependency>
-    <!-- To compile the trial of the Spring Boot example, which runs with the example's own libraries. -->
+    <!-- For the tests of the Spring Boot example, which send it messages and replace its starter. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
@@ -152,7 +152,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>postgresql,mariadb-java-client,h2,db-scheduler,HikariCP</includeArtifactIds>
+              <includeArtifactIds>postgresql,db-scheduler,HikariCP</includeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
