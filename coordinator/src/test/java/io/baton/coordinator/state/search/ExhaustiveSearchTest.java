@@ -109,7 +109,7 @@ final class ExhaustiveSearchTest {
               new LockModel(List.of(1), 1_000, new Bounds(1, 0, 2)),
               new LockModel(List.of(1), 1_000, new Bounds(0, 1, 2)));
       case JOBS ->
-          List.of(new JobModel(2, new Bounds(1, 1, 1)), new JobModel(1, new Bounds(0, 0, 3)));
+          List.of(new JobModel(1, new Bounds(1, 1, 1)), new JobModel(2, new Bounds(0, 0, 2)));
       case REPLICATION ->
           List.of(
               new ReplicationModel(ASYNCHRONOUS, Set.of(Fault.HOLDER_DOWN), 1, new Bounds(1, 1, 1)),
@@ -143,7 +143,7 @@ final class ExhaustiveSearchTest {
               new LockModel(List.of(1, 2), 0, new Bounds(1, 2, 3)),
               new LockModel(List.of(1), 1_000, new Bounds(2, 1, 3)));
       case JOBS ->
-          List.of(new JobModel(2, new Bounds(1, 1, 2)), new JobModel(1, new Bounds(1, 1, 3)));
+          List.of(new JobModel(2, new Bounds(1, 1, 2)), new JobModel(1, new Bounds(1, 0, 3)));
       case REPLICATION ->
           List.of(
               new ReplicationModel(ASYNCHRONOUS, ALL_FAULTS, 1, new Bounds(1, 1, 1)),

@@ -206,13 +206,18 @@ abstract class Model<N extends Node> extends Part {
     join(node, "directory=" + directory + " dead=" + dead);
   }
 
-  /** The new process has a copy of the state directory, so its proof of death is false. */
+  /**
+   * The new process must wait for the old one, both if it has the same directory but no proof of
+   * death, and if its proof comes from another directory.
+   */
   private void supersede(N node) {
     String silent = node.agent;
     node.restart();
     open(node);
     String proof = "directory=" + node.agent + " dead=" + silent;
-    if (!send(joinLine(node) + " " + proof, () -> node.joined = true)) {
+    String directory = "directory=" + group().member(node.id).directory();
+    if (!send(joinLine(node) + " " + directory, () -> node.joined = true)
+        && !send(joinLine(node) + " " + proof, () -> node.joined = true)) {
       onSuperseded(silent);
       require("takeover " + silent);
       join(node, proof);

@@ -117,9 +117,7 @@ final class Search {
 
   private void expand(State state) {
     Scenario restored = new Scenario(state.cluster());
-    // A step changes few entities, so the others are hashed only once.
     IdentityHashMap<Entity, StateHasher> hashed = new IdentityHashMap<>();
-    state.cluster().entities().forEach(entity -> hashed.put(entity, StateHasher.of(entity)));
     int count = 1;
     for (int i = 0; i < count; i++) {
       Execution execution = new Execution(parsed, state.cluster(), restored);
@@ -161,8 +159,8 @@ final class Search {
       IdentityHashMap<Entity, StateHasher> hashed) {
     StateHasher hasher = StateHasher.of(model);
     for (Entity entity : cluster.entities()) {
-      StateHasher known = hashed.get(entity);
-      hasher.addAll(known != null ? known : StateHasher.of(entity));
+      // The successors of a state share most of their entities.
+      hasher.addAll(hashed.computeIfAbsent(entity, StateHasher::of));
     }
     if (seen.add(hasher.finish()) || !merges) {
       if (seen.size() > maxStates) {
