@@ -9,20 +9,21 @@ source "$root/scripts/release.d/image.sh"
 
 # Builds the layers of the release's image from the working tree's distribution, without the licenses and the SBOM.
 add_baton_image() {
-  local work=$dir/images/.baton distribution=$root/deploy/target/baton runtime=$target/java-layer commit jdk inputs
+  local work distribution=$root/deploy/target/baton runtime=$target/java-layer commit jdk inputs
   jdk=$(dirname "$(dirname "$(readlink -f "$java")")")
-  mkdir "$work"
+  mkdir -p "$target" && work=$(mktemp -d "$dir/images/.XXXXXX")
+  exec 9>"$runtime.lock" && flock 9
   # Linking Java takes a minute, so it is repeated only for another JDK or other libraries.
   inputs=$(cat "$jdk/release" && declare -f java_modules make_java_layer && find "$distribution/lib" -name '*.jar' -printf '%P\n' | sort)
   if [[ $(cat "$runtime/inputs" 2>/dev/null) != "$inputs" ]]; then
-    echo "Linking the Java runtime of Baton's image ..."
     rm -rf "$runtime"
     make_java_layer "$runtime" "$distribution"
     echo "$inputs" >"$runtime/inputs"
   fi
   make_system_layer "$work/rootfs" "$runtime" "$distribution"
-  cp -rl "$runtime/opt" "$work/rootfs"
-  cp -r "$distribution" "$work/rootfs/opt/baton"
+  cp -r "$runtime/opt" "$work/rootfs"
+  exec 9>&-
+  cp -rH "$distribution" "$work/rootfs/opt/baton"
   rm -rf "$work/rootfs/opt/baton/archive"
   chmod -R a+rX "$work/rootfs"
   install -d -m 1777 "$work/rootfs/tmp"
@@ -31,7 +32,7 @@ add_baton_image() {
   set_version "$commit" "$distribution"
   image_config >"$work/config.json"
   rm -rf "$work/classes" "$work/native"
-  ln -s "$work" "$dir/images/baton"
+  ln -sfn "$work" "$dir/images/baton"
 }
 
 # unpack_archive IMAGE FILE
@@ -61,7 +62,6 @@ assemble_image() {
   cp -r "/usr/lib/$(readlink /usr/bin/python3)" "$rootfs/usr/lib" --preserve=timestamps
   if [[ ${1:-} == --java ]]; then
     shift
-    find_java
     mkdir "$rootfs/opt/java"
     tar -ch --ignore-failed-read --exclude=src.zip -C "$(dirname "$(readlink -f "$java")")/.." bin conf lib release |
       tar -x -C "$rootfs/opt/java"
@@ -78,6 +78,7 @@ assemble_image() {
 add_image() {
   local name=${1##*/} image
   [[ $name =~ ^[a-z0-9][a-z0-9._-]*(:[A-Za-z0-9._-]+)?$ ]] || fail "$1 is not a valid image name."
+  [[ -d $dir/images ]] || fail "no cluster is running; start one with \"scripts/kubernetes up\"."
   [[ -e $2 ]] || fail "$2 does not exist."
   image=$(mktemp -d "$dir/images/.XXXXXX")
   mkdir "$image/rootfs"

@@ -9,13 +9,13 @@
   </parent>
 
   <artifactId>baton-tests-kubernetes</artifactId>
-  <name>Baton: Kubernetes trial</name>
+  <name>Baton: Kubernetes tests</name>
   <description>Runs the chart and the examples on a real control plane, with a stand-in for the kubelet.</description>
 
   <dependencies>
     <dependency>
       <groupId>io.baton</groupId>
-      <artifactId>baton-tests-harness</artifactId>
+      <artifactId>baton-tests-machines</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -39,6 +39,16 @@
     <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -1,16 +1,12 @@
 package io.baton.testing;
 
-import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
@@ -18,8 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * A real kube-apiserver with RBAC and Pod Security admission, on an etcd of its own. It has no
- * nodes, so pods do not run. The programs must be on the PATH; {@code scripts/kubernetes programs}
- * installs them. Each program writes NAME.log in the server's directory.
+ * nodes, so pods do not run. It requires {@link Need#KUBERNETES}. Each program writes NAME.log in
+ * the server's directory.
  */
 public final class KubernetesApiServer implements AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
@@ -31,28 +27,6 @@ public final class KubernetesApiServer implements AutoCloseable {
   private KubernetesApiServer(Path directory) {
     this.directory = directory;
     Runtime.getRuntime().addShutdownHook(new Thread(this::close, "kubernetes-reaper"));
-  }
-
-  /** Returns whether the required programs are on the PATH. */
-  public static boolean isInstalled() {
-    return Stream.of("kube-apiserver", "kube-controller-manager", "kubectl", "etcd", "openssl")
-        .allMatch(name -> find(name).isPresent());
-  }
-
-  /** Returns the location of a program, such as kube-scheduler. */
-  public static Path program(String name) {
-    return find(name)
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    name + " is not on the PATH; see 'scripts/kubernetes --help'"));
-  }
-
-  private static Optional<Path> find(String name) {
-    return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-        .map(entry -> Path.of(entry, name).toAbsolutePath())
-        .filter(Files::isExecutable)
-        .findFirst();
   }
 
   /** Starts a server on a free loopback port, and waits until it is ready. */
@@ -99,7 +73,7 @@ public final class KubernetesApiServer implements AutoCloseable {
 
   /** Starts a program in the server's directory. It is killed when the server is closed. */
   public Process launch(String name, String... arguments) throws IOException {
-    List<String> command = new ArrayList<>(List.of(program(name).toString()));
+    List<String> command = new ArrayList<>(List.of(Programs.get(name).toString()));
     command.addAll(List.of(arguments));
     ProcessBuilder builder =
         new ProcessBuilder(command)
@@ -129,16 +103,9 @@ public final class KubernetesApiServer implements AutoCloseable {
 
   private void startServers(String address, String... flags)
       throws IOException, InterruptedException {
-    String clientUrl;
-    String peerUrl;
-    int port;
-    try (ServerSocket client = reservePort(LOOPBACK);
-        ServerSocket peer = reservePort(LOOPBACK);
-        ServerSocket api = reservePort(address)) {
-      clientUrl = "http://" + LOOPBACK + ":" + client.getLocalPort();
-      peerUrl = "http://" + LOOPBACK + ":" + peer.getLocalPort();
-      port = api.getLocalPort();
-    }
+    String clientUrl = "http://" + LOOPBACK + ":" + FreePorts.one();
+    String peerUrl = "http://" + LOOPBACK + ":" + FreePorts.one();
+    int port = FreePorts.one();
     createAdministrator("https://" + address + ":" + port);
     Process etcd =
         launch(
@@ -184,10 +151,6 @@ public final class KubernetesApiServer implements AutoCloseable {
         launch(
             "kubectl", "--kubeconfig=admin.conf", "--request-timeout=10s", "get", "--raw=/readyz");
     return kubectl.waitFor() == 0;
-  }
-
-  private static ServerSocket reservePort(String address) throws IOException {
-    return new ServerSocket(0, 1, InetAddress.getByName(address));
   }
 
   private void createAdministrator(String url) throws IOException {

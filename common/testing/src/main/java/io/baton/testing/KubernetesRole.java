@@ -98,7 +98,7 @@ public record KubernetesRole(List<String> rules) {
   private static String kubectl(KubernetesApiServer server, String arguments, String input)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
-    command.add(KubernetesApiServer.program("kubectl").toString());
+    command.add(Programs.get("kubectl").toString());
     command.add("--kubeconfig=" + server.kubeconfig());
     command.add("--cache-dir=" + server.kubeconfig().resolveSibling("cache"));
     command.addAll(List.of(arguments.split(" ")));

@@ -51,6 +51,16 @@ public record Page(Path path, String text) {
     }
   }
 
+  /** Returns the part of the page between a heading and the next one. */
+  public Page section(String heading) {
+    return Pattern.compile("(?ms)^#+ " + Pattern.quote(heading) + "$(.*?)(?=^##|\\z)")
+        .matcher(text)
+        .results()
+        .map(section -> new Page(path, section.group(1)))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException(path + " has no heading " + heading));
+  }
+
   /** A fenced code block. Its language is empty if the page names none. */
   public record Block(String language, String code) {}
 

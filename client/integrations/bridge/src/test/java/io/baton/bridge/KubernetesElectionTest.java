@@ -3,13 +3,14 @@ package io.baton.bridge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.baton.bridge.OldElection.Candidacy;
 import io.baton.bridge.RenewedCandidacy.LeaderRecord;
 import io.baton.testing.Area;
 import io.baton.testing.KubernetesApiServer;
 import io.baton.testing.KubernetesRole;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the election against a real API server with RBAC, and beside a real client-go elector. */
 @Tag(Tier.SOAK)
 @Tag(Area.KUBERNETES)
+@Requires(Need.KUBERNETES)
 @Timeout(600)
 final class KubernetesElectionTest {
   /** The default lease duration of kube-scheduler. */
@@ -57,10 +59,6 @@ final class KubernetesElectionTest {
 
   @BeforeAll
   static void startServer(@TempDir Path directory) throws Exception {
-    if (!KubernetesApiServer.isInstalled()) {
-      System.out.println("skipped: tests that need kube-apiserver; see scripts/kubernetes --help");
-      abort();
-    }
     server = KubernetesApiServer.start(directory);
     admin = connect(Files.readString(server.kubeconfig()));
   }

@@ -1,10 +1,11 @@
 package io.baton.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.baton.testing.Area;
 import io.baton.testing.KubernetesApiServer;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the Helm chart and the examples with Helm and a real API server. No pod runs. */
 @Tag(Tier.SOAK)
 @Tag(Area.KUBERNETES)
+@Requires(Need.KUBERNETES)
 @Timeout(300)
 final class ChartTest {
   private static final String DIST = "../../../deploy/src/main/dist";
@@ -35,7 +37,6 @@ final class ChartTest {
 
   @BeforeAll
   static void startServer() throws Exception {
-    assumeTrue(KubernetesApiServer.isInstalled(), "the Kubernetes programs are not on the PATH");
     server = KubernetesApiServer.start(directory);
     createRestrictedNamespace("examples");
   }

@@ -1,11 +1,12 @@
 package io.baton.kubernetes;
 
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.baton.testing.Area;
 import io.baton.testing.KubernetesApiServer;
 import io.baton.testing.KubernetesRole;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.Config;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Gives each test a namespace in a real API server, and a client with the guide's Role. */
 @Tag(Tier.SOAK)
 @Tag(Area.KUBERNETES)
+@Requires(Need.KUBERNETES)
 abstract class NamespaceFixture {
   static final Path GUIDE = Path.of("../../../docs/guides/routing.md");
 
@@ -44,10 +46,6 @@ abstract class NamespaceFixture {
 
   @BeforeAll
   static void startServer(@TempDir Path directory) throws Exception {
-    if (!KubernetesApiServer.isInstalled()) {
-      System.out.println("skipped: tests that need kube-apiserver; see scripts/kubernetes --help");
-      abort();
-    }
     server = KubernetesApiServer.start(directory);
     admin = connect(Files.readString(server.kubeconfig()));
   }

@@ -1,7 +1,7 @@
 package io.baton.jepsen.kubernetes.node;
 
-import io.baton.jepsen.machine.ProcessLocation;
-import io.baton.jepsen.net.NamespaceNetwork;
+import io.baton.jepsen.machine.Machine;
+import io.baton.jepsen.machine.Machines;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -15,22 +15,22 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A stand-in for the kubelets of all nodes. It runs each scheduled pod in a network namespace with
- * a new IP address. It knows nothing about the programs in the pods.
+ * A stand-in for the kubelets of all nodes. It runs each scheduled pod on a {@link Machine} with a
+ * new IP address. It knows nothing about the programs in the pods.
  */
 final class Kubelet {
   private static final int NODES = 6;
   private static final List<String> ZONES = List.of("a", "b", "c");
 
   private final ClusterView view;
-  private final NamespaceNetwork network;
+  private final Machines machines;
   private final Path directory;
   private final Map<String, PodWorker> workersByUid = new ConcurrentHashMap<>();
   private int podCount;
 
-  Kubelet(ClusterView view, NamespaceNetwork network, Path directory) {
+  Kubelet(ClusterView view, Machines machines, Path directory) {
     this.view = view;
-    this.network = network;
+    this.machines = machines;
     this.directory = directory;
   }
 
@@ -63,7 +63,7 @@ final class Kubelet {
           daemonEndpoints: {kubeletEndpoint: {Port: %4$d}}
           conditions: [{type: Ready, status: "True"}]
         """
-                    .formatted(name, zone, network.harnessHost(), KubeletServer.PORT),
+                    .formatted(name, zone, machines.network().harnessHost(), KubeletServer.PORT),
                 Node.class);
     // Admission taints a new node as not ready.
     Node created = view.client().resource(node).create();
@@ -75,17 +75,17 @@ final class Kubelet {
     if (pod.getSpec().getNodeName() == null || workersByUid.containsKey(metadata.getUid())) {
       return;
     }
-    String host = "pod" + ++podCount;
-    ProcessLocation location = network.agent(host);
-    String name = metadata.getNamespace() + "_" + metadata.getName() + "_" + podCount;
-    Path files = directory.resolve("pods").resolve(name);
-    var environment = new PodEnvironment(view, pod, location.bindHost(), network.harnessHost());
+    String name = metadata.getNamespace() + "_" + metadata.getName() + "_" + ++podCount;
+    Machine machine = machines.machine(name);
+    Path files = machine.directory();
+    var environment =
+        new PodEnvironment(view, pod, machine.address(), machines.network().harnessHost());
     PodWorker worker =
         new PodWorker(
             new PodSandbox(
                 environment,
                 new PodVolumes(environment, files.resolve("volumes")),
-                location.prefix(),
+                machine.location().prefix(),
                 files,
                 directory.resolve("logs").resolve(name),
                 directory.resolve("images")));
@@ -94,7 +94,7 @@ final class Kubelet {
         name,
         () -> {
           worker.run();
-          network.remove(host);
+          machines.remove(machine);
           workersByUid.remove(metadata.getUid());
         });
   }

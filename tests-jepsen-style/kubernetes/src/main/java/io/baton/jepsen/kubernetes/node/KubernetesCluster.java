@@ -1,6 +1,7 @@
 package io.baton.jepsen.kubernetes.node;
 
 import io.baton.jepsen.machine.Await;
+import io.baton.jepsen.machine.Machines;
 import io.baton.jepsen.net.NamespaceNetwork;
 import io.baton.testing.KubernetesApiServer;
 import io.fabric8.kubernetes.api.model.Container;
@@ -18,8 +19,8 @@ import java.time.Duration;
  * kube-proxy are real. The kubelet, DNS and storage are stand-ins. Every namespace enforces the Pod
  * Security level "restricted".
  *
- * <p>This process must run as root in its own PID, network and mount namespaces, as in {@code
- * scripts/kubernetes}. The cluster runs until the process exits.
+ * <p>This process must run as the real root user in the sandbox of {@code Need.NAMESPACES}. The
+ * cluster runs until the process exits.
  */
 public final class KubernetesCluster {
   private static final String ADMISSION =
@@ -36,8 +37,10 @@ public final class KubernetesCluster {
 
   private final KubernetesClient client;
   private final Kubelet kubelet;
+  private final Machines machines;
 
-  private KubernetesCluster(KubernetesClient client, Kubelet kubelet) {
+  private KubernetesCluster(KubernetesClient client, Kubelet kubelet, Machines machines) {
+    this.machines = machines;
     this.client = client;
     this.kubelet = kubelet;
   }
@@ -45,6 +48,8 @@ public final class KubernetesCluster {
   /** Starts a cluster in the directory, whose subdirectory "images" is the image store. */
   public static KubernetesCluster start(Path directory) throws IOException, InterruptedException {
     NamespaceNetwork network = new NamespaceNetwork();
+    Machines machines =
+        new Machines(Files.createDirectories(directory.resolve("machines")), network);
     String address = network.harnessHost();
     configureRouting(directory, address);
     Path control = Files.createDirectories(directory.resolve("control"));
@@ -57,7 +62,7 @@ public final class KubernetesCluster {
             .build();
 
     ClusterView view = ClusterView.watch(client);
-    Kubelet kubelet = new Kubelet(view, network, directory);
+    Kubelet kubelet = new Kubelet(view, machines, directory);
     kubelet.start();
     startComponents(server);
     KubeletServer.listen(kubelet, address, control);
@@ -67,7 +72,7 @@ public final class KubernetesCluster {
         "the controllers to start",
         Duration.ofMinutes(5),
         () -> view.configMaps().getByKey("default/kube-root-ca.crt") != null);
-    return new KubernetesCluster(client, kubelet);
+    return new KubernetesCluster(client, kubelet, machines);
   }
 
   private static void configureRouting(Path directory, String address) throws IOException {
@@ -78,6 +83,9 @@ public final class KubernetesCluster {
     Path resolver =
         Files.writeString(
             directory.resolve("resolv.conf"), ClusterDns.resolverConfiguration(address, "default"));
+    // With systemd-resolved, the file is a link into /run, which is empty in the sandbox.
+    Commands.run(
+        "sh", "-c", "f=$(readlink -m /etc/resolv.conf); [ -e $f ] || install -D /dev/null $f");
     Commands.run("mount", "--bind", resolver.toString(), "/etc/resolv.conf");
   }
 
@@ -99,6 +107,11 @@ public final class KubernetesCluster {
   /** Returns an administrator's client. */
   public KubernetesClient client() {
     return client;
+  }
+
+  /** Returns the machines on the cluster's network. Each pod is one of them. */
+  public Machines machines() {
+    return machines;
   }
 
   /** Kills the pod's containers with SIGKILL, as a crash would. Their restart policy applies. */

@@ -1,4 +1,4 @@
-package trial;
+package jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
-/** The trial's Spring Boot application. It responds like service.py, and has no settings. */
+/** The tests' Spring Boot application. It responds like service.py, and has no settings. */
 @SpringBootApplication(proxyBeanMethods = false)
 public class EmbeddedApplication {
   private static volatile UUID activation;

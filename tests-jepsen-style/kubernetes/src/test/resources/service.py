@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The trial's application for "baton run": my-scheduler is always active, and my-service is promoted and demoted.
+"""The tests' application for "baton run": my-scheduler is always active, and my-service is promoted and demoted.
 
 While active, it responds with its host name and an ID that changes with each activation.
 """
