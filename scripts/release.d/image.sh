@@ -11,22 +11,20 @@ image_user=10001
 # java_modules DISTRIBUTION: prints the JDK modules that the classes reference, and two that are only loaded at run time:
 # elliptic curves for TLS, and the JVM's memory and CPU statistics.
 java_modules() {
-  local classes=$work/classes jar
-  mkdir "$classes"
-  # Unpack all classes into one directory, because jdeps requires every optional dependency of a modular jar.
-  while read -r jar; do
-    unzip -qo "$jar" '*.class' -x 'module-info.class' 'META-INF/*' -d "$classes" 2>/dev/null || (($? == 11))
-  done < <(find "$1/lib" -name '*.jar' | sort)
-  {
-    "$jdk/bin/jdeps" -J-XX:TieredStopAtLevel=1 --ignore-missing-deps --print-module-deps "$classes" | tr , '\n'
-    printf '%s\n' jdk.crypto.ec jdk.management
-  } | sort -u | paste -sd ,
+  # Look up each class name that occurs in a class file. jdeps would take over a minute.
+  find "$1/lib" -name '*.jar' -exec unzip -qp {} '*.class' -x 'module-info.class' 'META-INF/*' \; 2>/dev/null |
+    LC_ALL=C tr -cs 'A-Za-z0-9_/$' '\n' | LC_ALL=C grep -oE '(javax?|jdk|sun|com/sun|org/(w3c|xml|ietf))/.*' >"$work/classes" &&
+    "$jdk/bin/jimage" list "$jdk/lib/modules" | awk '
+      NR == FNR { used[$1 ".class"]; next }
+      /^Module:/ { module = $2 }
+      $1 in used { print module }
+      END { print "jdk.crypto.ec\njdk.management" }' "$work/classes" - | sort -u | paste -sd ,
 }
 
 # make_java_layer DIRECTORY DISTRIBUTION
 make_java_layer() {
   local modules
-  modules=$(java_modules "$2") || fail "jdeps could not determine the required JDK modules."
+  modules=$(java_modules "$2") || fail "could not determine the required JDK modules."
   mkdir -p "$1/opt"
   # Some libraries use JavaBeans from java.desktop, but none needs its native GUI or sound libraries.
   "$jdk/bin/jlink" --add-modules "$modules" --strip-debug --no-header-files --no-man-pages --output "$1/opt/java" \
