@@ -65,7 +65,6 @@
                         <include>deploy/src/main/dist/bin/baton-copy</include>
                         <include>deploy/src/main/dist/recipes/*</include>
                         <include>scripts/*</include>
-                        <include>scripts/installation.d/boot</include>
                       </includes>
                       <excludes>
                         <exclude>**/target/**</exclude>

@@ -38,7 +38,12 @@ public enum Need {
       debian("objcopy", "binutils"),
       debian("patchelf", "patchelf")),
 
-  DEBOOTSTRAP(debian("debootstrap", "debootstrap")),
+  /** The {@link BuiltRelease}. */
+  BUILT_RELEASE(new BuiltRelease()),
+
+  /** The {@link RootFileSystem}s. */
+  DEBOOTSTRAP(debian("debootstrap", "debootstrap"), RootFileSystem.BARE, RootFileSystem.JAVA),
+
   CURL(debian("curl", "curl")),
   OPENSSL(debian("openssl", "openssl")),
   CRON(debian("cron", "cron")),

@@ -4,7 +4,7 @@ import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.cli.Main;
-import java.lang.reflect.Constructor;
+import io.baton.cli.output.ProcessStreams;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
@@ -24,8 +24,7 @@ public final class Load {
    * Creates groups until the file that the first argument names exists. The members keep running
    * afterwards.
    */
-  public static void main(String[] arguments)
-      throws InterruptedException, ReflectiveOperationException {
+  public static void main(String[] arguments) throws InterruptedException {
     CountDownLatch active = new CountDownLatch(GROUPS);
     for (int number = 0; number < GROUPS; number++) {
       create("held-" + number);
@@ -46,12 +45,9 @@ public final class Load {
     Thread.currentThread().join();
   }
 
-  private static boolean create(String group) throws ReflectiveOperationException {
-    // This program runs with an earlier version's jars, in which the parameter type has another name.
-    Constructor<?> constructor = Main.class.getConstructors()[0];
-    Object streams = constructor.getParameterTypes()[0].getMethod("ofThisProcess").invoke(null);
-    Main cli = (Main) constructor.newInstance(streams);
-    return cli.run("group", "create", group, "--timeout", "1m") == 0;
+  private static boolean create(String group) {
+    return new Main(ProcessStreams.ofThisProcess()).run("group", "create", group, "--timeout", "1m")
+        == 0;
   }
 
   private static void join(

@@ -1,0 +1,169 @@
+package io.baton.jepsen.release;
+
+import static io.baton.jepsen.release.Artifacts.assertJarsAreDocumented;
+import static io.baton.jepsen.release.Artifacts.file;
+import static io.baton.jepsen.release.DebianCluster.path;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.baton.jepsen.machine.Machine;
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.jepsen.testbed.WithTestbed;
+import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
+import io.baton.testing.RootFileSystem;
+import io.baton.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Installs three coordinators and a supervised service by each method of the manual, and then
+ * powers off the active member's machine.
+ */
+@Tag(Tier.SOAK)
+@Tag(Area.RELEASE)
+@Requires({Need.ROOT, Need.NAMESPACES, Need.DEBOOTSTRAP, Need.BUILT_RELEASE})
+@WithTestbed
+final class InstallationIT {
+  private static final String IMAGE_ROOT = "/opt/baton-image";
+
+  private DebianCluster cluster;
+  private Machine n1;
+
+  @BeforeEach
+  void createMachines(Testbed testbed) {
+    cluster = new DebianCluster(testbed);
+    n1 = cluster.nodes.get(0);
+  }
+
+  @Test
+  void debianPackage() throws Exception {
+    cluster.boot(cluster.all(), RootFileSystem.JAVA, file(Artifacts.DEB));
+    cluster.all().forEach(machine -> cluster.follow(machine, "Debian package", 0));
+
+    assertThat(cluster.on(n1, "dpkg --verify baton")).isEmpty();
+    assertThat(cluster.on(n1, "systemd-analyze verify baton-{server,run@jobs}.service")).isEmpty();
+    assertJarsAreDocumented(path(n1, "/usr/lib/baton/current"), path(n1, "/usr/share/doc/baton"));
+    assertManPagesAndCompletionWork();
+    assertFailover("");
+  }
+
+  @Test
+  void tarArchive() throws Exception {
+    installArchive(cluster.all());
+
+    assertJarsAreDocumented(path(n1, "/opt/baton"), path(n1, "/opt/baton"));
+    assertManPagesAndCompletionWork();
+    assertFailover("");
+  }
+
+  @Test
+  void imageOnMachinesWithoutJava() throws Exception {
+    installArchive(List.of(cluster.desk));
+    cluster.boot(cluster.nodes, RootFileSystem.BARE, file(Artifacts.IMAGE));
+    cluster.nodes.forEach(node -> cluster.follow(node, "Container image", 0));
+
+    Path home = path(n1, IMAGE_ROOT + "/opt/baton");
+    assertJarsAreDocumented(home, home);
+    assertFailover(IMAGE_ROOT);
+    assertImageRunsAsAContainer(cluster.nodes.get(2));
+  }
+
+  private void installArchive(List<Machine> machines) throws InterruptedException {
+    cluster.boot(machines, RootFileSystem.JAVA, file(Artifacts.ARCHIVE));
+    for (Machine machine : machines) {
+      cluster.follow(machine, "Tar archive", 0);
+      cluster.follow(machine, "Tar archive", 1);
+    }
+  }
+
+  private void assertFailover(String root) throws IOException, InterruptedException {
+    cluster.startCoordinators();
+    cluster.startService(root);
+    List<Long> before = cluster.startsOn(n1);
+
+    n1.powerOff();
+
+    Machine n2 = cluster.nodes.get(1);
+    cluster.awaitServiceOn(n2);
+    assertThat(cluster.startsOn(n2).get(0)).isGreaterThan(before.get(before.size() - 1));
+  }
+
+  private void assertManPagesAndCompletionWork() {
+    String help = cluster.on(cluster.desk, "baton --help");
+    List<String> subcommands =
+        Pattern.compile("(?m)^  ([a-z][a-z-]*) ")
+            .matcher(help.replaceFirst("(?s).*\nSubcommands:", "").split("\n\n", -1)[0])
+            .results()
+            .map(match -> match.group(1))
+            .collect(Collectors.toList());
+    assertThat(subcommands).contains("switchover");
+    subcommands.add("group-create");
+    for (String name : subcommands) {
+      String warnings =
+          cluster.on(cluster.desk, "MANWIDTH=100 man --warnings baton-" + name + " >page");
+      assertThat(warnings).as("warnings for %s", name).isEmpty();
+      assertThat(path(cluster.desk, "/root/page")).content().contains("baton-" + name + " - ");
+    }
+
+    String pressTab =
+        """
+        set +eu; . /usr/share/bash-completion/bash_completion; __load_completion baton
+        COMP_LINE="baton switchover --rea" COMP_WORDS=(baton switchover --rea) COMP_CWORD=2
+        "$(complete -p baton | sed 's/.* -F \\([^ ]*\\) .*/\\1/')" 2>/dev/null; echo "${COMPREPLY[*]}"
+        """;
+    assertThat(cluster.on(cluster.desk, pressTab)).isEqualTo("--reason");
+  }
+
+  /** As in a pod, only the documented directories are writable for the default command. */
+  private void assertImageRunsAsAContainer(Machine node) throws IOException, InterruptedException {
+    Files.writeString(
+        Files.createDirectories(path(node, "/srv/alone")).resolve("baton.yaml"),
+        """
+        cluster: alone
+        node: {id: alone, data-dir: /var/lib/baton}
+        coordinators:
+          - {id: alone, api: "127.0.0.1:7100", http: "127.0.0.1:7101", raft: "127.0.0.1:7102"}
+        """);
+    JsonObject config = Artifacts.imageConfig();
+    String user = config.get("User").getAsString();
+    String readOnly =
+        "mount --bind -o ro /srv/alone etc/baton; mount --bind var/lib/baton var/lib/baton;"
+            + " mount -t tmpfs tmpfs tmp; mount -o remount,bind,ro $PWD;";
+    node.start("container", cluster.command(node, container(readOnly, user, words(config, "Cmd"))));
+    cluster.awaitReady(node, "127.0.0.1", 7101);
+    Path data = path(node, IMAGE_ROOT + "/var/lib/baton");
+    assertThat(Files.getAttribute(data.resolve("baton.marker"), "unix:uid")).isEqualTo(10001);
+
+    cluster.on(node, container("", user, "certs init --ca /var/lib/baton/ca"));
+    assertThat(data.resolve("ca")).isNotEmptyDirectory();
+    cluster.on(node, container("", "0:0", "server --prepare"));
+  }
+
+  /** Returns a command that runs the entry point as PID 1, after the mounts in the image's root. */
+  private static String container(String mounts, String user, String arguments) {
+    JsonObject config = Artifacts.imageConfig();
+    return """
+    unshare --mount --pid --fork sh -ec 'mount --bind %1$s %1$s; cd %1$s
+      mount -t proc proc proc; mount --rbind /dev dev; %2$s
+      exec env -i %3$s /usr/sbin/chroot --userspec=%4$s . %5$s %6$s'
+    """
+        .formatted(
+            IMAGE_ROOT, mounts, words(config, "Env"), user, words(config, "Entrypoint"), arguments);
+  }
+
+  private static String words(JsonObject config, String key) {
+    return config.getAsJsonArray(key).asList().stream()
+        .map(JsonElement::getAsString)
+        .collect(Collectors.joining(" "));
+  }
+}
