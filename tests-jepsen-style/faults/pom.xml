@@ -117,6 +117,19 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the Spring application of the job tests, which brings its own Spring libraries. -->
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-provider-jdbc-template</artifactId>
+      <version>${shedlock.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
@@ -154,30 +167,6 @@
             <configuration>
               <includeArtifactIds>postgresql,db-scheduler,HikariCP</includeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-            </configuration>
-          </execution>
-          <!-- Bound to no phase: scripts/job-faults runs it, for its Spring application. -->
-          <execution>
-            <id>job-faults</id>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>net.javacrumbs.shedlock</groupId>
-                  <artifactId>shedlock-core</artifactId>
-                  <version>${shedlock.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>net.javacrumbs.shedlock</groupId>
-                  <artifactId>shedlock-sql-support</artifactId>
-                  <version>${shedlock.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>net.javacrumbs.shedlock</groupId>
-                  <artifactId>shedlock-provider-jdbc-template</artifactId>
-                  <version>${shedlock.version}</version>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.basedir}/../target/job-faults/lib</outputDirectory>
             </configuration>
           </execution>
         </executions>

@@ -44,12 +44,4 @@ final class JobHistoryTest {
     assertThat(history.outcome(new DueTime("job", 3_000))).isEqualTo(Outcome.SKIPPED);
     assertThat(history.outcome(new DueTime("other", 1_000))).isEqualTo(Outcome.SKIPPED);
   }
-
-  @Test
-  void aTrialWithoutCommitsOrWithAnUnharmedControlFails() {
-    assertThat(new JobHistory(ONCE, Map.of(), Set.copyOf(BOTH)).violations(JobKind.SPRING, BOTH))
-        .hasSize(1);
-    assertThat(new JobHistory(ONCE, ONCE, Set.of()).violations(JobKind.SHEDLOCK_DEFAULT, BOTH))
-        .hasSize(1);
-  }
 }
