@@ -130,6 +130,7 @@ public enum CoverageCase {
   REGAINED_AFTER_ABORT(
       StoppedEpochIsNeverRevived.class, "holder that was in onPassive at an abort got a new epoch"),
   REVOKED_AFTER_ABORT(ReleasesEndInTime.class, "holder revoked one demote-deadline after an abort"),
+  OLD_AGENT(OldAgentsAreRevoked.class, "stream of an agent that is older than its cluster"),
   FIRST_AGENT_REVOKED(OldAgentsAreRevoked.class, "planned move of a 0.1.0 agent at level 3"),
   SECOND_AGENT_REVOKED(OldAgentsAreRevoked.class, "planned move of a 0.2.0 agent at level 3"),
   REVOKED_AT_FIRST_LEVEL(OldAgentsAreRevoked.class, "planned move of a current agent at level 1"),

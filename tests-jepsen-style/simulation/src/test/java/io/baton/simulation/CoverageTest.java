@@ -2,129 +2,79 @@ package io.baton.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.base.Suppliers;
 import io.baton.coordinator.state.model.FailoverRule;
-import java.util.EnumSet;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
+import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Verifies that every coverage case occurs, because an invariant that is never exercised proves
- * nothing.
+ * Verifies that every coverage case, failover rule and type of event occurs, because an invariant
+ * that is never exercised proves nothing.
  */
-@Tag("long")
+@Tag(Tier.SOAK)
+@Tag(Area.SIMULATION)
 final class CoverageTest {
-  private static final Supplier<Coverage> EVERY_MODE = Suppliers.memoize(CoverageTest::everyMode);
-  private static final Supplier<Coverage> REPLICATION =
-      Suppliers.memoize(CoverageTest::replication);
-  private static final Supplier<Coverage> ZONES = Suppliers.memoize(CoverageTest::zones);
+  private static final Coverage COVERAGE = new Coverage();
+
+  @BeforeAll
+  static void runSeeds() {
+    run(Scenario.STORMY, 30);
+    run(Scenario.AGENTS_WELL, 5);
+    run(Scenario.AGENTS_UNHEARD, 5);
+    run(Scenario.BEYOND_DRIFT, 5);
+    run(Scenario.REJOIN, 3);
+    run(Scenario.JOBS, 3);
+    run(Scenario.LOCKS, 3);
+    run(Scenario.HANDOVERS, 20);
+    run(Scenario.EVERY_MODE.withWitnesses(), 8);
+    run(Scenario.EVERY_MODE, 16);
+    run(Scenario.REPLICATION, 20);
+    run(Scenario.ZONES, 4);
+    run(Scenario.REPLICATED_ZONES, 4);
+    run(Scenario.mixed(Set.of(Feature.REPLICATION, Feature.RESTORES)), 2);
+    run(Scenario.mixed(Set.of(Feature.RESTORES, Feature.OLD_AGENTS)), 2);
+    // These seeds produce rare cases: two members active at once while guarantee 1 does not apply,
+    // a group waiting for its turn to leave a drained host, a candidate whose host has fewer active
+    // members, and a member that has failed more often than others.
+    for (long seed : new long[] {34, 110, 145, 148, 155}) {
+      COVERAGE.add(
+          Simulation.run(Scenario.EVERY_MODE.withLevel(2), seed, SimulationTrace.OFF).coverage());
+    }
+  }
+
+  private static void run(Scenario scenario, int seeds) {
+    for (long seed = 1; seed <= seeds; seed++) {
+      COVERAGE.add(Simulation.run(scenario, seed, SimulationTrace.OFF).coverage());
+    }
+  }
 
   @Test
   void everyCoverageCaseOccurs() {
-    Coverage coverage = new Coverage();
-    for (long seed : stormySeeds()) {
-      coverage.add(Simulation.run(Scenario.STORMY, seed, SimulationTrace.OFF).coverage());
-    }
-    for (long seed = 1; seed <= 5; seed++) {
-      coverage.add(Simulation.run(Scenario.AGENTS_WELL, seed, SimulationTrace.OFF).coverage());
-      coverage.add(Simulation.run(Scenario.AGENTS_UNHEARD, seed, SimulationTrace.OFF).coverage());
-      coverage.add(Simulation.run(Scenario.BEYOND_DRIFT, seed, SimulationTrace.OFF).coverage());
-    }
-    for (long seed = 1; seed <= 3; seed++) {
-      coverage.add(Simulation.run(Scenario.REJOIN, seed, SimulationTrace.OFF).coverage());
-      coverage.add(Simulation.run(Scenario.JOBS, seed, SimulationTrace.OFF).coverage());
-      coverage.add(Simulation.run(Scenario.LOCKS, seed, SimulationTrace.OFF).coverage());
-    }
-    for (long seed = 1; seed <= 20; seed++) {
-      coverage.add(Simulation.run(Scenario.HANDOVERS, seed, SimulationTrace.OFF).coverage());
-    }
-    for (long seed = 1; seed <= 8; seed++) {
-      coverage.add(
-          Simulation.run(Scenario.EVERY_MODE.withWitnesses(), seed, SimulationTrace.OFF)
-              .coverage());
-    }
-    coverage.add(EVERY_MODE.get());
-    coverage.add(REPLICATION.get());
-    coverage.add(ZONES.get());
-    Set<CoverageCase> missing = EnumSet.allOf(CoverageCase.class);
-    missing.removeIf(each -> coverage.count(each) > 0);
-
-    assertThat(missing).as(coverage.toString()).isEmpty();
+    assertThat(COVERAGE.missing(List.of(CoverageCase.values()))).isEmpty();
   }
 
-  /**
-   * Every rule in docs/reference/failover-rules.md must decide an outcome under faults. The rule
-   * that counts leases in other groups is exempt because no member is in two groups here. The
-   * disaster recovery rules are exempt because no majority loses its disks.
-   */
+  /** No member is in two groups here, and no data directory is rolled back. */
   @Test
   void everyFailoverRuleDecidesAnOutcome() {
-    Coverage coverage = new Coverage();
-    coverage.add(EVERY_MODE.get());
-    coverage.add(REPLICATION.get());
-    coverage.add(ZONES.get());
-    Set<FailoverRule> missing = EnumSet.allOf(FailoverRule.class);
-    missing.removeIf(each -> each.isRetired() || coverage.count(each) > 0);
-    missing.removeAll(
-        Set.of(
-            FailoverRule.FEWEST_LEASES,
-            FailoverRule.RESTORED,
-            FailoverRule.OLD_COPY,
-            FailoverRule.DATA_UNVERIFIED));
-
-    assertThat(missing).as(coverage.toString()).isEmpty();
+    assertThat(COVERAGE.missingRules())
+        .isSubsetOf(FailoverRule.FEWEST_LEASES, FailoverRule.OLD_COPY);
   }
 
-  private static Coverage replication() {
-    Coverage coverage = new Coverage();
-    for (long seed = 1; seed <= 20; seed++) {
-      coverage.add(Simulation.run(Scenario.REPLICATION, seed, SimulationTrace.OFF).coverage());
-    }
-    return coverage;
-  }
-
-  private static Coverage zones() {
-    Coverage coverage = new Coverage();
-    for (long seed = 1; seed <= 4; seed++) {
-      coverage.add(Simulation.run(Scenario.ZONES, seed, SimulationTrace.OFF).coverage());
-      coverage.add(Simulation.run(Scenario.REPLICATED_ZONES, seed, SimulationTrace.OFF).coverage());
-    }
-    return coverage;
-  }
-
-  private static Coverage everyMode() {
-    Coverage coverage = new Coverage();
-    for (long seed = 1; seed <= 16; seed++) {
-      coverage.add(Simulation.run(Scenario.EVERY_MODE, seed, SimulationTrace.OFF).coverage());
-    }
-    for (long seed : rareSeeds()) {
-      coverage.add(
-          Simulation.run(Scenario.EVERY_MODE.withLevel(2), seed, SimulationTrace.OFF).coverage());
-    }
-    return coverage;
-  }
-
-  /**
-   * Returns seeds that produce rare cases at feature level 2: two members active at once while
-   * guarantee 1 does not apply, a group waiting for its turn to leave a drained host, a candidate
-   * whose host has fewer active members, and a member that has failed more often than others.
-   */
-  private static long[] rareSeeds() {
-    return new long[] {34, 110, 145, 148, 155};
-  }
-
-  private static long[] stormySeeds() {
-    return LongStream.rangeClosed(1, 30).toArray();
-  }
-
+  /** The simulation neither removes coordinators, fills a group's history, nor controls access. */
   @Test
-  void casesThatNeverOccurredAreReportedAsZero() {
-    assertThat(new Coverage().toString())
-        .contains("        0  crash")
-        .contains("ValidLeaseIsCovered" + System.lineSeparator())
-        .contains("        0  expiry rejected because of a later renewal");
+  void everyTypeOfEventOccurs() {
+    assertThat(COVERAGE.missingEvents())
+        .isSubsetOf(
+            HistoryEvent.Type.COORDINATOR_RETIRED,
+            HistoryEvent.Type.HISTORY_FORGOTTEN,
+            HistoryEvent.Type.OLD_COPY_NOTICED,
+            HistoryEvent.Type.ACCESS_GRANTED,
+            HistoryEvent.Type.ACCESS_REVOKED,
+            HistoryEvent.Type.ACCESS_SWITCHED);
   }
 }

@@ -4,28 +4,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.baton.simulation.fault.FaultSchedule;
+import io.baton.simulation.platform.SimDisk;
+import io.baton.simulation.platform.SimScheduler;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Replays schedules for which an invariant once reported a false violation:
- *
- * <ul>
- *   <li>{@code slow-round}: a holder was counted as connected while the network delayed its stream.
- *   <li>{@code successor-on-the-list}: promises were checked against the peer list from before a
- *       new process replaced a dead one.
- *   <li>{@code min-active-keeps-slots}: members with a negative priority kept their slots to
- *       satisfy {@code min_active}, but the shares of the other members were computed from all
- *       slots.
- * </ul>
+ * Replays the seeds and schedules that once failed. Each runs at the feature level that was the
+ * latest when it was found, so that it still selects the same releases.
  */
 final class ReplaysTest {
+  /**
+   * Replays schedules for which an invariant once reported a false violation:
+   *
+   * <ul>
+   *   <li>{@code slow-round}: a holder was counted as connected while the network delayed its
+   *       stream.
+   *   <li>{@code successor-on-the-list}: promises were checked against the peer list from before a
+   *       new process replaced a dead one.
+   *   <li>{@code min-active-keeps-slots}: members with a negative priority kept their slots to
+   *       satisfy {@code min_active}, but the shares of the other members were computed from all
+   *       slots.
+   * </ul>
+   */
   @ParameterizedTest
   @CsvSource({
     "slow-round, 33121505, 1",
@@ -46,27 +56,171 @@ final class ReplaysTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void aRestartedCandidateIgnoresTheVotesForItsEarlierRun() {
     replay(Scenario.REJOIN, 1798422802410148L);
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void theOperatorCanNeedBothFailoverOverridesAtOnce() {
     replay(Scenario.REPLICATION, 1798422238138465L);
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void aHandoverNeedNotWaitForABackupAfterEveryCopyWasWiped() {
     replay(Scenario.REPLICATION, 1798478341L);
   }
 
   @Test
-  @Tag("long")
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void aReplicaThatReconnectsToARestoredPrimaryDoesNotTakeItsEarlierLineage() {
     replay(Scenario.REPLICATED_ZONES, 1798505579L);
+  }
+
+  /**
+   * The leader's last responses are older than its last commit. Seed 1795306147549705 showed that
+   * the invariant wrongly measured its bound from the responses.
+   */
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
+  void stepDownBoundStartsAtTheLastCommitIfTheLeadersDiskWasSlow() {
+    FaultSchedule schedule =
+        FaultSchedule.parse("20s stall leader for 0.35s; 20.1s cut *>leader for 3s");
+    Coverage coverage = new Coverage();
+    for (long seed : new long[] {80, 97, 123, 125, 132}) {
+      coverage.add(
+          Simulation.run(Scenario.STANDARD.withLevel(2), seed, schedule, SimulationTrace.OFF)
+              .coverage());
+    }
+
+    assertThat(coverage.count(CoverageCase.DEAF_LEADER)).isPositive();
+  }
+
+  /**
+   * Otherwise the machine's clock would jump backwards for a process that was started in the
+   * meantime.
+   */
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
+  void poweredOffMachineCannotBeSuspended() {
+    FaultSchedule schedule =
+        FaultSchedule.parse(
+            "20s power-off n1 for 3s; 20s power-off n2 for 3s; 20s power-off n3 for 3s; "
+                + "21s suspend n1 for 8s; 21s suspend n2 for 8s; 21s suspend n3 for 8s; "
+                + "27s crash holder for 20s");
+    for (long seed = 1; seed <= 10; seed++) {
+      Simulation.RunResult result =
+          Simulation.run(Scenario.STANDARD, seed, schedule, SimulationTrace.OFF);
+
+      assertThat(result.coverage().faults()).isEqualTo(7);
+    }
+  }
+
+  /**
+   * Slow disks can cost a lease whose TTL is below the safe TTL, so they must not occur during the
+   * fault-free period.
+   */
+  @Test
+  void repairedDiskHasNoSlowSyncs() {
+    SimDisk disk = new SimDisk(new SimScheduler(), new SplittableRandom(1));
+    disk.repair();
+
+    for (int i = 0; i < 10_000; i++) {
+      assertThat(disk.nextSyncDoneAt()).isLessThan(2 * SimScheduler.MILLI);
+    }
+  }
+
+  /**
+   * A process that has exited cannot report a lapse. This seed showed that an invariant wrongly
+   * expected such a report.
+   */
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
+  void leaseOfAnExitedProcessWaitsForALoweredTtlToSettle() {
+    FaultSchedule schedule =
+        FaultSchedule.parse(
+            "14.554s pause n3 for 1.953s; 20.056s stall leader for 0.624s; 20.878s ttl to 2s; "
+                + "36.612s ttl to 3s; 47.874s close holder for 5.328s; 57.112s depose times 11; "
+                + "62.968s suspend holder for 3.714s; 63.584s unplug m3>* for 5.76s; "
+                + "64.819s ttl to 4s");
+
+    Simulation.RunResult result =
+        Simulation.run(
+            Scenario.STANDARD.withLevel(2), 1_795_320_750_274_597L, schedule, SimulationTrace.OFF);
+
+    assertThat(result.coverage().faults()).isEqualTo(9);
+  }
+
+  /** In this seed, an acknowledgement arrives after the agent has closed its stream. */
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
+  void acknowledgementOnAClosedStreamDoesNotConfirmALease() {
+    Simulation.RunResult result =
+        Simulation.run(Scenario.EVERY_MODE, 1_798_342_304L, SimulationTrace.OFF);
+
+    assertThat(result.coverage().faults()).isPositive();
+  }
+
+  /**
+   * Seed 1795308290670082 showed that the step-down bound was wrongly applied to a leader without
+   * sessions.
+   */
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
+  void isolatedLeaderWithoutSessionsMayStepDownLater() {
+    FaultSchedule schedule =
+        FaultSchedule.parse(
+            "20s close m1 for 9s; 20.1s close m2 for 9s; 20.2s close m3 for 9s; "
+                + "23s cut *>leader for 3s");
+    for (long seed = 1; seed <= 10; seed++) {
+      Simulation.RunResult result =
+          Simulation.run(Scenario.STANDARD, seed, schedule, SimulationTrace.OFF);
+
+      assertThat(result.coverage().faults()).isEqualTo(4);
+    }
+  }
+
+  /**
+   * With this seed, a TTL is raised between a leader's expiry decision and the round that carries
+   * it.
+   */
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
+  void expiryIsNotCheckedAgainstALaterSpec() {
+    assertThat(
+            Simulation.run(Scenario.EVERY_MODE.withLevel(2), 1_798_226_347L, SimulationTrace.OFF)
+                .coverage()
+                .faults())
+        .isPositive();
+  }
+
+  /**
+   * With these seeds, a member loses a slot that may belong either to a much earlier failure or to
+   * a new one.
+   */
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
+  void repeatedFailuresOfAMemberCauseNoFalseViolation() {
+    for (long seed : new long[] {167, 70105}) {
+      assertThat(
+              Simulation.run(Scenario.EVERY_MODE.withLevel(2), seed, SimulationTrace.OFF)
+                  .coverage()
+                  .faults())
+          .isPositive();
+    }
   }
 
   /** Replays a seed that was found when 3 was the latest level. */

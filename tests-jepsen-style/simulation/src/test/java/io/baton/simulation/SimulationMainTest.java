@@ -65,10 +65,14 @@ final class SimulationMainTest {
 
   @Test
   void singleSeedRunsWithTheGivenSchedule() {
-    assertThat(run("--seed", "1", "--schedule", "12s crash n1 for 3s")).isZero();
+    assertThat(run("--basic", "--seed", "1", "--schedule", "12s crash n1 for 3s")).isZero();
     assertThat(text(out))
         .contains("seed 1: 12s crash n1 for 3s")
         .contains("        1  crash")
+        .contains("        1  GROUP_CREATED")
+        .contains("        0  expiry rejected because of a later renewal")
+        .containsPattern("failover rules that never occurred: .*RESTORED")
+        .containsPattern("events that never occurred: .*CLUSTER_RESTORED")
         .contains("no invariant violated");
   }
 

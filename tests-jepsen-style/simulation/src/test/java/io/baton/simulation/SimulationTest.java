@@ -2,281 +2,139 @@ package io.baton.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.simulation.fault.Fault;
 import io.baton.simulation.fault.FaultSchedule;
-import io.baton.simulation.fault.Schedules;
-import io.baton.simulation.platform.SimDisk;
-import io.baton.simulation.platform.SimScheduler;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.SplittableRandom;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.EdgeCasesMode;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
-import net.jqwik.api.constraints.LongRange;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the same seeds and schedules in every build. A violation reports the command that reproduces
- * it, with the schedule shrunk to as few faults as possible.
+ * Runs the same seeds in every gate: drawn features until each pair has met, and each named
+ * scenario. The faults last a third of the usual time. {@link SimulationSoakTest} runs new seeds.
  */
-@Tag("long")
-@org.junit.jupiter.api.Tag("long") // Each test engine reads its own annotation.
+@Tag(Tier.GATE)
+@Tag(Area.SIMULATION)
 final class SimulationTest {
-  /**
-   * Used for seeds that were found before feature level 3 existed, so that they still select the
-   * same releases.
-   */
-  private static final Scenario STANDARD_AT_LEVEL_2 = Scenario.STANDARD.withLevel(2);
+  private static final long FAULT_MILLIS = Simulation.RUN_MILLIS / 3;
 
-  private static final Scenario EVERY_MODE_AT_LEVEL_2 = Scenario.EVERY_MODE.withLevel(2);
+  /** The seeds up to this one always run. */
+  private static final long FIXED_SEEDS = 16;
 
-  @Property(
-      seed = "1",
-      tries = 25,
-      shrinking = ShrinkingMode.BOUNDED,
-      edgeCases = EdgeCasesMode.NONE)
-  void invariantsHoldInTheStandardScenario(
-      @ForAll @LongRange(min = 0) long seed, @ForAll("standard") FaultSchedule schedule) {
-    Simulation.RunResult result =
-        Simulation.run(Scenario.STANDARD, seed, schedule, SimulationTrace.OFF);
-
-    assertThat(result.coverage().faults()).isEqualTo(schedule.faults().size());
-  }
-
-  @Property(
-      seed = "2",
-      tries = 5,
-      shrinking = ShrinkingMode.BOUNDED,
-      edgeCases = EdgeCasesMode.NONE)
-  void invariantsHoldInTheStormyScenario(
-      @ForAll @LongRange(min = 0) long seed, @ForAll("stormy") FaultSchedule schedule) {
-    Simulation.RunResult result =
-        Simulation.run(Scenario.STORMY, seed, schedule, SimulationTrace.OFF);
-
-    assertThat(result.coverage().faults()).isEqualTo(schedule.faults().size());
-  }
-
-  @Property(
-      seed = "3",
-      tries = 6,
-      shrinking = ShrinkingMode.BOUNDED,
-      edgeCases = EdgeCasesMode.NONE)
-  void invariantsHoldInEveryGroupMode(
-      @ForAll @LongRange(min = 0) long seed, @ForAll("everyMode") FaultSchedule schedule) {
-    Simulation.RunResult result =
-        Simulation.run(Scenario.EVERY_MODE, seed, schedule, SimulationTrace.OFF);
-
-    assertThat(result.coverage().faults()).isEqualTo(schedule.faults().size());
-  }
-
-  @Provide
-  Arbitrary<FaultSchedule> standard() {
-    return Schedules.of(Scenario.STANDARD, 60, 600_000);
-  }
-
-  @Provide
-  Arbitrary<FaultSchedule> stormy() {
-    return Schedules.of(Scenario.STORMY, 100, 200_000);
-  }
-
-  @Provide
-  Arbitrary<FaultSchedule> everyMode() {
-    return Schedules.of(Scenario.EVERY_MODE, 100, 300_000);
-  }
+  /** The seeds up to this one run if they draw two features that have not met yet. */
+  private static final long LAST_SEED = 100;
 
   @Test
-  void healthyAgentsKeepTheirLeasesDuringCoordinatorFaults() {
-    for (long seed = 1; seed <= 10; seed++) {
-      assertThat(
-              Simulation.run(Scenario.AGENTS_WELL, seed, SimulationTrace.OFF).coverage().faults())
-          .isPositive();
+  void invariantsHoldWhereverTwoFeaturesMeet() {
+    Coverage total = new Coverage();
+    Set<String> neverMet = pairs(List.of(Feature.values()));
+    for (long seed = 1; seed <= LAST_SEED; seed++) {
+      Scenario scenario = FeatureMix.ANY.draw(seed);
+      if (seed > FIXED_SEEDS
+          && Collections.disjoint(neverMet, pairs(List.copyOf(scenario.features())))) {
+        continue;
+      }
+      Coverage run = run(scenario, seed);
+      neverMet.removeAll(
+          pairs(Arrays.stream(Feature.values()).filter(each -> tookEffect(each, run)).toList()));
+      total.add(run);
     }
+    System.out.print(total);
+
+    assertThat(neverMet).isEmpty();
+  }
+
+  /** Returns whether a feature was not merely drawn, but left a trace in the run. */
+  private static boolean tookEffect(Feature feature, Coverage run) {
+    Enum<?> evidence =
+        switch (feature) {
+          case MODES -> Fault.Kind.CATCH_UP;
+          case LOCKS -> CoverageCase.LOCK_HELD;
+          case JOBS -> CoverageCase.JOB_STARTED;
+          case HANDOVERS -> CoverageCase.RELEASE_REQUESTED;
+          case REPLICATION -> HistoryEvent.Type.REPLICA_DATA_CHANGED;
+          case ZONES -> HistoryEvent.Type.ZONE_DRAINED;
+          case WITNESSES -> CoverageCase.CRASH_REPORTED;
+          case DISK_LOSS -> CoverageCase.REJOINED;
+          case OLD_AGENTS -> CoverageCase.OLD_AGENT;
+          case UPGRADES -> CoverageCase.UPGRADED;
+          case RESTORES -> HistoryEvent.Type.CLUSTER_RESTORED;
+          case BUSY_COORDINATORS -> Fault.Kind.OVERLOAD;
+        };
+    return run.count(feature) > 0 && run.count(evidence) > 0;
+  }
+
+  private static Set<String> pairs(List<Feature> features) {
+    Set<String> pairs = new TreeSet<>();
+    for (int i = 0; i < features.size(); i++) {
+      for (Feature earlier : features.subList(0, i)) {
+        pairs.add(Feature.keywords(EnumSet.of(earlier, features.get(i))));
+      }
+    }
+    return pairs;
+  }
+
+  static List<Scenario> named() {
+    return Scenario.NAMED;
+  }
+
+  @ParameterizedTest
+  @MethodSource("named")
+  void invariantsHoldInEachNamedScenario(Scenario scenario) {
+    assertThat(run(scenario, 1).faults()).isPositive();
   }
 
   @Test
   void leaderCutOffFromAllAgentsExpiresNoSession() {
-    Coverage coverage = new Coverage();
-    for (long seed = 1; seed <= 5; seed++) {
-      coverage.add(Simulation.run(Scenario.AGENTS_UNHEARD, seed, SimulationTrace.OFF).coverage());
-    }
-
-    assertThat(coverage.count(CoverageCase.SUSPECTED_ITSELF)).isPositive();
-  }
-
-  /**
-   * The leader's last responses are older than its last commit. Seed 1795306147549705 showed that
-   * the invariant wrongly measured its bound from the responses.
-   */
-  @Test
-  void stepDownBoundStartsAtTheLastCommitIfTheLeadersDiskWasSlow() {
-    FaultSchedule schedule =
-        FaultSchedule.parse("20s stall leader for 0.35s; 20.1s cut *>leader for 3s");
-    Coverage coverage = new Coverage();
-    for (long seed : new long[] {80, 97, 123, 125, 132}) {
-      coverage.add(
-          Simulation.run(STANDARD_AT_LEVEL_2, seed, schedule, SimulationTrace.OFF).coverage());
-    }
-
-    assertThat(coverage.count(CoverageCase.DEAF_LEADER)).isPositive();
-  }
-
-  /**
-   * Otherwise the machine's clock would jump backwards for a process that was started in the
-   * meantime.
-   */
-  @Test
-  void poweredOffMachineCannotBeSuspended() {
-    FaultSchedule schedule =
-        FaultSchedule.parse(
-            "20s power-off n1 for 3s; 20s power-off n2 for 3s; 20s power-off n3 for 3s; "
-                + "21s suspend n1 for 8s; 21s suspend n2 for 8s; 21s suspend n3 for 8s; "
-                + "27s crash holder for 20s");
-    for (long seed = 1; seed <= 10; seed++) {
-      Simulation.RunResult result =
-          Simulation.run(Scenario.STANDARD, seed, schedule, SimulationTrace.OFF);
-
-      assertThat(result.coverage().faults()).isEqualTo(7);
-    }
-  }
-
-  /**
-   * Slow disks can cost a lease whose TTL is below the safe TTL, so they must not occur during the
-   * fault-free period.
-   */
-  @Test
-  void repairedDiskHasNoSlowSyncs() {
-    SimDisk disk = new SimDisk(new SimScheduler(), new SplittableRandom(1));
-    disk.repair();
-
-    for (int i = 0; i < 10_000; i++) {
-      assertThat(disk.nextSyncDoneAt()).isLessThan(2 * SimScheduler.MILLI);
-    }
-  }
-
-  /**
-   * A process that has exited cannot report a lapse. This seed showed that an invariant wrongly
-   * expected such a report.
-   */
-  @Test
-  void leaseOfAnExitedProcessWaitsForALoweredTtlToSettle() {
-    FaultSchedule schedule =
-        FaultSchedule.parse(
-            "14.554s pause n3 for 1.953s; 20.056s stall leader for 0.624s; 20.878s ttl to 2s; "
-                + "36.612s ttl to 3s; 47.874s close holder for 5.328s; 57.112s depose times 11; "
-                + "62.968s suspend holder for 3.714s; 63.584s unplug m3>* for 5.76s; "
-                + "64.819s ttl to 4s");
-
-    Simulation.RunResult result =
-        Simulation.run(STANDARD_AT_LEVEL_2, 1_795_320_750_274_597L, schedule, SimulationTrace.OFF);
-
-    assertThat(result.coverage().faults()).isEqualTo(9);
-  }
-
-  /** In this seed, an acknowledgement arrives after the agent has closed its stream. */
-  @Test
-  void acknowledgementOnAClosedStreamDoesNotConfirmALease() {
-    Simulation.RunResult result =
-        Simulation.run(Scenario.EVERY_MODE, 1_798_342_304L, SimulationTrace.OFF);
-
-    assertThat(result.coverage().faults()).isPositive();
-  }
-
-  /**
-   * Seed 1795308290670082 showed that the step-down bound was wrongly applied to a leader without
-   * sessions.
-   */
-  @Test
-  void isolatedLeaderWithoutSessionsMayStepDownLater() {
-    FaultSchedule schedule =
-        FaultSchedule.parse(
-            "20s close m1 for 9s; 20.1s close m2 for 9s; 20.2s close m3 for 9s; "
-                + "23s cut *>leader for 3s");
-    for (long seed = 1; seed <= 10; seed++) {
-      Simulation.RunResult result =
-          Simulation.run(Scenario.STANDARD, seed, schedule, SimulationTrace.OFF);
-
-      assertThat(result.coverage().faults()).isEqualTo(4);
-    }
+    assertThat(run(Scenario.AGENTS_UNHEARD, 2).count(CoverageCase.SUSPECTED_ITSELF)).isPositive();
   }
 
   @Test
   void onlyFencingHoldsIfClocksDriftBeyondTheBound() {
+    List<CoverageCase> expected = List.of(CoverageCase.OVERLAP, CoverageCase.STALE_WRITE_REFUSED);
     Coverage coverage = new Coverage();
-    for (long seed = 1; seed <= 10; seed++) {
+    for (long seed = 1; seed <= 10 && !coverage.missing(expected).isEmpty(); seed++) {
       coverage.add(Simulation.run(Scenario.BEYOND_DRIFT, seed, SimulationTrace.OFF).coverage());
     }
 
-    assertThat(coverage.count(CoverageCase.OVERLAP)).isPositive();
-    assertThat(coverage.count(CoverageCase.STALE_WRITE_REFUSED)).isPositive();
+    assertThat(coverage.missing(expected)).isEmpty();
   }
 
   @Test
-  void sameSeedProducesTheSameRun() {
-    List<String> first = new ArrayList<>();
-    List<String> second = new ArrayList<>();
+  void onlyTheSameSeedAndThePrintedScheduleReproduceARun() {
+    Scenario scenario = Scenario.mixed(EnumSet.allOf(Feature.class));
+    FaultSchedule schedule = FaultSchedule.generate(scenario, 42, FAULT_MILLIS / 2);
 
-    Simulation.RunResult result = Simulation.run(Scenario.STANDARD, 42, recorder(first));
-    Simulation.RunResult again = Simulation.run(Scenario.STANDARD, 42, recorder(second));
+    List<String> first = trace(scenario, 42, schedule);
 
-    assertThat(again).isEqualTo(result);
-    assertThat(second).isEqualTo(first).isNotEmpty();
+    assertThat(trace(scenario, 42, FaultSchedule.parse(schedule.toString())))
+        .isEqualTo(first)
+        .isNotEmpty();
+    assertThat(trace(scenario, 43, schedule)).isNotEqualTo(first);
   }
 
-  @Test
-  void printedScheduleReproducesTheRun() {
-    List<String> first = new ArrayList<>();
-    List<String> second = new ArrayList<>();
-    FaultSchedule generated = FaultSchedule.generate(Scenario.STANDARD, 42, Simulation.RUN_MILLIS);
-
-    Simulation.run(Scenario.STANDARD, 42, recorder(first));
+  private static List<String> trace(Scenario scenario, long seed, FaultSchedule schedule) {
+    List<String> lines = new ArrayList<>();
     Simulation.run(
-        Scenario.STANDARD, 42, FaultSchedule.parse(generated.toString()), recorder(second));
-
-    assertThat(second).isEqualTo(first).isNotEmpty();
+        scenario,
+        seed,
+        schedule,
+        (at, source, message) -> lines.add(at + " " + source + " " + message));
+    return lines;
   }
 
-  @Test
-  void differentSeedProducesADifferentRun() {
-    List<String> first = new ArrayList<>();
-    List<String> second = new ArrayList<>();
-
-    Simulation.run(Scenario.STANDARD, 42, recorder(first));
-    Simulation.run(Scenario.STANDARD, 43, recorder(second));
-
-    assertThat(second).isNotEqualTo(first);
-  }
-
-  private static SimulationTrace recorder(List<String> lines) {
-    return (at, source, message) -> lines.add(at + " " + source + " " + message);
-  }
-
-  /**
-   * With this seed, a TTL is raised between a leader's expiry decision and the round that carries
-   * it.
-   */
-  @Test
-  void expiryIsNotCheckedAgainstALaterSpec() {
-    assertThat(
-            Simulation.run(EVERY_MODE_AT_LEVEL_2, 1_798_226_347L, SimulationTrace.OFF)
-                .coverage()
-                .faults())
-        .isPositive();
-  }
-
-  /**
-   * With these seeds, a member loses a slot that may belong either to a much earlier failure or to
-   * a new one.
-   */
-  @Test
-  void repeatedFailuresOfAMemberCauseNoFalseViolation() {
-    for (long seed : new long[] {167, 70105}) {
-      assertThat(
-              Simulation.run(EVERY_MODE_AT_LEVEL_2, seed, SimulationTrace.OFF).coverage().faults())
-          .isPositive();
-    }
+  private static Coverage run(Scenario scenario, long seed) {
+    FaultSchedule schedule = FaultSchedule.generate(scenario, seed, FAULT_MILLIS);
+    return Simulation.run(scenario, seed, schedule, SimulationTrace.OFF).coverage();
   }
 }

@@ -75,7 +75,7 @@ public record FaultMix(List<Kind> kinds) {
       case ZONES -> of(Collections.nCopies(4, Kind.DRAIN_ZONE));
       case DISK_LOSS ->
           of(Collections.nCopies(5, Kind.WIPE_DISK), Collections.nCopies(3, Kind.OLD_DISK));
-      case RESTORES -> of(List.of(Kind.RESTORE));
+      case RESTORES -> of(List.of(Kind.RESTORE, Kind.RESTORE));
       case BUSY_COORDINATORS -> of(Collections.nCopies(5, Kind.OVERLOAD));
       case LOCKS, JOBS, WITNESSES, OLD_AGENTS, UPGRADES -> of();
     };

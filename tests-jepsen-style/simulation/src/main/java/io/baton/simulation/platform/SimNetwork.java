@@ -298,6 +298,8 @@ public final class SimNetwork {
       byte[] encoded = coordinator.wire().encodeToAgent(level, message);
       if (message instanceof ToAgent.Welcome welcome) {
         cluster.releases().onStreamAccepted(welcome.session(), agentLevel);
+        cluster.recordCase(
+            CoverageCase.OLD_AGENT, agentLevel < coordinator.state().cluster().featureLevel());
         cluster
             .newestStream()
             .onStreamAccepted(
