@@ -7,7 +7,9 @@ import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.jepsen.machine.ChildProcess;
-import io.baton.jepsen.supervised.GroupOperator;
+import io.baton.jepsen.testbed.TestGroup;
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
@@ -18,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Tier.SOAK)
 @Tag(Area.UPGRADES)
 @Timeout(400)
+@WithTestbed
 final class ReleasedRunIT {
   private static final ClusterPlan PLAN =
       ClusterPlan.of(1).withJvmOptions("-Xmx256m", "-Xshare:auto");
@@ -37,14 +39,16 @@ final class ReleasedRunIT {
       "--warm --on-active 'touch $BATON_MEMBER.active' --on-passive 'rm $BATON_MEMBER.active'";
   private static final String SERVICE = " -- sh -c 'echo $$ >$BATON_MEMBER.pid; exec sleep 600'";
 
+  private static Testbed testbed;
   private static LocalCluster cluster;
 
   private final List<ChildProcess> members = new ArrayList<>();
   @TempDir Path directory;
 
   @BeforeAll
-  static void startCoordinator() throws InterruptedException {
-    cluster = LocalCluster.started(PLAN);
+  static void startCoordinator(Testbed given) throws InterruptedException {
+    testbed = given;
+    cluster = testbed.startCluster(PLAN);
   }
 
   @AfterEach
@@ -52,14 +56,9 @@ final class ReleasedRunIT {
     members.stream().filter(ChildProcess::isAlive).forEach(ChildProcess::kill9);
   }
 
-  @AfterAll
-  static void stopCoordinator() {
-    cluster.close();
-  }
-
   @Test
   void aMemberWhoseOnPassiveFailsIsPromotedBeforeItsStartTimeout() throws Exception {
-    GroupOperator group = create("early");
+    TestGroup group = create("early");
 
     start("early", "a", WARM + SERVICE);
 
@@ -70,7 +69,7 @@ final class ReleasedRunIT {
 
   @Test
   void aStandbyWithItsCommandStoppedIsAWarningUntilItIsPromoted() throws Exception {
-    GroupOperator group = create("stopped");
+    TestGroup group = create("stopped");
     start("stopped", "a", SERVICE);
     until(() -> group.actives().contains("a"));
 
@@ -87,7 +86,7 @@ final class ReleasedRunIT {
 
   @Test
   void aCommandThatStartsPassiveStaysWarm() throws Exception {
-    GroupOperator group = create("warm");
+    TestGroup group = create("warm");
     start("warm", "a", SERVICE);
     until(() -> group.actives().contains("a"));
 
@@ -103,7 +102,7 @@ final class ReleasedRunIT {
 
   @Test
   void sighupStandardInputAndTheStopGraceCanBehaveAsTheyDid() throws Exception {
-    GroupOperator group = create("old");
+    TestGroup group = create("old");
     String stubborn =
         "trap \"echo TERM >signal\" TERM; cat; echo $$ >a.pid; while :; do sleep 1; done";
     Process member =
@@ -118,11 +117,9 @@ final class ReleasedRunIT {
     assertThat(isRunning("a")).isFalse();
   }
 
-  private static GroupOperator create(String name) throws InterruptedException {
-    return GroupOperator.create(
-        cluster,
-        name,
-        GroupSpec.newBuilder().setTtlMillis(15_000).setDemoteMillis(600_000).build());
+  private static TestGroup create(String name) {
+    return testbed.createGroup(
+        name, GroupSpec.newBuilder().setTtlMillis(15_000).setDemoteMillis(600_000).build());
   }
 
   private Process start(String group, String id, String arguments) {

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.machine.ChildProcess;
-import io.baton.jepsen.supervised.GroupOperator;
+import io.baton.jepsen.testbed.TestGroup;
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
@@ -18,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -30,31 +31,26 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Tier.SOAK)
 @Tag(Area.JOBS)
 @Timeout(300)
+@WithTestbed
 final class ShellJobsIT {
   private static final ClusterPlan PLAN =
       ClusterPlan.of(1).withJvmOptions("-Xmx256m", "-Xshare:auto");
   private static final String HOLD = "echo started; until [ -e finish ]; do sleep 0.1; done; ";
 
   private static LocalCluster cluster;
-  private static GroupOperator group;
+  private static TestGroup group;
   private final List<ChildProcess> processes = new ArrayList<>();
   @TempDir Path directory;
 
   @BeforeAll
-  static void startCoordinator() throws InterruptedException {
-    cluster = LocalCluster.started(PLAN);
-    group =
-        GroupOperator.create(cluster, "batch", GroupSpec.newBuilder().setTtlMillis(15_000).build());
+  static void startCoordinator(Testbed testbed) throws InterruptedException {
+    cluster = testbed.startCluster(PLAN);
+    group = testbed.createGroup("batch", GroupSpec.newBuilder().setTtlMillis(15_000).build());
   }
 
   @AfterEach
   void stopProcesses() {
     processes.stream().filter(ChildProcess::isAlive).forEach(ChildProcess::kill9);
-  }
-
-  @AfterAll
-  static void stopCoordinator() {
-    cluster.close();
   }
 
   @Test

@@ -1,8 +1,0 @@
-/**
- * Starts real databases in temporary directories, and provides writers that test the fence against
- * them.
- */
-@NullMarked
-package io.baton.jepsen.database;
-
-import org.jspecify.annotations.NullMarked;
