@@ -13,6 +13,8 @@ public enum Release implements Prerequisite {
   private static final String BUILD =
       """
       git cat-file -e "$1^{commit}" || { echo 'Run "git fetch --unshallow".'; exit 1; }
+      mkdir -p "$2" && exec 9>"$2.lock" && flock 9
+      test ! -e "$2/built" || exit 0
       rm -rf "$2" && mkdir -p "$2"
       git archive "$1" | tar -x -m -C "$2"
       cd "$2"
