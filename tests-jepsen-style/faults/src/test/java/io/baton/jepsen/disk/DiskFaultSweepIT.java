@@ -2,10 +2,10 @@ package io.baton.jepsen.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.jepsen.shim.Shim;
 import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
 import io.baton.testing.Tier;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -13,7 +13,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -27,11 +26,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag(Tier.SOAK)
 @Tag(Area.COORDINATORS)
+@Requires(Need.C_COMPILER)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class DiskFaultSweepIT {
   private static final int MAX_ATTEMPTS = 10;
 
-  private Shim shim;
   private SweepCluster cluster;
 
   static Stream<DiskFault> faults() {
@@ -40,9 +39,8 @@ final class DiskFaultSweepIT {
   }
 
   @BeforeAll
-  void start(@TempDir Path directory) throws Exception {
-    shim = Shim.build(directory);
-    cluster = new SweepCluster(shim);
+  void start() throws Exception {
+    cluster = new SweepCluster();
   }
 
   @AfterAll
@@ -61,9 +59,9 @@ final class DiskFaultSweepIT {
     } catch (RuntimeException | AssertionError e) {
       String message = fault + " failed; the files are in " + cluster.nodes.directory();
       System.out.println(message + ": " + e);
-      cluster.nodes.keepFiles();
+      cluster.testbed.keepFiles();
       cluster.close();
-      cluster = new SweepCluster(shim);
+      cluster = new SweepCluster();
       throw new AssertionError(message, e);
     }
   }

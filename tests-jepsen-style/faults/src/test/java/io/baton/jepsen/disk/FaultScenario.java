@@ -64,7 +64,7 @@ final class FaultScenario {
       client.tryWrite(ALL);
     }
     // The victim starts alone, so that it acts on nothing but its own disk.
-    cluster.isolate(victim);
+    cluster.machine(victim).isolate();
     restart(victim);
     cluster.network.heal();
     return trapped;
@@ -74,7 +74,7 @@ final class FaultScenario {
     inject();
     writeUntilTrapped();
     if (fault.role() == Role.DEPOSED) {
-      cluster.isolate(victim);
+      cluster.machine(victim).isolate();
       client.write(allBut(victim));
       cluster.network.heal();
     }
@@ -91,7 +91,7 @@ final class FaultScenario {
   private boolean duringInstallation() throws InterruptedException {
     int stale = fault.role() == Role.DEPOSED ? leader : follower;
     if (stale == follower) {
-      cluster.isolate(follower);
+      cluster.machine(follower).isolate();
     } else if (!leaveEntryOnLeader()) {
       return false;
     }
@@ -110,7 +110,7 @@ final class FaultScenario {
 
   private boolean duringElection() throws InterruptedException {
     inject();
-    cluster.isolate(leader);
+    cluster.machine(leader).isolate();
     boolean trapped = awaitTrap();
     cluster.network.heal();
     return trapped;
@@ -131,16 +131,16 @@ final class FaultScenario {
 
   /** Isolates the leader with an entry that no other coordinator gets. */
   private boolean leaveEntryOnLeader() {
-    cluster.isolate(leader);
+    cluster.machine(leader).isolate();
     return cluster.hasLogged(leader, sendUncommittedEntry());
   }
 
   /** Isolates the follower with an entry that the leader sent, but lost in a crash. */
   private boolean leaveEntryOnFollower() throws InterruptedException {
-    FaultRepair bystanderCut = cluster.isolate(bystander);
-    cluster.disks.get(leader).stall(FileOperation.WRITE, "/log_");
+    FaultRepair bystanderCut = cluster.machine(bystander).isolate();
+    cluster.machine(leader).shim().stall(FileOperation.WRITE, "/log_");
     String group = sendUncommittedEntry();
-    cluster.isolate(follower);
+    cluster.machine(follower).isolate();
     restart(leader);
     cluster.network.reset(cluster.nodes.id(bystander));
     bystanderCut.repair();
@@ -157,11 +157,11 @@ final class FaultScenario {
   }
 
   private void inject() {
-    fault.injectInto(cluster.disks.get(victim));
+    fault.injectInto(cluster.machine(victim).shim());
   }
 
   private boolean hasTrapped() {
-    return cluster.disks.get(victim).hasTrapped();
+    return cluster.machine(victim).shim().hasTrapped();
   }
 
   private void writeUntilTrapped() throws InterruptedException {

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.machine.Await;
-import io.baton.jepsen.machine.ProcessLocation;
-import io.baton.jepsen.machine.TemporaryDirectories;
-import io.baton.jepsen.net.FaultRepair;
+import io.baton.jepsen.machine.Machine;
 import io.baton.jepsen.net.ProxyNetwork;
-import io.baton.jepsen.shim.Shim;
-import io.baton.jepsen.shim.ShimControl;
+import io.baton.jepsen.net.TestNetwork;
+import io.baton.jepsen.testbed.Testbed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -31,36 +28,27 @@ final class SweepCluster implements AutoCloseable {
   static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   static final List<Integer> ALL = List.of(0, 1, 2);
 
+  final Testbed testbed = new Testbed(ProxyNetwork::new);
+  final TestNetwork network = testbed.machines().network();
   final LocalCluster nodes;
-  final ProxyNetwork network;
-  final List<ShimControl> disks = new ArrayList<>();
 
-  SweepCluster(Shim shim) throws InterruptedException {
-    Path directory = TemporaryDirectories.create("baton-sweep.");
-    network = new ProxyNetwork(directory);
-    ClusterPlan plan =
-        ClusterPlan.of(ALL.size())
-            .withFlags(
-                "--advanced.segment-size=1KB",
-                "--advanced.snapshot-entries=20",
-                "--advanced.kept-entries=10")
-            .withPlacement(ids -> ids.stream().map(id -> place(id, shim, directory)).toList());
-    nodes = LocalCluster.started(plan, directory);
+  SweepCluster() throws InterruptedException {
+    ALL.forEach(node -> machine(node).withShim());
+    nodes =
+        testbed.startCluster(
+            ClusterPlan.of(ALL.size())
+                .withFlags(
+                    "--advanced.segment-size=1KB",
+                    "--advanced.snapshot-entries=20",
+                    "--advanced.kept-entries=10"));
   }
 
-  private ProcessLocation place(String id, Shim shim, Path directory) {
-    ShimControl disk = shim.control(directory.resolve(id + ".shim"), directory);
-    disks.add(disk);
-    return network.coordinator(id).withEnvironment(disk.environment());
+  Machine machine(int node) {
+    return testbed.machine("n" + (node + 1));
   }
 
   static List<Integer> allBut(int node) {
     return ALL.stream().filter(other -> other != node).toList();
-  }
-
-  FaultRepair isolate(int node) {
-    return network.partition(
-        List.of(nodes.id(node)), allBut(node).stream().map(nodes::id).toList());
   }
 
   int awaitLeaderAmong(List<Integer> candidates) throws InterruptedException {
@@ -74,7 +62,7 @@ final class SweepCluster implements AutoCloseable {
   /** Kills the coordinator, starts it on a healthy disk, and waits until it responds. */
   void killAndRestart(int node) throws InterruptedException {
     nodes.kill9(node);
-    disks.get(node).reset();
+    machine(node).shim().reset();
     nodes.start(node);
     Await.value(
         nodes.id(node) + " to respond",
@@ -114,7 +102,6 @@ final class SweepCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.close();
-    network.close();
+    testbed.close();
   }
 }

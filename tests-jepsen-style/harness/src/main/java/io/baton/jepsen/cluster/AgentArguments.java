@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * @param zone the zone to report to the cluster, or empty for none
  * @param peerHost the address on which to listen for other members of the group, or empty for none
  * @param replica whether the service reports a replication position
- * @param checked whether the service has health checks and, in a sharded group, fences its slots
+ * @param checked whether the service has health checks
  */
 public record AgentArguments(
     List<String> endpoints,
@@ -51,7 +51,7 @@ public record AgentArguments(
     return simple(endpoints, group, member, register, pauseMillis, 0);
   }
 
-  /** Returns the arguments for a sharded service that only reports which slots it serves. */
+  /** Returns the arguments for a sharded service. */
   public static AgentArguments shards(
       List<String> endpoints, String group, String member, String register, int weight) {
     return simple(endpoints, group, member, register, Integer.MAX_VALUE, weight);

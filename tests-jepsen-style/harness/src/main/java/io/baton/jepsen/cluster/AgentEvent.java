@@ -30,10 +30,6 @@ public record AgentEvent(Kind kind, long atMillis, long nanos, Map<String, Strin
     PASSIVATING,
     /** onPassive is about to return. {@code interrupted} is set if it was interrupted. */
     PASSIVE,
-    /** onAssigned was called with {@code slots}. */
-    ASSIGNED,
-    /** onRevoked is about to return for {@code slots}. {@code cause} holds the reason. */
-    UNASSIGNED,
     /**
      * The health check has reached its failure threshold, and the agent is about to report the
      * member as unhealthy.

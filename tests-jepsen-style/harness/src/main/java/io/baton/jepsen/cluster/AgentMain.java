@@ -99,9 +99,7 @@ public final class AgentMain {
     if (arguments.shardWeight() == 0) {
       builder.listener(service);
     } else {
-      builder
-          .shards(arguments.checked() ? service : new ShardService(events))
-          .weight(arguments.shardWeight());
+      builder.shards(service).weight(arguments.shardWeight());
     }
     if (arguments.checked()) {
       health.register(builder);

@@ -5,7 +5,7 @@ import java.util.NavigableSet;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 
-/** Formats and parses sets of slots as ranges, such as {@code 0-3,7}. */
+/** Formats sets of slots as ranges, such as {@code 0-3,7}. */
 public final class SlotRangeFormat {
   private SlotRangeFormat() {}
 
@@ -23,22 +23,5 @@ public final class SlotRangeFormat {
       ranges.add(first == last ? Integer.toString(first) : first + "-" + last);
     }
     return ranges.toString();
-  }
-
-  /**
-   * Parses a set of slots.
-   *
-   * @throws NumberFormatException if the text does not have the format of {@link #text}
-   */
-  public static NavigableSet<Integer> parse(String text) {
-    NavigableSet<Integer> slots = new TreeSet<>();
-    for (String range : text.isEmpty() ? new String[0] : text.split(",", -1)) {
-      String[] ends = range.split("-", 2);
-      int last = Integer.parseInt(ends[ends.length - 1]);
-      for (int slot = Integer.parseInt(ends[0]); slot <= last; slot++) {
-        slots.add(slot);
-      }
-    }
-    return slots;
   }
 }

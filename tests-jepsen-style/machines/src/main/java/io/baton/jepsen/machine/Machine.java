@@ -155,6 +155,18 @@ public final class Machine {
     return builder;
   }
 
+  /** Returns the command for a small JVM on this machine, with this process's class path. */
+  public List<String> java(List<String> options, Class<?> main, String... arguments) {
+    List<String> line = new ArrayList<>();
+    line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    line.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    line.addAll(host.jvmOptions());
+    line.addAll(options);
+    line.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    line.addAll(List.of(arguments));
+    return line;
+  }
+
   /** Starts a command, and does not wait. */
   public ChildProcess start(String logName, List<String> command) {
     return ChildProcess.start(logName + " on " + name, command(logName, command));

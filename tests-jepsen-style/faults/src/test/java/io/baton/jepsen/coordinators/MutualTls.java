@@ -1,0 +1,32 @@
+package io.baton.jepsen.coordinators;
+
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.tls.Credentials;
+
+/** Sets up mutual TLS for a cluster that is prepared but not started. */
+public final class MutualTls {
+  private MutualTls() {}
+
+  /** Issues a certificate for each coordinator, and the certificate "admin" for this process. */
+  public static void require(Testbed testbed) throws InterruptedException {
+    LocalCluster cluster = testbed.cluster();
+    testbed.shell().run("baton certs init; baton certs issue admin");
+    for (int i = 0; i < cluster.size(); i++) {
+      String name = "coordinator-" + cluster.id(i);
+      testbed
+          .shell()
+          .run("baton certs issue " + name + " --host " + testbed.machine(cluster.id(i)).address());
+      cluster.configure(i, OperatorShell.tlsFlags(testbed.directory().resolve(name), "require"));
+    }
+    authenticateAs(testbed, "admin");
+  }
+
+  /** Makes this process's new clients use that directory's credentials, until the test ends. */
+  static void authenticateAs(Testbed testbed, String name) {
+    System.setProperty(Credentials.PROPERTY, testbed.directory().resolve(name).toString());
+    testbed.closeAfterwards((AutoCloseable) () -> System.clearProperty(Credentials.PROPERTY));
+    testbed.cluster().reconnect();
+  }
+}
