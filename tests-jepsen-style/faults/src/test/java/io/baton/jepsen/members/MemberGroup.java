@@ -3,6 +3,7 @@ package io.baton.jepsen.members;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.baton.jepsen.checker.HandoverOrderCheck;
 import io.baton.jepsen.checker.ProcessLifetime;
 import io.baton.jepsen.checker.RoleChecker;
 import io.baton.jepsen.cluster.AgentArguments;
@@ -15,7 +16,6 @@ import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.machine.Machine;
 import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.jepsen.testbed.Testbed;
-import io.baton.jepsen.trials.HandoverOrderCheck;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Presence;

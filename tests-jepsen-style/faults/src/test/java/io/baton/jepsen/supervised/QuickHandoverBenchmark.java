@@ -6,7 +6,6 @@ import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.testbed.TestGroup;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
-import io.baton.jepsen.trials.MedianRatio;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.testing.Area;
 import io.baton.testing.Need;

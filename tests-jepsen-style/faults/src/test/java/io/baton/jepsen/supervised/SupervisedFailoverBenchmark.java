@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.jepsen.supervised.SupervisedGroup.Running;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
-import io.baton.jepsen.trials.MedianRatio;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.testing.Area;
 import io.baton.testing.Need;

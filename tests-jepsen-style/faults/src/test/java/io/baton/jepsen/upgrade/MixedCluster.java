@@ -3,6 +3,7 @@ package io.baton.jepsen.upgrade;
 import static io.baton.jepsen.upgrade.InstalledRelease.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.jepsen.checker.HandoverOrderCheck;
 import io.baton.jepsen.checker.ProcessLifetime;
 import io.baton.jepsen.checker.RoleChecker;
 import io.baton.jepsen.cluster.AgentArguments;
@@ -14,7 +15,6 @@ import io.baton.jepsen.cluster.FencedRegister;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.testbed.Testbed;
-import io.baton.jepsen.trials.HandoverOrderCheck;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Readiness;

@@ -9,7 +9,6 @@ import io.baton.jepsen.cluster.ReplicaComparator;
 import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
-import io.baton.jepsen.trials.load.WriteLedger;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetStatusResponse;

@@ -1,4 +1,4 @@
-package io.baton.jepsen.trials;
+package io.baton.jepsen.supervised;
 
 import java.util.Arrays;
 import java.util.List;
@@ -34,7 +34,7 @@ public record MedianRatio(double median, double baselineMedian, double low, doub
   }
 
   /** Returns the median of a sample that is not empty. */
-  static double median(List<Double> values) {
+  private static double median(List<Double> values) {
     List<Double> sorted = values.stream().sorted().toList();
     return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
   }

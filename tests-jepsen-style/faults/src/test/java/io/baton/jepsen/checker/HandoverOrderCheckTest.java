@@ -1,11 +1,10 @@
-package io.baton.jepsen.trials;
+package io.baton.jepsen.checker;
 
 import static io.baton.jepsen.cluster.AgentEvent.Kind.ACTIVATING;
 import static io.baton.jepsen.cluster.AgentEvent.Kind.PASSIVATING;
 import static io.baton.jepsen.cluster.AgentEvent.Kind.PASSIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.jepsen.checker.ProcessLifetime;
 import io.baton.jepsen.cluster.AgentEvent;
 import io.baton.jepsen.cluster.AgentEvent.Kind;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.baton.jepsen.trials.load;
+package io.baton.jepsen.upgrade;
 
 import io.baton.jepsen.cluster.AdminClient;
 import io.baton.operator.internal.CommandFailure;

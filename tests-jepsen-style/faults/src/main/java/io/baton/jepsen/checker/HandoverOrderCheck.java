@@ -1,6 +1,5 @@
-package io.baton.jepsen.trials;
+package io.baton.jepsen.checker;
 
-import io.baton.jepsen.checker.ProcessLifetime;
 import io.baton.jepsen.cluster.AgentEvent;
 import io.baton.jepsen.cluster.AgentEvent.Kind;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.baton.jepsen.trials.load;
+package io.baton.jepsen.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

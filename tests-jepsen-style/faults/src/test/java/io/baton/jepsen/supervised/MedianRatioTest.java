@@ -1,4 +1,4 @@
-package io.baton.jepsen.trials;
+package io.baton.jepsen.supervised;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
