@@ -15,9 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the checks that need no privileges. {@code scripts/floating-ip} tests the address itself.
- */
+/** Tests the checks that need no privileges. {@code FloatingIpIT} tests the address itself. */
 @Timeout(120)
 final class FloatingIpSettingsTest {
   private final LiveCluster cluster;
