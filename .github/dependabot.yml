@@ -20,6 +20,6 @@ updates:
     schedule:
       interval: monthly
   - package-ecosystem: npm
-    directory: /tests-jepsen-style/browser
+    directory: /tests-jepsen-style/faults/src/test/resources/io/baton/jepsen/operations/browser
     schedule:
       interval: monthly

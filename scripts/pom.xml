@@ -68,7 +68,6 @@
                       </includes>
                       <excludes>
                         <exclude>**/target/**</exclude>
-                        <exclude>**/node_modules/**</exclude>
                         <exclude>.prove/**</exclude>
                         <exclude>**/*.yaml</exclude>
                         <exclude>scripts/pom.xml</exclude>

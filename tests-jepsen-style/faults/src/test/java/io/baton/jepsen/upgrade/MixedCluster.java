@@ -39,11 +39,14 @@ final class MixedCluster {
   private final Testbed testbed;
   private final LocalCluster cluster;
   private final FencedRegister register;
+  private final boolean healthChecks;
   private final Map<String, AgentProcess> members = new TreeMap<>();
   private final List<AgentProcess> allProcesses = new ArrayList<>();
 
   /** Starts all processes with the given release, and waits until a member is active. */
-  MixedCluster(InstalledRelease release, long ttlMillis) throws InterruptedException {
+  MixedCluster(InstalledRelease release, long ttlMillis, boolean healthChecks)
+      throws InterruptedException {
+    this.healthChecks = healthChecks;
     testbed = release.testbed();
     register = testbed.closeAfterwards(FencedRegister.open());
     cluster =
@@ -71,7 +74,7 @@ final class MixedCluster {
         "",
         "",
         false,
-        group.equals(GROUP));
+        healthChecks && group.equals(GROUP));
   }
 
   /** Starts members, and waits until they are ready and the group has an active member. */

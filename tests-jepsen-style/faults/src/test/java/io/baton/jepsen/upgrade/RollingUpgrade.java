@@ -47,11 +47,12 @@ abstract class RollingUpgrade {
     current = old.current();
   }
 
-  /** The TTL is long, so that a slow machine cannot make a lease expire. */
+  /** With a long TTL and no health checks, a slow machine cannot move the lease. */
   @Test
   @Tag(Tier.GATE)
   void anUpgradeLosesNoChangeAndNoLease() throws Exception {
-    MixedCluster cluster = upgradeUnderLoad(30_000);
+    MixedCluster cluster = new MixedCluster(old, 30_000, /* healthChecks= */ false);
+    upgradeUnderLoad(cluster);
     FeatureLevelSteps level = new FeatureLevelSteps(cluster, old, current);
     level.checkFeaturesBeforeRaise();
     level.raise();
@@ -62,7 +63,8 @@ abstract class RollingUpgrade {
   @Test
   @Tag(Tier.SOAK)
   void bothVersionsWorkTogetherBeforeAndAfterTheLevelIsRaised() throws Exception {
-    MixedCluster cluster = upgradeUnderLoad(5_000);
+    MixedCluster cluster = new MixedCluster(old, 5_000, /* healthChecks= */ true);
+    upgradeUnderLoad(cluster);
     checkBothVersionsComputeTheSameState(cluster);
     String oldMember = cluster.standbys().get(0);
     cluster.replaceMember(oldMember, old);
@@ -84,8 +86,7 @@ abstract class RollingUpgrade {
   }
 
   /** Agents and coordinators may be upgraded in any order, and downgraded until the raise. */
-  private MixedCluster upgradeUnderLoad(long ttlMillis) throws Exception {
-    MixedCluster cluster = new MixedCluster(old, ttlMillis);
+  private void upgradeUnderLoad(MixedCluster cluster) throws Exception {
     WriteLedger ledger = WriteLedger.start(testbed.cluster().endpoints());
     try (ledger) {
       Await.until("the first changes", TIMEOUT, ledger::isWarm);
@@ -106,7 +107,6 @@ abstract class RollingUpgrade {
         .filteredOn(event -> event.getGroup().equals(GROUP))
         .extracting(Event::getCause)
         .doesNotContain(Cause.CAUSE_SESSION_EXPIRED, Cause.CAUSE_FORCED, Cause.CAUSE_DISCONNECTED);
-    return cluster;
   }
 
   private void checkBothVersionsComputeTheSameState(MixedCluster cluster) throws Exception {
