@@ -73,7 +73,6 @@ final class LockClient {
           .acquire(LockRequest.of("Tenants/" + number + "/Report").waitTimeout(waitTimeout))
           .map(lock -> recordGrant(new Acquisition(number, lock, new AtomicBoolean())));
     } catch (LocksUnavailableException e) {
-      board.add(process, Count.UNANSWERED);
       return Optional.empty();
     }
   }

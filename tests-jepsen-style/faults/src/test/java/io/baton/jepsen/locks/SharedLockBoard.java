@@ -38,12 +38,10 @@ final class SharedLockBoard {
     HELD_TWICE(1),
     /** A lock became invalid before it was released. */
     LOST(2),
-    /** No coordinator responded in time. */
-    UNANSWERED(3),
     /** A client has released all of its locks at the end of the test. */
-    RELEASED_ALL(4),
+    RELEASED_ALL(3),
     /** A lock was acquired in the final stage. */
-    FINAL_ACQUISITIONS(5);
+    FINAL_ACQUISITIONS(4);
 
     private final int offset;
 
