@@ -15,6 +15,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToLongFunction;
 
 /**
@@ -32,6 +33,7 @@ public final class PinnedClient {
   private final boolean local;
   private final Acknowledgements acknowledgements;
   private final String client = UUID.randomUUID().toString();
+  private final AtomicInteger inFlight = new AtomicInteger();
   private long sequence;
 
   /**
@@ -81,6 +83,11 @@ public final class PinnedClient {
     stubWithDeadline().updateGroup(request, new Recorder<>(sent, UpdateGroupResponse::getRevision));
   }
 
+  /** Returns the number of requests that have neither succeeded nor failed yet. */
+  public int inFlight() {
+    return inFlight.get();
+  }
+
   private AdminServiceStub stubWithDeadline() {
     return stub.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
@@ -96,6 +103,7 @@ public final class PinnedClient {
     Recorder(SentRequest sent, ToLongFunction<T> revision) {
       this.sent = sent;
       this.revision = revision;
+      inFlight.incrementAndGet();
     }
 
     @Override
@@ -104,9 +112,13 @@ public final class PinnedClient {
     }
 
     @Override
-    public void onError(Throwable error) {}
+    public void onError(Throwable error) {
+      inFlight.decrementAndGet();
+    }
 
     @Override
-    public void onCompleted() {}
+    public void onCompleted() {
+      inFlight.decrementAndGet();
+    }
   }
 }

@@ -78,7 +78,7 @@ final class DeposedLeaderIT {
     try (PinnedLoad load = new PinnedLoad(testbed)) {
       if (prior == PriorLoad.BUSY) {
         load.startClients(INTERVAL, localReads);
-        Await.until("the first writes", TIMEOUT, () -> load.writeTimes().size() >= 50);
+        Await.until("the first writes", TIMEOUT, () -> load.writeTimes().size() >= 20);
       }
       if (prior != PriorLoad.SILENT) {
         RawSession session =

@@ -12,12 +12,16 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
- * Sends requests to every coordinator at a fixed rate, without waiting for responses or following
- * the leader. All tasks share one thread, so they must not block.
+ * Sends requests to every coordinator periodically, without waiting for responses or following the
+ * leader. All tasks share one thread, so they must not block.
  */
 public final class PinnedLoad implements AutoCloseable {
+  /** Without a limit, a slow machine would get so far behind that every request times out. */
+  private static final int MAX_IN_FLIGHT = 4;
+
   final Acknowledgements acknowledgements = new Acknowledgements();
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
   private final LocalCluster cluster;
@@ -30,14 +34,26 @@ public final class PinnedLoad implements AutoCloseable {
     testbed.operator().groups().create(group, GroupSpec.getDefaultInstance());
   }
 
-  /** Starts one client for each coordinator, which writes once and reads twice per interval. */
+  /** Starts to write once and to read twice per interval, on each coordinator. */
   public void startClients(Duration interval, boolean localReads) {
     for (int i = 0; i < cluster.size(); i++) {
-      PinnedClient client =
-          new PinnedClient(cluster.id(i), cluster.channel(i), group, localReads, acknowledgements);
-      repeat(interval.dividedBy(2), client::read);
-      repeat(interval, client::write);
+      startClient(i, localReads, interval.dividedBy(2), PinnedClient::read);
+      startClient(i, localReads, interval, PinnedClient::write);
     }
+  }
+
+  private void startClient(
+      int index, boolean localReads, Duration interval, Consumer<PinnedClient> request) {
+    PinnedClient client =
+        new PinnedClient(
+            cluster.id(index), cluster.channel(index), group, localReads, acknowledgements);
+    repeat(
+        interval,
+        () -> {
+          if (client.inFlight() < MAX_IN_FLIGHT) {
+            request.accept(client);
+          }
+        });
   }
 
   /** Opens a session on one coordinator, and sends its keepalives. */
@@ -49,7 +65,7 @@ public final class PinnedLoad implements AutoCloseable {
   }
 
   private void repeat(Duration interval, Runnable task) {
-    var unused = thread.scheduleAtFixedRate(task, 0, interval.toNanos(), TimeUnit.NANOSECONDS);
+    var unused = thread.scheduleWithFixedDelay(task, 0, interval.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /** Returns when each write was acknowledged, in order. */
