@@ -111,7 +111,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
 
     <!-- Surefire and Failsafe skip the tests of these tiers, which scripts/prove runs. -->
-    <excludedGroups>gate,soak,benchmark,long</excludedGroups>
+    <excludedGroups>gate,soak,benchmark</excludedGroups>
 
     <!-- Filled by jacoco under -Pcoverage; must exist for the @{argLine} below. -->
     <argLine />
