@@ -120,6 +120,9 @@ public final class LoopbackNetwork implements TestNetwork {
 
   @Override
   public void close() {
-    proxies.values().forEach(ProxyLink::close);
+    // A method reference would load Netty, which a module that uses no proxies need not have.
+    for (ProxyLink proxy : proxies.values()) {
+      proxy.close();
+    }
   }
 }

@@ -1,6 +1,7 @@
 package io.baton.jepsen.server;
 
 import io.baton.jepsen.machine.Machine;
+import io.baton.testing.Checkout;
 import io.baton.testing.FreePorts;
 import io.baton.testing.Need;
 import io.baton.testing.Programs;
@@ -61,8 +62,12 @@ public final class Mariadb extends SqlServer {
   }
 
   private List<String> withData(Path executable) {
-    return unprivileged(
-        List.of(executable.toString(), "--no-defaults", "--datadir=" + directory() + "/data"));
+    List<String> command =
+        List.of(executable.toString(), "--no-defaults", "--datadir=" + directory() + "/data");
+    // Other users cannot read a program in root's cache.
+    return executable.startsWith(Checkout.cache())
+        ? concat(command, "--user=" + System.getProperty("user.name"))
+        : unprivileged(command);
   }
 
   @Override

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * the directory of the programs, and the default is Debian's newest.
  *
  * <p>{@link #start(Machine, String...)} returns a running server. For one under a supervisor, call
- * the constructor, {@link #initdb} unless it is to be cloned, and then {@link #command}.
+ * the constructor, {@link #initdb} unless it is to be cloned, and then {@link #command}. Keep the
+ * machine's name within 12 characters, because the path of a Unix socket is limited to 107.
  */
 public final class Postgres extends SqlServer {
   /** The superuser. */
