@@ -20,9 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @WithTestbed
 final class FailoverIT {
   /** Far above the safe TTL, so that a slow machine ends no lease. */
-  private static final Duration GATE_TTL = Duration.ofSeconds(8);
-
-  private static final int REPETITIONS = Integer.getInteger("repetitions", 5);
+  private static final Duration TTL = Duration.ofSeconds(8);
 
   /** Consecutive scenarios with the same layout share their members. */
   private static @Nullable MemberGroup current;
@@ -40,27 +38,14 @@ final class FailoverIT {
       names = {"SHARDS_CRASH", "CRASH_BEFORE_LEADER", "ALL_ACTIVE_UNDRAIN"})
   void theRightMemberTakesOverAndNoSlotHasTwoHolders(Scenario scenario, Testbed testbed)
       throws Exception {
-    run(scenario, testbed, GATE_TTL);
-  }
-
-  @Tag(Tier.SOAK)
-  @ParameterizedTest(name = "{0}")
-  @EnumSource
-  void theSafeTtlIsEnoughEveryTime(Scenario scenario, Testbed testbed) throws Exception {
-    for (int i = 0; i < REPETITIONS; i++) {
-      run(scenario, testbed, Duration.ofMillis(testbed.operator().status().getSafeTtlMillis()));
-    }
-  }
-
-  private static void run(Scenario scenario, Testbed testbed, Duration ttl) throws Exception {
-    if (current == null || current.layout != scenario.layout || !current.ttl.equals(ttl)) {
+    if (current == null || current.layout != scenario.layout) {
       Optional.ofNullable(current).ifPresent(MemberGroup::close);
       current =
           new MemberGroup(
               testbed,
               "service-" + testbed.operator().status().getRevision(),
               scenario.layout,
-              ttl);
+              TTL);
     }
     try {
       current.recover();

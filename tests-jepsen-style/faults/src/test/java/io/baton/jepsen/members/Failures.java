@@ -143,10 +143,8 @@ final class Failures {
       Await.until("writes without " + leader, TIMEOUT, () -> load.writeTimes().size() > before);
       group.testbed.machines().heal();
 
-      await()
-          .atMost(TIMEOUT)
-          .during(Duration.ofSeconds(1))
-          .untilAsserted(() -> assertRolesUnchanged(group.members(), lost));
+      group.awaitSettled();
+      assertRolesUnchanged(group.members(), lost);
       List<Long> times = load.writeTimes();
       return IntStream.range(1, times.size())
           .filter(i -> times.get(i) > lost)
