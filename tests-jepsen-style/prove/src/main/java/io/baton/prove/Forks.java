@@ -34,7 +34,7 @@ record Forks(Selection selection, List<String> properties, Path logs) {
     Path log = logs.resolve("discovery.log");
     try {
       Check anyClass = new Check(module, "", selection.area(), Set.of(), false);
-      if (LoggedCommand.run(jvm(anyClass, output.getParent(), output), log, TIMEOUT) != 0) {
+      if (LoggedCommand.run(jvm(anyClass, logs, output), log, TIMEOUT) != 0) {
         throw new IllegalStateException(
             "cannot list the tests of " + module + ":\n" + Files.readString(log));
       }
