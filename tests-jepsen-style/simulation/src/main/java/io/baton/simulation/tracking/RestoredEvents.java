@@ -5,7 +5,6 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.model.HistoryEvent.Type;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.Restores;
 import io.baton.simulation.node.SimAgent;
@@ -25,14 +24,24 @@ public final class RestoredEvents {
   public static List<HistoryEvent> of(ClusterState restored, SimulatedCluster cluster) {
     RestoredEvents all = new RestoredEvents();
     for (SimAgent each : cluster.agents()) {
-      all.add(Type.MEMBER_GONE, each.group(), each.member());
-      all.addDrain(Type.HOST_UNDRAINED, "host", each.host());
-      all.addDrain(Type.ZONE_UNDRAINED, "zone", each.zone());
+      all.add(HistoryEvent.Type.MEMBER_GONE, each.group(), each.member());
+      all.addDrain(HistoryEvent.Type.HOST_UNDRAINED, "host", each.host());
+      all.addDrain(HistoryEvent.Type.ZONE_UNDRAINED, "zone", each.zone());
     }
     all.add(
-        restored.cluster().pause() == null ? Type.CLUSTER_RESUMED : Type.CLUSTER_PAUSED, "", "");
-    restored.hostDrains().keySet().forEach(host -> all.addDrain(Type.HOST_DRAINED, "host", host));
-    restored.zoneDrains().keySet().forEach(zone -> all.addDrain(Type.ZONE_DRAINED, "zone", zone));
+        restored.cluster().pause() == null
+            ? HistoryEvent.Type.CLUSTER_RESUMED
+            : HistoryEvent.Type.CLUSTER_PAUSED,
+        "",
+        "");
+    restored
+        .hostDrains()
+        .keySet()
+        .forEach(host -> all.addDrain(HistoryEvent.Type.HOST_DRAINED, "host", host));
+    restored
+        .zoneDrains()
+        .keySet()
+        .forEach(zone -> all.addDrain(HistoryEvent.Type.ZONE_DRAINED, "zone", zone));
     restored.groups().values().forEach(group -> all.replaceGroup(group, restored));
     return all.events;
   }
@@ -40,28 +49,35 @@ public final class RestoredEvents {
   private void replaceGroup(Group group, ClusterState restored) {
     GroupInfo info = group.info();
     String name = info.name();
-    add(Type.AGREEMENT_ENDED, name, "");
-    add(Type.GROUP_REMOVED, name, "");
-    add(info.specRevision(), Type.GROUP_CREATED, name, "", Map.of());
-    info.operating().drained().keySet().forEach(member -> add(Type.MEMBER_DRAINED, name, member));
+    add(HistoryEvent.Type.AGREEMENT_ENDED, name, "");
+    add(HistoryEvent.Type.GROUP_REMOVED, name, "");
+    add(info.specRevision(), HistoryEvent.Type.GROUP_CREATED, name, "", Map.of());
+    info.operating()
+        .drained()
+        .keySet()
+        .forEach(member -> add(HistoryEvent.Type.MEMBER_DRAINED, name, member));
     if (info.operating().pause() != null || Restores.worksWithoutCoordinators(restored, name)) {
-      add(Type.GROUP_PAUSED, name, "");
+      add(HistoryEvent.Type.GROUP_PAUSED, name, "");
     }
     if (info.operating().isFlapping()) {
-      add(Type.GROUP_FLAPPING, name, "");
+      add(HistoryEvent.Type.GROUP_FLAPPING, name, "");
     }
   }
 
-  private void addDrain(Type type, String key, String value) {
+  private void addDrain(HistoryEvent.Type type, String key, String value) {
     add(0, type, "", "", Map.of(key, value));
   }
 
-  private void add(Type type, String group, String member) {
+  private void add(HistoryEvent.Type type, String group, String member) {
     add(0, type, group, member, Map.of());
   }
 
   private void add(
-      long revision, Type type, String group, String member, Map<String, String> details) {
+      long revision,
+      HistoryEvent.Type type,
+      String group,
+      String member,
+      Map<String, String> details) {
     Actor actor = new Actor("restore", "");
     events.add(
         new HistoryEvent(

@@ -6,7 +6,6 @@ import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.model.HistoryEvent.Type;
 import io.baton.simulation.Scenario;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.SimulationTrace;
@@ -34,9 +33,9 @@ final class CausesAreTrueTest {
   void aSwitchoverThatAnOperatorSentIsAccepted() {
     commands.onSent(ACTOR, new OperatorCommand.Switchover(GROUP, 0, "", "", 0));
     grantAndStart();
-    apply(Type.LEASE_REVOKED, "m1", ChangeCause.SWITCHOVER, Map.of("target", "m2"));
-    apply(Type.LEASE_ENDED, "m1", ChangeCause.STOPPED, Map.of());
-    apply(Type.LEASE_GRANTED, "m2", ChangeCause.SWITCHOVER, Map.of("previous", "m1"));
+    apply(HistoryEvent.Type.LEASE_REVOKED, "m1", ChangeCause.SWITCHOVER, Map.of("target", "m2"));
+    apply(HistoryEvent.Type.LEASE_ENDED, "m1", ChangeCause.STOPPED, Map.of());
+    apply(HistoryEvent.Type.LEASE_GRANTED, "m2", ChangeCause.SWITCHOVER, Map.of("previous", "m1"));
 
     assertThat(violation()).isNull();
   }
@@ -57,7 +56,7 @@ final class CausesAreTrueTest {
       })
   void aMoveWithoutItsCommandOrConditionIsAViolation(ChangeCause cause) {
     grantAndStart();
-    apply(Type.LEASE_REVOKED, "m1", cause, Map.of());
+    apply(HistoryEvent.Type.LEASE_REVOKED, "m1", cause, Map.of());
 
     assertThat(violation()).contains("nothing accounts for LEASE_REVOKED (" + cause + ")");
   }
@@ -66,8 +65,8 @@ final class CausesAreTrueTest {
   @EnumSource(names = {"SWITCHOVER", "HANDOVER_ABORTED", "FREE_SLOT"})
   void aFailoverThatIsRecordedAsSomethingElseIsAViolation(ChangeCause cause) {
     grantAndStart();
-    apply(Type.LEASE_ENDED, "m1", ChangeCause.SESSION_EXPIRED, Map.of());
-    apply(Type.LEASE_GRANTED, "m1", cause, Map.of("previous", "m1"));
+    apply(HistoryEvent.Type.LEASE_ENDED, "m1", ChangeCause.SESSION_EXPIRED, Map.of());
+    apply(HistoryEvent.Type.LEASE_GRANTED, "m1", cause, Map.of("previous", "m1"));
 
     assertThat(violation()).contains("nothing accounts for LEASE_GRANTED (" + cause + ")");
   }
@@ -75,36 +74,39 @@ final class CausesAreTrueTest {
   @Test
   void aLossThatTheOperatorDidNotAcceptIsAViolation() {
     commands.onSent(ACTOR, new OperatorCommand.Failover(GROUP, 0, "m2", false));
-    apply(Type.FAILOVER_APPROVED, "", ChangeCause.FAILOVER, Map.of("target", "m2"));
+    apply(HistoryEvent.Type.FAILOVER_APPROVED, "", ChangeCause.FAILOVER, Map.of("target", "m2"));
     assertThat(violation()).isNull();
 
-    apply(Type.DATA_LOSS_ACCEPTED, "m2", ChangeCause.FAILOVER, Map.of());
+    apply(HistoryEvent.Type.DATA_LOSS_ACCEPTED, "m2", ChangeCause.FAILOVER, Map.of());
     assertThat(violation()).contains("nothing accounts for DATA_LOSS_ACCEPTED");
   }
 
   @Test
   void aPauseThatEndsByItselfTooEarlyIsAViolation() {
     commands.onSent(ACTOR, new OperatorCommand.Pause(GROUP, 1_000));
-    apply(Type.GROUP_PAUSED, "", ChangeCause.REQUESTED, Map.of());
-    apply(Type.GROUP_RESUMED, "", ChangeCause.DEADLINE_PASSED, Map.of());
+    apply(HistoryEvent.Type.GROUP_PAUSED, "", ChangeCause.REQUESTED, Map.of());
+    apply(HistoryEvent.Type.GROUP_RESUMED, "", ChangeCause.DEADLINE_PASSED, Map.of());
 
     assertThat(violation()).contains("nothing accounts for GROUP_RESUMED");
   }
 
   @Test
   void flappingWithoutAFlapBudgetIsAViolation() {
-    apply(Type.GROUP_FLAPPING, "", ChangeCause.FLAPPING, Map.of());
+    apply(HistoryEvent.Type.GROUP_FLAPPING, "", ChangeCause.FLAPPING, Map.of());
 
     assertThat(violation()).contains("nothing accounts for GROUP_FLAPPING");
   }
 
   private void grantAndStart() {
-    apply(Type.LEASE_GRANTED, "m1", ChangeCause.FREE_SLOT, Map.of());
-    apply(Type.LEASE_STARTED, "m1", null, Map.of());
+    apply(HistoryEvent.Type.LEASE_GRANTED, "m1", ChangeCause.FREE_SLOT, Map.of());
+    apply(HistoryEvent.Type.LEASE_STARTED, "m1", null, Map.of());
   }
 
   private void apply(
-      Type type, String member, @Nullable ChangeCause cause, Map<String, String> details) {
+      HistoryEvent.Type type,
+      String member,
+      @Nullable ChangeCause cause,
+      Map<String, String> details) {
     HistoryEvent event =
         new HistoryEvent(
             1, 0, type, GROUP, member, 0, 7, 1, cause, new Actor(ACTOR, ""), List.of(), 0, details);
