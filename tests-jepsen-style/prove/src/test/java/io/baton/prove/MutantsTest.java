@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,8 +48,12 @@ final class MutantsTest {
 
   @Test
   void everySimulationMutantHasASeedAndNamesExistingInvariants() throws IOException {
-    Path invariants =
-        ROOT.resolve("tests-jepsen-style/simulation/src/main/java/io/baton/simulation/invariant");
+    List<String> invariants = new ArrayList<>(List.of("Progress"));
+    try (Stream<Path> files = Files.walk(ROOT.resolve("tests-jepsen-style/simulation/src/main"))) {
+      files
+          .filter(file -> file.toString().contains("/invariant/"))
+          .forEach(file -> invariants.add(file.getFileName().toString().replace(".java", "")));
+    }
     assertThat(Mutant.all())
         .isNotEmpty()
         .allSatisfy(
@@ -56,11 +61,7 @@ final class MutantsTest {
               assertThat(mutant.description()).endsWith(".");
               if (mutant.catcher().startsWith("simulation")) {
                 assertThat(mutant.catcher()).containsPattern(" --seed \\d+$");
-                assertThat(mutant.caughtBy())
-                    .allMatch(
-                        invariant ->
-                            invariant.equals("Progress")
-                                || Files.exists(invariants.resolve(invariant + ".java")));
+                assertThat(mutant.caughtBy()).isSubsetOf(invariants);
               }
             });
   }

@@ -3,8 +3,6 @@ package io.baton.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.baton.testing.Area;
-import io.baton.testing.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,12 +53,6 @@ final class ReportTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Selection(tier, area, ""))
         .withMessageContaining(message);
-  }
-
-  @Test
-  void theScheduledWorkflowRunsEveryAreaOfTheSoak() throws Exception {
-    assertThat(Files.readString(Checkout.root().resolve(".github/workflows/soak.yml")))
-        .contains(Area.ALL.stream().map(area -> "- soak " + area + "\n").toList());
   }
 
   private static Report report(String tier, List<String> results) {

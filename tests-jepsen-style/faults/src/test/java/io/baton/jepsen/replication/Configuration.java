@@ -1,6 +1,5 @@
 package io.baton.jepsen.replication;
 
-
 /** The replication mode and size of a cluster. */
 record Configuration(boolean synchronous, int nodes) {
   /** Parses a name such as sync-3 or async-2. JUnit converts arguments with it. */

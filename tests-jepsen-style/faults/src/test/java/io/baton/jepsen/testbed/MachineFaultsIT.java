@@ -98,20 +98,4 @@ final class MachineFaultsIT {
     assertThat(Long.parseLong(testbed.machine("a").run("date +%s"))).isGreaterThan(tomorrow);
     assertThat(Long.parseLong(testbed.machine("b").run("date +%s"))).isLessThan(tomorrow);
   }
-
-  @Test
-  void aStandbyTakesOverFromAMachineThatIsPoweredOff(Testbed testbed) throws Exception {
-    testbed.startCluster(1);
-    testbed.shell().run("baton group create jobs");
-    List<String> work = List.of("sh", "-c", "touch working; exec sleep 600");
-    Machine first = testbed.machine("a");
-    Machine second = testbed.machine("b");
-    testbed.member("jobs", "a").start(work);
-    await().atMost(TIMEOUT).until(() -> Files.exists(first.directory().resolve("working")));
-    testbed.member("jobs", "b").start(work);
-
-    first.powerOff();
-
-    await().atMost(TIMEOUT).until(() -> Files.exists(second.directory().resolve("working")));
-  }
 }

@@ -56,9 +56,9 @@ final class AgentBesideLibrariesIT {
     Files.copy(module.resolve(".flattened-pom.xml"), agent.resolve(name + ".pom"));
 
     Path downloads = Path.of(System.getProperty("user.home"), ".m2/repository");
-    try (Stream<Path> groups =
-        Stream.concat(Files.list(downloads), Files.list(downloads.resolve("io")))) {
-      for (Path group : groups.toList()) {
+    try (Stream<Path> top = Files.list(downloads);
+        Stream<Path> io = Files.list(downloads.resolve("io"))) {
+      for (Path group : Stream.concat(top, io).toList()) {
         Path link = repository.resolve(downloads.relativize(group));
         if (!Files.exists(link)) {
           Files.createSymbolicLink(link, group);

@@ -12,7 +12,7 @@ public abstract class Invariant {
   private @Nullable String violation;
 
   /** Records a violation. Only the first one is kept. */
-  final void recordViolation(String description) {
+  protected final void recordViolation(String description) {
     if (violation == null) {
       violation = description;
     }
@@ -23,7 +23,7 @@ public abstract class Invariant {
    *
    * @param known the known violation of which this is an instance, or null if there is none
    */
-  final void recordViolation(
+  protected final void recordViolation(
       String description, @Nullable KnownViolation known, SimulatedCluster cluster) {
     if (known == null || !known.isToleratedAt(cluster.upgrades().clusterLevel())) {
       recordViolation(description);

@@ -6,6 +6,7 @@ import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.Scenario;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.SimulationTrace;
+import io.baton.simulation.invariant.replication.BestCopyIsPromoted;
 import org.junit.jupiter.api.Test;
 
 final class KnownViolationsTest {

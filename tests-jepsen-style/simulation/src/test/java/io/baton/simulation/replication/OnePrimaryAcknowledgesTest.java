@@ -11,7 +11,7 @@ import io.baton.proto.v1.Replication;
 import io.baton.simulation.Scenario;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.SimulationTrace;
-import io.baton.simulation.invariant.OnePrimaryAcknowledges;
+import io.baton.simulation.invariant.replication.OnePrimaryAcknowledges;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,8 @@
-package io.baton.simulation.invariant;
+package io.baton.simulation.invariant.replication;
 
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.replication.DataGrant;
 import io.baton.simulation.replication.DataLedger;
 import io.baton.simulation.replication.SimDatabase;

@@ -1,10 +1,11 @@
-package io.baton.simulation.invariant;
+package io.baton.simulation.invariant.replication;
 
 import io.baton.coordinator.state.model.Candidate;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.replication.DataGrant;
 import io.baton.simulation.replication.DataLedger;
 import io.baton.simulation.replication.SimDatabase;

@@ -1,5 +1,6 @@
-package io.baton.simulation.invariant;
+package io.baton.simulation.invariant.replication;
 
+import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.replication.DataLedger;
 import io.baton.simulation.replication.SimDatabase;
 import io.baton.simulation.replication.WriteLog;

@@ -1,6 +1,7 @@
-package io.baton.simulation.invariant;
+package io.baton.simulation.invariant.replication;
 
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.replication.SimDatabase;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package io.baton.simulation.invariant;
+package io.baton.simulation.invariant.replication;
 
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
@@ -6,6 +6,7 @@ import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.replication.DataGrant;
 import io.baton.simulation.replication.DataLedger;
 import io.baton.simulation.replication.SimDatabase;

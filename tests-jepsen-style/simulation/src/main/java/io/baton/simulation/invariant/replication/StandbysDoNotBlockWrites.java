@@ -1,6 +1,7 @@
-package io.baton.simulation.invariant;
+package io.baton.simulation.invariant.replication;
 
 import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.node.SimAgent;
 import io.baton.simulation.node.SimCoordinator;
 import io.baton.simulation.platform.SimScheduler;
