@@ -23,14 +23,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Follows the README and the tutorial as a reader does. It saves their programs, enters their
  * commands, and compares the output with the {@code text} block below each command. It skips Maven,
- * and {@linkplain #adapt adapts} the ports and the timeouts to a shared, busy machine.
+ * and changes only the ports. It runs alone, because the pages use the default TTL and timeout.
  */
+@Isolated
 @Tag(Tier.GATE)
 @Tag(Area.OPERATIONS)
 @Requires({Need.PYTHON, Need.CURL})
@@ -88,23 +90,12 @@ final class WalkthroughIT {
           boolean hasOutput = i + 1 < blocks.size() && blocks.get(i + 1).language().equals("text");
           follow(
               terminal,
-              adapt(block.code()),
+              block.code().replace("8080", Integer.toString(port)),
               new ShownOutput(hasOutput ? blocks.get(i + 1).code() : ""));
         }
       }
       assertThat(terminal.enter("jobs -pr")).as("processes that the page left running").isBlank();
     }
-  }
-
-  /**
-   * Uses a free port, and extends the request timeout and the TTL. With their default of 5 s, a
-   * stall would fail a command, or move the lease to another member than the page shows.
-   */
-  private String adapt(String commands) {
-    return commands
-        .replace("8080", Integer.toString(port))
-        .replaceAll("(?m)^baton group create \\w+", "$0 --ttl 15s")
-        .replaceAll("(?m)^baton (?!run ).*", "$0 --timeout 2m");
   }
 
   private static void follow(Terminal terminal, String commands, ShownOutput shown)
