@@ -10,7 +10,7 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
  * Gives every jqwik property a fixed seed, so that the build is repeatable. jqwik loads this hook
  * as a service.
  *
- * <p>{@code -Dbaton.seed=N} selects another seed. A property that declares its own seed keeps it.
+ * <p>{@code -Dtest.seed=N} selects another seed. A property that declares its own seed keeps it.
  */
 public final class FixedSeeds implements AroundPropertyHook {
   /** Called by jqwik. */

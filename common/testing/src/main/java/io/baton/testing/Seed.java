@@ -2,8 +2,8 @@ package io.baton.testing;
 
 /** The seed from which every randomized test derives its choices. */
 public final class Seed {
-  /** The system property that selects the seed. */
-  public static final String PROPERTY = "baton.seed";
+  /** The system property that selects the seed. The Spring starter would claim a baton.* name. */
+  public static final String PROPERTY = "test.seed";
 
   private Seed() {}
 
