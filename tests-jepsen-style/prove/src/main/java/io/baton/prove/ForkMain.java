@@ -63,7 +63,8 @@ public final class ForkMain implements TestExecutionListener {
   private LauncherDiscoveryRequest request(List<? extends DiscoverySelector> selectors) {
     PostDiscoveryFilter byName =
         test -> FilterResult.includedIf(test.getSource().map(this::isSelected).orElse(true));
-    String tags = selection.tier() + (selection.area().isEmpty() ? "" : " & " + selection.area());
+    String tags = selection.isTagged() ? selection.tier() : "none()";
+    tags += selection.area().isEmpty() ? "" : " & " + selection.area();
     return LauncherDiscoveryRequestBuilder.request()
         .selectors(selectors)
         .filters(TagFilter.includeTags(tags), byName)

@@ -134,8 +134,9 @@ public final class ProveMain implements Callable<Integer> {
     if (lanes < 1) {
       throw new IllegalArgumentException("--lanes must be at least 1, but is " + lanes);
     }
-    if (!selection.isTagged() && (list || noBuild)) {
-      throw new IllegalArgumentException("--list and --no-build apply to the gate and the soak");
+    if (!selection.isTagged() && (list || noBuild || !(area + test).isEmpty())) {
+      throw new IllegalArgumentException(
+          "the tier " + tier + " runs as a whole; select its tests with \"mvn verify -pl MODULE\"");
     }
     return selection;
   }

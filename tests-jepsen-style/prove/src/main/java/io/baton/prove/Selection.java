@@ -17,18 +17,13 @@ record Selection(String tier, String area, String test) {
   static final List<String> TAGGED_TIERS = List.of(Tier.GATE, Tier.SOAK, Tier.BENCHMARK);
 
   Selection {
-    boolean tagged = TAGGED_TIERS.contains(tier);
-    if (!tagged && !tier.equals(UNIT) && !tier.equals(VERIFY)) {
+    if (!TAGGED_TIERS.contains(tier) && !tier.equals(UNIT) && !tier.equals(VERIFY)) {
       throw new IllegalArgumentException(
           "unknown tier \"" + tier + "\"; use unit, verify, gate or soak");
     }
     if (!area.isEmpty() && !Area.ALL.contains(area)) {
       throw new IllegalArgumentException(
           "unknown area \"" + area + "\"; use one of " + String.join(", ", Area.ALL));
-    }
-    if (!tagged && !(area + test).isEmpty()) {
-      throw new IllegalArgumentException(
-          "the tier " + tier + " runs as a whole; select its tests with \"mvn verify -pl MODULE\"");
     }
   }
 

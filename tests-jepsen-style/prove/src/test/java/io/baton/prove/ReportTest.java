@@ -48,7 +48,7 @@ final class ReportTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"gates, '', unknown tier", "soak, database, databases", "unit, jobs, as a whole"})
+  @CsvSource({"gates, '', unknown tier", "soak, database, databases"})
   void aMistypedSelectionIsAnErrorAndNotAnEmptyRun(String tier, String area, String message) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Selection(tier, area, ""))

@@ -5,7 +5,7 @@ import io.baton.simulation.platform.SimScheduler;
 
 /**
  * Reports that an invariant was violated. The message includes the invariant, the seed and the
- * command that reproduces the run. {@code MutantsIT} parses its beginning, "NAME broken at".
+ * command that reproduces the run. {@code MutantCatching} parses its beginning, "NAME broken at".
  */
 public final class Violation extends RuntimeException {
   private static final long serialVersionUID = 1;

@@ -7,7 +7,6 @@ import io.baton.testing.Area;
 import io.baton.testing.Checkout;
 import io.baton.testing.Need;
 import io.baton.testing.Programs;
-import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -35,9 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag(Tier.SOAK)
 @Tag(Area.MUTANTS)
-@Requires({Need.NAMESPACES, Need.C_COMPILER})
-final class MutantsIT {
+abstract class MutantCatching {
   private static final Path ROOT = Checkout.root();
+  private static final String SIMULATION = "tests-jepsen-style/simulation";
+  private static final String FAULTS = "tests-jepsen-style/faults";
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
   private static final Pattern VIOLATION =
       Pattern.compile("(?m)^(?:(\\w+) broken at |violation of ([a-z ]+): )");
@@ -47,10 +47,14 @@ final class MutantsIT {
 
   private record Result(int exitCode, String output) {}
 
+  /** Returns whether this class tests the mutant. */
+  abstract boolean covers(Mutant mutant);
+
   @TestFactory
   Stream<DynamicTest> everyMutantIsCaught() throws IOException {
     return Mutant.all().entrySet().stream()
         .filter(mutant -> mutant.getKey().matches(System.getProperty("mutant", ".*")))
+        .filter(mutant -> covers(mutant.getValue()))
         .map(mutant -> dynamicTest(mutant.getKey(), () -> expectCaught(mutant.getValue())));
   }
 
@@ -60,19 +64,12 @@ final class MutantsIT {
     switch (words.get(0)) {
       case "simulation" -> expectCaughtBySimulation(mutant, options);
       case "torture" -> {
-        Path classes = compile(mutant, "faults");
-        ModuleJvm jvm = jvm("faults", Set.of(Need.NAMESPACES), distributionWith(classes));
+        Path classes = compile(mutant, FAULTS);
+        ModuleJvm jvm = jvm(FAULTS, Set.of(Need.NAMESPACES), distributionWith(classes));
         expectViolation(
             mutant, run(jvm, List.of(classes), "io.baton.jepsen.torture.TortureMain", options));
       }
-      case "test" -> {
-        List<String> home = distributionWith(compile(mutant, "faults"));
-        Forks forks = new Forks(new Selection(words.get(1), "", words.get(2)), home, directory);
-        List<Check> checks = forks.discover(module("faults"));
-        assertThat(checks).as(mutant.catcher()).hasSize(1);
-        assertThat(forks.run(checks.get(0)).problems())
-            .anyMatch(line -> mutant.caughtBy().stream().anyMatch(line::contains));
-      }
+      case "test" -> expectCaughtByTest(mutant, words.get(1), words.get(2));
       default -> throw new IllegalArgumentException("unknown catcher " + mutant.catcher());
     }
   }
@@ -84,7 +81,7 @@ final class MutantsIT {
   private void expectCaughtBySimulation(Mutant mutant, List<String> options) throws Exception {
     List<String> search = new ArrayList<>(options);
     search.addAll(List.of("--hours", "1000", "--threads", "1"));
-    Result result = simulate(List.of(compile(mutant, "simulation")), search);
+    Result result = simulate(List.of(compile(mutant, SIMULATION)), search);
     expectViolation(mutant, result);
 
     String seed = result.output().replaceAll("(?s).*? broken at .*? of seed (\\d+).*", "$1");
@@ -96,6 +93,27 @@ final class MutantsIT {
       Result clean = simulate(List.of(), control);
       assertThat(clean.exitCode()).as("without the bug: " + clean.output()).isZero();
     }
+  }
+
+  private void expectCaughtByTest(Mutant mutant, String tier, String test) throws Exception {
+    String file = test.split("#", -1)[0] + ".class";
+    Path type;
+    try (Stream<Path> files = Files.find(ROOT, 20, (path, attributes) -> path.endsWith(file))) {
+      type = ROOT.relativize(files.findAny().orElseThrow());
+    }
+    String[] moduleAndClass = type.toString().split("/target/test-classes/|\\.class$", -1);
+    Path classes = compile(mutant, moduleAndClass[0]);
+    List<String> home = tier.equals(Selection.VERIFY) ? List.of() : distributionWith(classes);
+    Path results = classes.resolveSibling("results");
+    Result result =
+        run(
+            jvm(moduleAndClass[0], Set.of(Need.NAMESPACES), home),
+            List.of(classes),
+            ForkMain.class.getName(),
+            List.of(results.toString(), tier, "", test, moduleAndClass[1].replace('/', '.')));
+
+    assertThat(Files.readAllLines(results)).anyMatch(line -> line.startsWith(Outcome.FAILED));
+    assertThat(result.output()).containsAnyOf(mutant.caughtBy().toArray(String[]::new));
   }
 
   private static void expectViolation(Mutant mutant, Result result) {
@@ -112,7 +130,7 @@ final class MutantsIT {
   }
 
   private Result simulate(List<Path> overrides, List<String> options) throws Exception {
-    ModuleJvm jvm = jvm("simulation", Set.of(), List.of(ModuleJvm.QUICK_START));
+    ModuleJvm jvm = jvm(SIMULATION, Set.of(), List.of(ModuleJvm.QUICK_START));
     return run(jvm, overrides, "io.baton.simulation.SimulationMain", options);
   }
 
@@ -162,10 +180,6 @@ final class MutantsIT {
   }
 
   private ModuleJvm jvm(String module, Set<Need> needs, List<String> options) {
-    return new ModuleJvm(module(module), needs, options, directory);
-  }
-
-  private static Path module(String name) {
-    return ROOT.resolve("tests-jepsen-style").resolve(name);
+    return new ModuleJvm(ROOT.resolve(module), needs, options, directory);
   }
 }

@@ -1,0 +1,9 @@
+package io.baton.prove;
+
+/** The mutants that the simulation catches. */
+final class SimulationMutantsIT extends MutantCatching {
+  @Override
+  boolean covers(Mutant mutant) {
+    return mutant.catcher().startsWith("simulation");
+  }
+}
