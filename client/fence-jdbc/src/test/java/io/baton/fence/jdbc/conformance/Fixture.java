@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -131,8 +132,18 @@ final class Fixture implements AutoCloseable {
   void inParallel(int count, Task task) throws Exception {
     List<Future<?>> results =
         IntStream.range(0, count).<Future<?>>mapToObj(i -> start(task)).toList();
-    for (Future<?> result : results) {
-      finish(result);
+    try {
+      for (Future<?> result : results) {
+        finish(result);
+      }
+    } catch (TimeoutException e) {
+      // A task may only be waiting for one that has failed.
+      for (Future<?> result : results.stream().filter(Future::isDone).toList()) {
+        finish(result);
+      }
+      Thread.getAllStackTraces()
+          .forEach((thread, stack) -> System.err.println(thread + " " + List.of(stack)));
+      throw e;
     }
   }
 
