@@ -56,12 +56,26 @@ final class Build {
     if (code != 0) {
       results.add(Outcome.FAILED + ": Maven exited with " + code);
     } else if (selection.isTagged()) {
-      // Otherwise the first coordinators would create their class archive while a test waits.
-      Programs.run(
-          Checkout.root(), List.of("deploy/target/baton/bin/baton", "server", "--prepare"));
+      prepareClassArchive();
     }
     String name = verify ? "verify" : selection.isTagged() ? "build" : "unit";
     return Outcome.of("maven", name, results, Duration.between(start, Instant.now()));
+  }
+
+  /**
+   * Builds the distribution's class archive, so that no test has to wait for it. A coordinator of
+   * the build's own tests may still be building it. The tests also work without it.
+   */
+  private static void prepareClassArchive() throws InterruptedException {
+    List<String> command = List.of("deploy/target/baton/bin/baton", "server", "--prepare");
+    for (int attempt = 1; attempt <= 30; attempt++) {
+      try {
+        Programs.run(Checkout.root(), command);
+        return;
+      } catch (IllegalStateException notYet) {
+        Thread.sleep(2_000);
+      }
+    }
   }
 
   private static List<String> arguments(Selection selection, boolean verify) {
