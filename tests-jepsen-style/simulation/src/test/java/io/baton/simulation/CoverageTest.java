@@ -42,8 +42,7 @@ final class CoverageTest {
     // a group waiting for its turn to leave a drained host, a candidate whose host has fewer active
     // members, and a member that has failed more often than others.
     for (long seed : new long[] {34, 110, 145, 148, 155}) {
-      COVERAGE.add(
-          Simulation.run(Scenario.EVERY_MODE.withLevel(2), seed, SimulationTrace.OFF).coverage());
+      COVERAGE.add(RecordedRuns.run("rare-cases-" + seed, Scenario.EVERY_MODE.withLevel(2), seed));
     }
   }
 

@@ -1,17 +1,12 @@
 package io.baton.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.baton.simulation.fault.FaultSchedule;
 import io.baton.simulation.platform.SimDisk;
 import io.baton.simulation.platform.SimScheduler;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,45 +37,36 @@ final class ReplaysTest {
     "successor-on-the-list, 33122334, 2",
     "min-active-keeps-slots, 33125719, 8"
   })
-  void recordedScheduleViolatesNoInvariant(String name, long seed, int rounds) throws IOException {
-    FaultSchedule schedule = FaultSchedule.parse(read("replays/" + name + ".txt"));
-
-    Simulation.RunResult result =
-        Simulation.run(
-            Scenario.EVERY_MODE.withRounds(rounds).withLevel(2),
-            seed,
-            schedule,
-            SimulationTrace.OFF);
-
-    assertThat(result.coverage().faults()).isEqualTo(schedule.faults().size());
+  void recordedScheduleViolatesNoInvariant(String name, long seed, int rounds) {
+    replay(name, Scenario.EVERY_MODE.withRounds(rounds).withLevel(2), seed);
   }
 
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
   void aRestartedCandidateIgnoresTheVotesForItsEarlierRun() {
-    replay(Scenario.REJOIN, 1798422802410148L);
+    replay("votes-of-earlier-run", Scenario.REJOIN.withLevel(3), 1798422802410148L);
   }
 
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
   void theOperatorCanNeedBothFailoverOverridesAtOnce() {
-    replay(Scenario.REPLICATION, 1798422238138465L);
+    replay("both-overrides", Scenario.REPLICATION.withLevel(3), 1798422238138465L);
   }
 
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
   void aHandoverNeedNotWaitForABackupAfterEveryCopyWasWiped() {
-    replay(Scenario.REPLICATION, 1798478341L);
+    replay("every-copy-wiped", Scenario.REPLICATION.withLevel(3), 1798478341L);
   }
 
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
   void aReplicaThatReconnectsToARestoredPrimaryDoesNotTakeItsEarlierLineage() {
-    replay(Scenario.REPLICATED_ZONES, 1798505579L);
+    replay("restored-primary", Scenario.REPLICATED_ZONES.withLevel(3), 1798505579L);
   }
 
   /**
@@ -165,10 +151,7 @@ final class ReplaysTest {
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
   void acknowledgementOnAClosedStreamDoesNotConfirmALease() {
-    Simulation.RunResult result =
-        Simulation.run(Scenario.EVERY_MODE, 1_798_342_304L, SimulationTrace.OFF);
-
-    assertThat(result.coverage().faults()).isPositive();
+    replay("closed-stream", Scenario.EVERY_MODE, 1_798_342_304L);
   }
 
   /**
@@ -199,11 +182,7 @@ final class ReplaysTest {
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
   void expiryIsNotCheckedAgainstALaterSpec() {
-    assertThat(
-            Simulation.run(Scenario.EVERY_MODE.withLevel(2), 1_798_226_347L, SimulationTrace.OFF)
-                .coverage()
-                .faults())
-        .isPositive();
+    replay("later-spec", Scenario.EVERY_MODE.withLevel(2), 1_798_226_347L);
   }
 
   /**
@@ -215,25 +194,12 @@ final class ReplaysTest {
   @Tag(Area.SIMULATION)
   void repeatedFailuresOfAMemberCauseNoFalseViolation() {
     for (long seed : new long[] {167, 70105}) {
-      assertThat(
-              Simulation.run(Scenario.EVERY_MODE.withLevel(2), seed, SimulationTrace.OFF)
-                  .coverage()
-                  .faults())
-          .isPositive();
+      replay("repeated-failures-" + seed, Scenario.EVERY_MODE.withLevel(2), seed);
     }
   }
 
-  /** Replays a seed that was found when 3 was the latest level. */
-  private static void replay(Scenario scenario, long seed) {
-    assertThatCode(() -> Simulation.run(scenario.withLevel(3), seed, SimulationTrace.OFF))
-        .doesNotThrowAnyException();
-  }
-
-  private static String read(String name) throws IOException {
-    try (InputStream file = ReplaysTest.class.getResourceAsStream(name)) {
-      return new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8)
-          .replace('\n', ' ')
-          .strip();
-    }
+  private static void replay(String name, Scenario scenario, long seed) {
+    assertThat(RecordedRuns.run(name, scenario, seed).faults())
+        .isEqualTo(RecordedRuns.schedule(name).faults().size());
   }
 }

@@ -16,6 +16,15 @@ public record FaultSchedule(List<TimedFault> faults) {
   /** The time between the end of the last fault and the repair of any remaining damage. */
   private static final long AFTERMATH_MILLIS = 10_000;
 
+  /** The state of the random generator for seed 1. It differs from the cluster's generator. */
+  private static final long FIRST_STREAM = 0x9E3779B97F4A7C15L;
+
+  /**
+   * The distance between the states of consecutive seeds. It must be unrelated to the step of
+   * {@link SplittableRandom}, or each seed would repeat the faults of its neighbors.
+   */
+  private static final long STREAM_DISTANCE = 0xD1342543DE82EF95L;
+
   /** The text form of a schedule without faults. */
   private static final String NOTHING = "nothing";
 
@@ -36,7 +45,7 @@ public record FaultSchedule(List<TimedFault> faults) {
    * faults expose more bugs.
    */
   public static FaultSchedule generate(Scenario scenario, long seed, long millis) {
-    SplittableRandom random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L);
+    SplittableRandom random = new SplittableRandom(FIRST_STREAM + (seed - 1) * STREAM_DISTANCE);
     List<Fault.Kind> kinds = scenario.mix().kinds();
     List<TimedFault> generated = new ArrayList<>();
     double mean = scenario.setup().meanFaultMillis();

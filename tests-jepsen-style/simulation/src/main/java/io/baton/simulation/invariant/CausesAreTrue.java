@@ -223,9 +223,14 @@ public final class CausesAreTrue extends Invariant {
           lease.release == ChangeCause.DRAINED && !roster.isDrained(event.group(), event.member());
       case "spec_changed" ->
           lease.release == ChangeCause.SPEC_CHANGED && commands.specOf(event) != null;
-      case "no_successor" -> roster.spec(event.group()).minActive() > 0;
+      case "no_successor" -> keepsLastHolders(roster.spec(event.group()));
       default -> false;
     };
+  }
+
+  /** Returns whether the group withdraws a move once no other member can take over. */
+  private static boolean keepsLastHolders(GroupSpec spec) {
+    return spec.minActive() > 0 || spec.mode() == GroupMode.SHARDED;
   }
 
   private boolean isTrueEnd(HistoryEvent event, LeaseHistory lease) {

@@ -140,4 +140,19 @@ final class FaultScheduleTest {
     assertThat(FaultMix.ALL.with(EnumSet.allOf(Feature.class)).kinds())
         .contains(Fault.Kind.values());
   }
+
+  @Test
+  void nearbySeedsShareNoSequenceOfFaults() {
+    int length = 6;
+    Set<List<Fault>> sequences = new HashSet<>();
+    for (long seed = 1; seed <= 30; seed++) {
+      List<Fault> faults =
+          FaultSchedule.generate(Scenario.EVERY_MODE, seed, 600_000).faults().stream()
+              .map(FaultSchedule.TimedFault::fault)
+              .toList();
+      for (int i = length; i <= faults.size(); i++) {
+        assertThat(sequences.add(faults.subList(i - length, i))).as("seed " + seed).isTrue();
+      }
+    }
+  }
 }
