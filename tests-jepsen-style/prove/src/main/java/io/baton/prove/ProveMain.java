@@ -78,10 +78,16 @@ public final class ProveMain implements Callable<Integer> {
 
   public static void main(String[] args) {
     System.setProperty("baton.areas", String.join(", ", Area.ALL));
-    Runtime.getRuntime()
-        .addShutdownHook(
-            new Thread(() -> ProcessHandle.current().children().forEach(LoggedCommand::killTree)));
+    Runtime.getRuntime().addShutdownHook(new Thread(ProveMain::killRunningTests));
     System.exit(new CommandLine(new ProveMain()).execute(args));
+  }
+
+  private static void killRunningTests() {
+    List<ProcessHandle> running = ProcessHandle.current().children().toList();
+    running.forEach(LoggedCommand::killTree);
+    if (!running.isEmpty()) {
+      System.err.println("prove: interrupted without a report; the logs so far are in .prove");
+    }
   }
 
   @Override
@@ -107,7 +113,12 @@ public final class ProveMain implements Callable<Integer> {
     if (built && selection.isTagged()) {
       List<Check> checks = run.discover();
       if (checks.isEmpty()) {
-        System.err.println("prove: no test matches " + selection.name() + "; see --list");
+        System.err.println(
+            "prove: no test matches \""
+                + (area + " " + test).strip()
+                + "\" in the "
+                + tier
+                + "; see --list");
         return 2;
       }
       if (list) {

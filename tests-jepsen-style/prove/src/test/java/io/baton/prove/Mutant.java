@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * @param description a description of the bug
  * @param rule the protocol rule or guarantee that the bug violates
  * @param catcher what detects the bug: "simulation" or "torture" with the options of that script,
- *     or "test" with a tier and CLASS#METHOD
+ *     "replay" with the simulation's options for a recorded schedule, or "test" with a tier and
+ *     CLASS#METHOD
  * @param caughtBy the invariants or checkers that may detect the bug, or words of the test's
  *     failure
  */
@@ -33,7 +34,7 @@ public record Mutant(
   static Map<String, Mutant> all() throws IOException {
     Map<String, Mutant> mutants = new TreeMap<>();
     try (Stream<Path> files = Files.list(Checkout.root().resolve("tests-jepsen-style/mutants"))) {
-      for (Path file : files.toList()) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
         mutants.put(file.getFileName().toString().replace(".mutant", ""), read(file));
       }
     }

@@ -55,14 +55,18 @@ abstract class MutantCatching {
     return Mutant.all().entrySet().stream()
         .filter(mutant -> mutant.getKey().matches(System.getProperty("mutant", ".*")))
         .filter(mutant -> covers(mutant.getValue()))
-        .map(mutant -> dynamicTest(mutant.getKey(), () -> expectCaught(mutant.getValue())));
+        .map(
+            mutant ->
+                dynamicTest(
+                    mutant.getKey(), () -> expectCaught(mutant.getKey(), mutant.getValue())));
   }
 
-  private void expectCaught(Mutant mutant) throws Exception {
+  private void expectCaught(String name, Mutant mutant) throws Exception {
     List<String> words = List.of(mutant.catcher().split(" ", -1));
     List<String> options = words.subList(1, words.size());
     switch (words.get(0)) {
       case "simulation" -> expectCaughtBySimulation(mutant, options);
+      case "replay" -> expectCaughtByReplay(name, mutant, options);
       case "torture" -> {
         Path classes = compile(mutant, FAULTS);
         ModuleJvm jvm = jvm(FAULTS, Set.of(Need.NAMESPACES), distributionWith(classes));
@@ -89,8 +93,22 @@ abstract class MutantCatching {
     if (!control.set(control.size() - 1, seed).equals(seed)) {
       System.out.println("The seed has changed; pin it: simulation " + String.join(" ", control));
     }
-    if (cleanSeeds.add(control)) {
-      Result clean = simulate(List.of(), control);
+    expectClean(control);
+  }
+
+  /** Runs the recorded schedule of a bug that takes many seeds to find. */
+  private void expectCaughtByReplay(String name, Mutant mutant, List<String> options)
+      throws Exception {
+    Path file = ROOT.resolve("tests-jepsen-style/mutants/schedules/" + name + ".txt");
+    List<String> replay = new ArrayList<>(options);
+    replay.addAll(List.of("--schedule", Files.readString(file).replace('\n', ' ').strip()));
+    expectViolation(mutant, simulate(List.of(compile(mutant, SIMULATION)), replay));
+    expectClean(replay);
+  }
+
+  private void expectClean(List<String> options) throws Exception {
+    if (cleanSeeds.add(options)) {
+      Result clean = simulate(List.of(), options);
       assertThat(clean.exitCode()).as("without the bug: " + clean.output()).isZero();
     }
   }

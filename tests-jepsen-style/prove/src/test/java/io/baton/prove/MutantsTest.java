@@ -59,7 +59,7 @@ final class MutantsTest {
         .allSatisfy(
             (name, mutant) -> {
               assertThat(mutant.description()).endsWith(".");
-              if (mutant.catcher().startsWith("simulation")) {
+              if (mutant.catcher().matches("(simulation|replay) .*")) {
                 assertThat(mutant.catcher()).containsPattern(" --seed \\d+$");
                 assertThat(mutant.caughtBy()).isSubsetOf(invariants);
               }

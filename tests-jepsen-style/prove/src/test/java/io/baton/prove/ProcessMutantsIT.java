@@ -8,6 +8,6 @@ import io.baton.testing.Requires;
 final class ProcessMutantsIT extends MutantCatching {
   @Override
   boolean covers(Mutant mutant) {
-    return !mutant.catcher().startsWith("simulation");
+    return !mutant.catcher().matches("(simulation|replay) .*");
   }
 }

@@ -4,6 +4,6 @@ package io.baton.prove;
 final class SimulationMutantsIT extends MutantCatching {
   @Override
   boolean covers(Mutant mutant) {
-    return mutant.catcher().startsWith("simulation");
+    return mutant.catcher().matches("(simulation|replay) .*");
   }
 }

@@ -132,7 +132,9 @@ public final class TortureOptions {
   }
 
   private static double within(String option, double value, double min, double max) {
-    require(value >= min && value <= max, option + ": " + value + " is out of range");
+    require(
+        value >= min && value <= max,
+        option + ": " + value + " is out of range; use " + min + " to " + max);
     return value;
   }
 

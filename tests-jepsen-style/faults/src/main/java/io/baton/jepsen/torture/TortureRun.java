@@ -186,6 +186,9 @@ public final class TortureRun {
           recovered,
           history.now(),
           delayProbe.maxDelayMillis());
+    } catch (InterruptedException e) {
+      keepLogs();
+      throw e;
     }
   }
 

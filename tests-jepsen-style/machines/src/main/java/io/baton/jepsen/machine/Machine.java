@@ -255,6 +255,7 @@ public final class Machine {
 
   /** Sends SIGKILL to the oldest process of that name, and returns false if there is none. */
   public boolean kill(String processName) {
+    logFault("kill " + processName);
     return processes().stream()
         .filter(process -> MachineProcesses.procFile(process, "comm").strip().equals(processName))
         .min(
@@ -278,8 +279,9 @@ public final class Machine {
     }
   }
 
-  /** Stops all processes with SIGSTOP. */
+  /** Stops all processes with SIGSTOP. The guard of {@code baton run} resumes at its deadline. */
   public FaultRepair freeze() {
+    logFault("freeze");
     Set<ProcessHandle> frozen = processes.stopAll();
     return machines.untilHealed(() -> Signals.send("CONT", frozen));
   }
@@ -289,6 +291,7 @@ public final class Machine {
    * reset. The repair reconnects the machine, but starts no process. Unsynced writes survive.
    */
   public FaultRepair powerOff() {
+    logFault("power off");
     FaultRepair reconnect = isolate();
     killAll();
     return reconnect;
@@ -298,6 +301,7 @@ public final class Machine {
 
   /** Drops all traffic between this machine and the others. The test can still reach it. */
   public FaultRepair partitionFrom(List<Machine> others) {
+    logFault("partition from " + others);
     TestNetwork network = machines.network();
     return network.partition(List.of(name), others.stream().map(Machine::name).toList());
   }
@@ -309,6 +313,7 @@ public final class Machine {
 
   /** Drops the packets that match an iptables rule, such as {@code INPUT -p tcp --sport 5432}. */
   public FaultRepair drop(String rule) {
+    logFault("drop " + rule);
     if (machines.network().namespaceOf(name).isEmpty()) {
       throw new IllegalStateException("packet filters need @Requires(Need.NAMESPACES)");
     }
@@ -323,18 +328,21 @@ public final class Machine {
 
   /** Sets the wall clock ahead by that much, or behind if the offset is negative. */
   public FaultRepair shiftClock(Duration offset) {
+    logFault("shift the clock by " + offset);
     shim().wallOffset(offset);
     return machines.untilHealed(() -> shim().wallOffset(Duration.ZERO));
   }
 
   /** Blocks every sync of a file on the machine's disk. */
   public FaultRepair stallDisk() {
+    logFault("stall the disk");
     shim().fsyncDelay(Duration.ofDays(1));
     return machines.untilHealed(() -> shim().fsyncDelay(Duration.ZERO));
   }
 
   /** Fills the small disk, until at most that many bytes are free. */
   public FaultRepair fillDisk(long freeBytes) {
+    logFault("fill the disk");
     SmallDisk disk =
         smallDisk().orElseThrow(() -> new IllegalStateException("call withSmallDisk() on " + name));
     disk.fillTo(freeBytes);
@@ -360,6 +368,10 @@ public final class Machine {
   /** Returns the machine's small disk, if it has one. */
   public Optional<SmallDisk> smallDisk() {
     return Optional.ofNullable(smallDisk);
+  }
+
+  private void logFault(String fault) {
+    System.out.printf("%s fault on %s: %s%n", Instant.now(), name, fault);
   }
 
   @Override
