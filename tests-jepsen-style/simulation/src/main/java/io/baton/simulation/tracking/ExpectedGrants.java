@@ -2,6 +2,7 @@ package io.baton.simulation.tracking;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FinalPosition;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.HomeZone;
@@ -14,6 +15,7 @@ import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.CrossZoneFailover;
 import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -87,6 +89,13 @@ public final class ExpectedGrants {
             && !handover.approved()
             && !handover.resumed()
             && !LeaseMoveClassifier.isTaken(handover.cause());
+    // From level 4 on, only the former holder gets a manual group's slot after an abort.
+    boolean aborted =
+        handover != null
+            && handover.cause() == ChangeCause.HANDOVER_ABORTED
+            && !handover.approved()
+            && state.cluster().featureLevel() >= FeatureLevel.FOURTH
+            && info.spec().failover().kind() != FailoverPolicy.Kind.AUTOMATIC;
     boolean waits =
         state.pendingDelays().stream()
             .anyMatch(
@@ -96,6 +105,7 @@ public final class ExpectedGrants {
                         && (w.kind() != PendingDelay.Kind.LOCK_DELAY
                             || w.number() == slot.index()));
     return waits
+        || aborted
         || info.deleting()
         || info.operating().pause() != null
         || state.cluster().pause() != null

@@ -68,7 +68,9 @@ public final class Vacancy {
   private void onLeaseRevoked(HistoryEvent event) {
     ChangeCause cause = event.cause();
     target = event.details().getOrDefault("target", "");
-    if (cause == ChangeCause.REVOKED || LeaseMoveClassifier.isPlanned(cause)) {
+    if (cause == ChangeCause.REVOKED
+        || LeaseMoveClassifier.isPlanned(cause)
+        || (started && cause == ChangeCause.SERVICE_FAILED)) {
       takenFrom.add(event.member());
     } else if (cause == ChangeCause.PROMOTION_FAILED
         || (!started && cause == ChangeCause.SERVICE_FAILED)) {
@@ -132,7 +134,8 @@ public final class Vacancy {
    *
    * <ul>
    *   <li>The new holder was named as the target of the move.
-   *   <li>The lease was taken from the better copy, by a revocation or a planned move.
+   *   <li>The lease was taken from the better copy, by a revocation, a planned move or the failure
+   *       of its service.
    *   <li>An earlier promotion of the better copy has failed.
    *   <li>The new holder has its higher lineage from a grant that never led to a promotion.
    *   <li>The better copy has writes of the last primary, but that primary failed before the copy
