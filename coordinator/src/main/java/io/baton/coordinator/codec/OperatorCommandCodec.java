@@ -8,11 +8,13 @@ import io.baton.disk.v1.DrainHostCommand;
 import io.baton.disk.v1.DrainMemberCommand;
 import io.baton.disk.v1.DrainZoneCommand;
 import io.baton.disk.v1.FailoverCommand;
+import io.baton.disk.v1.ForgetReplicaCommand;
 import io.baton.disk.v1.HandoverSelection;
 import io.baton.disk.v1.LogRequest;
 import io.baton.disk.v1.PauseCommand;
 import io.baton.disk.v1.ResumeCommand;
 import io.baton.disk.v1.RevokeCommand;
+import io.baton.disk.v1.StartReplicaTaskCommand;
 import io.baton.disk.v1.SwitchoverCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -90,6 +92,21 @@ record OperatorCommandCodec(LogRequest.Builder request)
   }
 
   @Override
+  public LogRequest.Builder startReplicaTask(OperatorCommand.StartReplicaTask command) {
+    return request.setStartReplicaTask(
+        StartReplicaTaskCommand.newBuilder()
+            .setGroup(command.group())
+            .setMember(command.member())
+            .setKind(StoredReplicationCodec.TASK_KIND.encode(command.kind())));
+  }
+
+  @Override
+  public LogRequest.Builder forgetReplica(OperatorCommand.ForgetReplica command) {
+    return request.setForgetReplica(
+        ForgetReplicaCommand.newBuilder().setGroup(command.group()).setMember(command.member()));
+  }
+
+  @Override
   public LogRequest.Builder forceHandover(OperatorCommand.ForceHandover command) {
     return request.setForceHandover(encode(command.selector()));
   }
@@ -159,6 +176,14 @@ record OperatorCommandCodec(LogRequest.Builder request)
           new OperatorCommand.Pause(request.getPause().getGroup(), request.getPause().getMillis());
       case RESUME -> new OperatorCommand.Resume(request.getResume().getGroup());
       case ACKNOWLEDGE -> new OperatorCommand.Acknowledge(request.getAcknowledge().getGroup());
+      case START_REPLICA_TASK -> {
+        var c = request.getStartReplicaTask();
+        yield new OperatorCommand.StartReplicaTask(
+            c.getGroup(), c.getMember(), StoredReplicationCodec.TASK_KIND.decode(c.getKind()));
+      }
+      case FORGET_REPLICA ->
+          new OperatorCommand.ForgetReplica(
+              request.getForgetReplica().getGroup(), request.getForgetReplica().getMember());
       case FORCE_HANDOVER ->
           new OperatorCommand.ForceHandover(selector(request.getForceHandover()));
       case ABORT_HANDOVER ->

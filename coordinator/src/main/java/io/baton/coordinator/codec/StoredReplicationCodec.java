@@ -1,24 +1,34 @@
 package io.baton.coordinator.codec;
 
+import io.baton.coordinator.state.model.CopyEvidence;
 import io.baton.coordinator.state.model.FinalPosition;
 import io.baton.coordinator.state.model.InSyncSet;
 import io.baton.coordinator.state.model.Lineage;
 import io.baton.coordinator.state.model.LineageHistory;
+import io.baton.coordinator.state.model.ReplicaDetails;
 import io.baton.coordinator.state.model.ReplicaRecord;
 import io.baton.coordinator.state.model.ReplicaReport;
+import io.baton.coordinator.state.model.ReplicaTask;
 import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Succession;
 import io.baton.disk.v1.LineageImage;
 import io.baton.disk.v1.ReplicaImage;
 import io.baton.disk.v1.ReplicationImage;
 import io.baton.disk.v1.StoredInSyncSet;
+import io.baton.disk.v1.StoredReplicaDetails;
 import io.baton.disk.v1.StoredReplicaReport;
+import io.baton.disk.v1.StoredTaskKind;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** Converts the state and the reports of replicated data to and from their stored form. */
 final class StoredReplicationCodec {
+  static final EnumCodec<ReplicaTask.Kind, StoredTaskKind> TASK_KIND =
+      new EnumCodec<>(ReplicaTask.Kind.class, StoredTaskKind.class, "STORED_TASK_KIND_");
+
   private StoredReplicationCodec() {}
 
   static ReplicationImage encode(ReplicatedData data) {
@@ -29,7 +39,8 @@ final class StoredReplicationCodec {
             .setInSync(encode(data.inSync()))
             .setPositionRequest(succession.positionRequest())
             .setAcceptedMembership(succession.acceptedMembership())
-            .setUnverified(succession.unverified());
+            .setUnverified(succession.unverified())
+            .addAllAttempts(succession.attempts());
     data.replicas().values().forEach(replica -> image.addReplicas(encode(replica)));
     data.lineages().all().forEach(lineage -> image.addLineages(encode(lineage)));
     FinalPosition last = succession.finalPosition();
@@ -41,14 +52,22 @@ final class StoredReplicationCodec {
   }
 
   private static ReplicaImage encode(ReplicaRecord replica) {
-    return ReplicaImage.newBuilder()
-        .setMember(replica.member())
-        .setDataId(replica.dataId())
-        .setLineage(replica.lineage())
-        .setOffset(replica.offset())
-        .setJoinRevision(replica.joinRevision())
-        .setLastReport(encode(replica.lastReport()))
-        .build();
+    ReplicaImage.Builder image =
+        ReplicaImage.newBuilder()
+            .setMember(replica.member())
+            .setDataId(replica.dataId())
+            .setLineage(replica.lineage())
+            .setOffset(replica.offset())
+            .setJoinRevision(replica.joinRevision())
+            .setLastReport(encode(replica.lastReport()))
+            .setSource(replica.evidence().source())
+            .setDurableOffset(replica.evidence().durableOffset())
+            .setLostLineage(replica.evidence().lostLineage());
+    ReplicaTask task = replica.task();
+    if (task != null) {
+      image.setTaskKind(TASK_KIND.encode(task.kind())).setTaskRevision(task.revision());
+    }
+    return image.build();
   }
 
   private static LineageImage encode(Lineage lineage) {
@@ -58,7 +77,9 @@ final class StoredReplicationCodec {
             .setPrimary(lineage.primary())
             .setParent(lineage.parent())
             .setForkOffset(lineage.forkOffset())
-            .setHighestOffset(lineage.highestOffset());
+            .setHighestOffset(lineage.highestOffset())
+            .setExact(lineage.exact())
+            .setUnstarted(lineage.unstarted());
     lineage.startOffset().ifPresent(image::setStartOffset);
     return image.build();
   }
@@ -78,6 +99,24 @@ final class StoredReplicationCodec {
         .standbyOffsets()
         .forEach(
             (member, offset) -> image.addStandbysBuilder().setMember(member).setOffset(offset));
+    if (report.reportedDetails() != null) {
+      image.setDetails(encode(report.details()));
+    }
+    return image.build();
+  }
+
+  private static StoredReplicaDetails encode(ReplicaDetails details) {
+    StoredReplicaDetails.Builder image =
+        StoredReplicaDetails.newBuilder()
+            .setReplayProblem(details.replayProblem())
+            .setWarning(details.warning())
+            .setRestartReason(details.restartReason())
+            .setDetaches(details.detaches())
+            .setDetachedForEpoch(details.detachedForEpoch())
+            .setEndedTask(details.endedTask())
+            .setTaskError(details.taskError());
+    details.appliedOffset().ifPresent(image::setAppliedOffset);
+    details.supportedTasks().forEach(kind -> image.addSupportedTasks(TASK_KIND.encode(kind)));
     return image.build();
   }
 
@@ -92,7 +131,9 @@ final class StoredReplicationCodec {
 
   static ReplicatedData decode(ReplicationImage image) throws CorruptDataException {
     Map<String, ReplicaRecord> replicas = new TreeMap<>();
-    image.getReplicasList().forEach(replica -> replicas.put(replica.getMember(), decode(replica)));
+    for (ReplicaImage replica : image.getReplicasList()) {
+      replicas.put(replica.getMember(), decode(replica));
+    }
     FinalPosition last =
         image.hasFinalLease()
             ? new FinalPosition(
@@ -109,17 +150,22 @@ final class StoredReplicationCodec {
             image.getPositionRequest(),
             last,
             image.getAcceptedMembership(),
-            image.getUnverified()));
+            image.getUnverified(),
+            image.getAttemptsList()));
   }
 
-  private static ReplicaRecord decode(ReplicaImage image) {
+  private static ReplicaRecord decode(ReplicaImage image) throws CorruptDataException {
     return new ReplicaRecord(
         image.getMember(),
         image.getDataId(),
         image.getLineage(),
         image.getOffset(),
         image.getJoinRevision(),
-        decode(image.getLastReport()));
+        decode(image.getLastReport()),
+        new CopyEvidence(image.getSource(), image.getDurableOffset(), image.getLostLineage()),
+        image.getTaskKind() == StoredTaskKind.STORED_TASK_KIND_UNSPECIFIED
+            ? null
+            : new ReplicaTask(TASK_KIND.decode(image.getTaskKind()), image.getTaskRevision()));
   }
 
   private static Lineage decode(LineageImage image) {
@@ -129,10 +175,12 @@ final class StoredReplicationCodec {
         image.getParent(),
         image.getForkOffset(),
         optional(image.hasStartOffset(), image.getStartOffset()),
-        image.getHighestOffset());
+        image.getHighestOffset(),
+        image.getExact(),
+        image.getUnstarted());
   }
 
-  static ReplicaReport decode(StoredReplicaReport image) {
+  static ReplicaReport decode(StoredReplicaReport image) throws CorruptDataException {
     Map<String, Long> standbys = new TreeMap<>();
     image
         .getStandbysList()
@@ -146,7 +194,25 @@ final class StoredReplicationCodec {
         image.getFinalEpoch(),
         image.getFinalOffset(),
         standbys,
-        image.getFollowing());
+        image.getFollowing(),
+        image.hasDetails() ? decode(image.getDetails()) : null);
+  }
+
+  private static ReplicaDetails decode(StoredReplicaDetails image) throws CorruptDataException {
+    List<ReplicaTask.Kind> tasks = new ArrayList<>();
+    for (StoredTaskKind kind : image.getSupportedTasksList()) {
+      tasks.add(TASK_KIND.decode(kind));
+    }
+    return new ReplicaDetails(
+        optional(image.hasAppliedOffset(), image.getAppliedOffset()),
+        image.getReplayProblem(),
+        image.getWarning(),
+        image.getRestartReason(),
+        image.getDetaches(),
+        image.getDetachedForEpoch(),
+        tasks,
+        image.getEndedTask(),
+        image.getTaskError());
   }
 
   static InSyncSet decode(StoredInSyncSet image) {

@@ -42,6 +42,8 @@ import io.baton.proto.v1.FailoverRequest;
 import io.baton.proto.v1.FailoverResponse;
 import io.baton.proto.v1.ForceHandoverRequest;
 import io.baton.proto.v1.ForceHandoverResponse;
+import io.baton.proto.v1.ForgetReplicaRequest;
+import io.baton.proto.v1.ForgetReplicaResponse;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GetGroupResponse;
 import io.baton.proto.v1.GetStatusRequest;
@@ -75,6 +77,8 @@ import io.baton.proto.v1.RemoveCoordinatorRequest;
 import io.baton.proto.v1.RemoveCoordinatorResponse;
 import io.baton.proto.v1.RevokeRequest;
 import io.baton.proto.v1.RevokeResponse;
+import io.baton.proto.v1.StartReplicaTaskRequest;
+import io.baton.proto.v1.StartReplicaTaskResponse;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
 import io.baton.proto.v1.TransferLeadershipRequest;
@@ -401,6 +405,40 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
                     UnaryResponse.send(
                         out,
                         AcknowledgeResponse.newBuilder().setRevision(applied.revision()).build())));
+  }
+
+  @Override
+  public void startReplicaTask(
+      StartReplicaTaskRequest request, StreamObserver<StartReplicaTaskResponse> out) {
+    parse(
+        out,
+        () ->
+            submit(
+                RequestCodec.startReplicaTask(request),
+                out,
+                applied ->
+                    UnaryResponse.send(
+                        out,
+                        StartReplicaTaskResponse.newBuilder()
+                            .setRevision(applied.revision())
+                            .build())));
+  }
+
+  @Override
+  public void forgetReplica(
+      ForgetReplicaRequest request, StreamObserver<ForgetReplicaResponse> out) {
+    parse(
+        out,
+        () ->
+            submit(
+                RequestCodec.forgetReplica(request),
+                out,
+                applied ->
+                    UnaryResponse.send(
+                        out,
+                        ForgetReplicaResponse.newBuilder()
+                            .setRevision(applied.revision())
+                            .build())));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.baton.coordinator.service;
 
+
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
@@ -13,18 +14,13 @@ import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PeerList;
-import io.baton.coordinator.state.model.ReplicaRecord;
-import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.FloatingIpRules;
 import io.baton.coordinator.state.policy.PlacementExplanation;
-import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
-import io.baton.coordinator.state.spec.ReplicationMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,43 +117,10 @@ final class AssignmentBuilder {
         member != null ? null : endedCause(group, sessionId),
         member != null ? spec.checks() : List.of(),
         state.cluster().supportsGracefulReleases(),
-        group == null ? null : replication(group),
+        group == null ? null : ReplicationAssignments.of(state, group, member),
         member != null && FloatingIpRules.appliesTo(member)
             ? FloatingIpRules.obstacle(spec)
             : null);
-  }
-
-  private static ToAgent.@Nullable Replication replication(Group group) {
-    ReplicatedData data = group.replication();
-    if (data == null) {
-      return null;
-    }
-    Map<String, String> dataIds = new TreeMap<>();
-    data.replicas().values().stream()
-        .filter(ReplicaRecord::hasData)
-        .forEach(replica -> dataIds.put(replica.member(), replica.dataId()));
-    GroupSpec spec = group.info().spec();
-    return new ToAgent.Replication(
-        ReplicationMode.of(spec) == ReplicationMode.SYNCHRONOUS,
-        data.succession().positionRequest(),
-        data.inSync(),
-        dataIds,
-        spec.setting(GroupSetting.SYNC_TIMEOUT),
-        primary(group, data),
-        group.hasLeases() ? data.followers() : List.of());
-  }
-
-  /**
-   * Returns the member to follow. Following a holder that has lost its data would wipe the
-   * replicas.
-   */
-  private static ToAgent.@Nullable Active primary(Group group, ReplicatedData data) {
-    Lease lease = group.lease(0);
-    Member holder = lease == null ? null : group.holder(lease);
-    return lease == null || holder == null || !lease.started() || !data.isIntact(lease)
-        ? null
-        : new ToAgent.Active(
-            0, lease.epoch(), holder.id(), holder.address(), holder.metadata(), true);
   }
 
   private static ToAgent.PeerLists peers(

@@ -37,7 +37,12 @@ final class PendingReplicaReports {
     ReplicatedData data = member == null ? null : core.state().requireGroup(group).replication();
     if (member != null && data != null && data.isNew(member, report)) {
       waiting.put(
-          group, new AgentCommand.ReportReplica(session, group, member.joinRevision(), report));
+          group,
+          new AgentCommand.ReportReplica(
+              session,
+              group,
+              member.joinRevision(),
+              report.atLevel(core.state().cluster().featureLevel())));
     }
   }
 

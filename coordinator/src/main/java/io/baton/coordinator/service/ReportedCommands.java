@@ -131,7 +131,7 @@ final class ReportedCommands {
               session,
               report.group(),
               report.joinRevision(),
-              replica,
+              replica.atLevel(state.cluster().featureLevel()),
               report.readiness(),
               report.readinessDetail()));
     }

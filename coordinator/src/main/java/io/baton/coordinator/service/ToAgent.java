@@ -1,5 +1,6 @@
 package io.baton.coordinator.service;
 
+
 import io.baton.coordinator.state.command.ClaimRef;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.ChangeCause;
@@ -7,6 +8,7 @@ import io.baton.coordinator.state.model.InSyncSet;
 import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.PeerList;
+import io.baton.coordinator.state.model.ReplicaTask;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupCheck;
 import java.util.List;
@@ -128,6 +130,7 @@ public sealed interface ToAgent {
    * @param dataIds the data ID of each recorded copy, by member
    * @param primary the member to follow, or null if there is none
    * @param followers the other members whose copies have the holder's lineage
+   * @param details null below feature level 4
    */
   record Replication(
       boolean synchronous,
@@ -136,7 +139,24 @@ public sealed interface ToAgent {
       Map<String, String> dataIds,
       long syncTimeoutMillis,
       @Nullable Active primary,
-      List<String> followers) {}
+      List<String> followers,
+      @Nullable ReplicationDetails details) {}
+
+  /**
+   * The part of {@link Replication} that feature level 4 adds.
+   *
+   * @param lineage the epoch of the latest lineage
+   * @param detachedForEpoch the epoch for which this member's detachment is committed, or 0
+   * @param syncRanks for the holder of a limited in-sync set, the rank of each copy
+   * @param task the task that this member has yet to end, or null
+   */
+  record ReplicationDetails(
+      long lineage,
+      long detachedForEpoch,
+      int minInSync,
+      int maxInSync,
+      Map<String, Integer> syncRanks,
+      @Nullable ReplicaTask task) {}
 
   /**
    * The peers that an active member may rely on while no coordinator confirms its lease.

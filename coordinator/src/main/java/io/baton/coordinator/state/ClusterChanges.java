@@ -23,13 +23,19 @@ final class ClusterChanges {
   private final RoundChanges changes;
   private final LockChanges locks;
   private final ReleaseChanges releases;
+  private final ReplicationChanges replication;
 
   ClusterChanges(
-      ClusterState state, RoundChanges changes, LockChanges locks, ReleaseChanges releases) {
+      ClusterState state,
+      RoundChanges changes,
+      LockChanges locks,
+      ReleaseChanges releases,
+      ReplicationChanges replication) {
     this.state = state;
     this.changes = changes;
     this.locks = locks;
     this.releases = releases;
+    this.replication = replication;
   }
 
   void clusterBootstrapped(ClusterEvent.ClusterBootstrapped event) {
@@ -178,7 +184,11 @@ final class ClusterChanges {
   }
 
   void levelRaised(ClusterEvent.LevelRaised event) {
+    boolean wasDataFirst = state.cluster().putsDataFirst();
     state.cluster(state.cluster().withFeatureLevel(event.level(), event.version()));
+    if (!wasDataFirst && state.cluster().putsDataFirst()) {
+      replication.onDataPutFirst();
+    }
     state.responses().sortAsRestored();
     if (state.cluster().supportsGracefulReleases()) {
       // Agents learn from their assignments that the cluster now accepts graceful releases.

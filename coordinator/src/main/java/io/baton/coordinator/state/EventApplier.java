@@ -38,7 +38,7 @@ final class EventApplier {
     this.locks = new LockChanges(state, changes, jobs);
     this.releases = new ReleaseChanges(state, changes);
     this.replication = new ReplicationChanges(state, changes);
-    this.cluster = new ClusterChanges(state, changes, locks, releases);
+    this.cluster = new ClusterChanges(state, changes, locks, releases, replication);
     this.groups = new GroupChanges(state, changes, jobs, locks, releases, replication);
     this.members = new MemberChanges(state, changes, failovers, locks, releases, replication);
     this.agreements = new AgreementChanges(state, changes);

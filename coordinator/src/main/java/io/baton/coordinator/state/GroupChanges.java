@@ -83,6 +83,8 @@ final class GroupChanges {
         GroupSetting.CATCH_UP_DEADLINE,
         before,
         event.spec());
+    shortenDelays(
+        event.group(), PendingDelay.Kind.ABSENCE, GroupSetting.RETAIN_ABSENT, before, event.spec());
     if (CrossZoneFailover.of(event.spec()) != CrossZoneFailover.of(before)) {
       for (Slot slot : List.copyOf(group.slots().values())) {
         changes.put(group, slot.withHome(HomeZones.afterSettingChange(group, slot)));

@@ -94,7 +94,7 @@ final class LeaseChanges {
     failovers.endFinishedFailovers(group);
     agreements.onLeaseStarted(started);
     releases.onLeaseStarted(started);
-    replication.onLeaseStarted(group);
+    replication.onLeaseStarted(group, started);
     changes.markViewChanged(event.group());
   }
 

@@ -5,8 +5,10 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.StopRecord;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** An event that changes a lease, or the plan for its slot's next holder. */
@@ -45,7 +47,25 @@ public sealed interface LeaseEvent extends Event {
           .session(known == null ? 0 : known.session())
           .cause(cause)
           .detail("previous", previous)
+          .detail("discarded", discarded(before))
           .candidates(candidates, candidatesOmitted);
+    }
+
+    /**
+     * Returns how much of the reported log the new holder lacks, or an empty string for nothing.
+     */
+    private String discarded(ClusterState before) {
+      ReplicatedData data = before.requireGroup(group).replication();
+      if (data == null
+          || !before.cluster().putsDataFirst()
+          || data.lineages().lastServed().epoch() == 0
+          || data.isInSync(data.replica(member))) {
+        return "";
+      }
+      OptionalLong loss = data.loss(data.replica(member));
+      return loss.isEmpty()
+          ? "unknown"
+          : loss.getAsLong() == 0 ? "" : Long.toString(loss.getAsLong());
     }
 
     @Override

@@ -76,6 +76,7 @@ final class MemberChanges {
             null,
             event.handlesReleaseRequests());
     changes.put(group, member);
+    replication.onMemberJoined(group);
     if (first || ReplicationChanges.isRestarting(group)) {
       startGatherDelay(group.info());
     }

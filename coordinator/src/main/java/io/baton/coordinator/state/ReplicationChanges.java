@@ -6,11 +6,15 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Lineage;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.ReplicaDetails;
 import io.baton.coordinator.state.model.ReplicaRecord;
+import io.baton.coordinator.state.model.ReplicaTask;
 import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Succession;
+import io.baton.coordinator.state.policy.AbsentCopies;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.ReplicationMode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,9 +46,18 @@ final class ReplicationChanges {
 
   void reported(ReplicationEvent.Reported event) {
     Group group = state.requireGroup(event.next().group());
-    List<String> followers = Objects.requireNonNull(group.replication()).followers();
-    put(group, event.next());
-    if (event.isRecorded() || !followers.equals(event.next().followers())) {
+    ReplicatedData before = Objects.requireNonNull(group.replication());
+    ReplicatedData next = event.next();
+    put(group, next);
+    for (ReplicaRecord copy : before.replicas().values()) {
+      if (copy.joinRevision() != next.replica(copy.member()).joinRevision()) {
+        changes.endDelay(AbsentCopies.delayKey(next.group(), copy));
+      }
+    }
+    if (event.isRecorded()
+        || !before.followers().equals(next.followers())
+        || before.lineages().latest().epoch() != next.lineages().latest().epoch()
+        || changesAssignment(before.replica(event.member()), next.replica(event.member()))) {
       notifyMembers(group);
     }
     // Before the first grant, there is no end of a lease that could start the wait.
@@ -53,6 +66,57 @@ final class ReplicationChanges {
         && event.next().replicas().values().stream().filter(ReplicaRecord::hasData).count() == 1) {
       startDelay(group, PendingDelay.Kind.POSITIONS, GroupSetting.POSITION_WAIT);
     }
+  }
+
+  private static boolean changesAssignment(ReplicaRecord before, ReplicaRecord after) {
+    ReplicaDetails one = before.lastReport().details();
+    ReplicaDetails other = after.lastReport().details();
+    return one.detachedForEpoch() != other.detachedForEpoch()
+        || one.detaches() != other.detaches()
+        || one.endedTask() != other.endedTask();
+  }
+
+  void taskRequested(ReplicationEvent.TaskRequested event) {
+    ReplicaTask task = new ReplicaTask(event.kind(), state.revision());
+    update(
+        state.requireGroup(event.member().group()),
+        data -> data.with(data.replica(event.member().id()).with(task)));
+  }
+
+  void forgotten(ReplicationEvent.Forgotten event) {
+    Group group = state.requireGroup(event.group());
+    ReplicaRecord copy = Objects.requireNonNull(group.replication()).replica(event.member());
+    changes.endDelay(AbsentCopies.delayKey(event.group(), copy));
+    update(group, data -> data.without(event.member()));
+  }
+
+  void expired(ReplicationEvent.Expired event) {
+    changes.endDelay(event.delay().key());
+    notifyMembers(state.requireGroup(event.delay().group()));
+  }
+
+  /**
+   * Starts the absence of the copies that are absent now, and asks the agents for their details.
+   */
+  void onDataPutFirst() {
+    for (Group group : state.groups().values()) {
+      ReplicatedData data = group.replication();
+      if (data != null) {
+        data.replicas().values().stream()
+            .filter(copy -> group.member(copy.member()) == null)
+            .forEach(copy -> beginAbsence(group, copy));
+        changes.unsettle(data.group());
+        notifyMembers(group);
+      }
+    }
+  }
+
+  private void beginAbsence(Group group, ReplicaRecord copy) {
+    changes.startDelay(
+        group.info().name(),
+        PendingDelay.Kind.ABSENCE,
+        copy.joinRevision(),
+        group.info().spec().setting(GroupSetting.RETAIN_ABSENT));
   }
 
   void inSyncChanged(ReplicationEvent.InSyncChanged event) {
@@ -109,6 +173,9 @@ final class ReplicationChanges {
     if (data != null) {
       group.replication(null);
       changes.touch(data.key());
+      data.replicas()
+          .values()
+          .forEach(copy -> changes.endDelay(AbsentCopies.delayKey(data.group(), copy)));
       endDelays(group);
     }
   }
@@ -122,19 +189,47 @@ final class ReplicationChanges {
     if (last != null && isDivertedFailback(last.lease(), lease)) {
       changes.put(group, changes.slot(lease.group(), 0).with(lease.pin(state.revision())));
     }
+    put(
+        group,
+        state.cluster().putsDataFirst()
+            ? afterGrant(group, data, lease)
+            : afterLevel3Grant(group, data, lease));
+    endDelays(group);
+    changes.endDelay(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.GATHER, 0));
+    notifyMembers(group);
+  }
+
+  /**
+   * Counts the attempt. The lineage of a holder that can stop receiving begins only when it has
+   * done so, and until then the conditions for a successor stay as they are.
+   */
+  private static ReplicatedData afterGrant(Group group, ReplicatedData data, Lease lease) {
+    Succession before = data.succession();
+    // A member that has used its attempts is chosen only if all have, so a new round begins.
+    List<String> attempts =
+        new ArrayList<>(before.hasUsedAttempts(lease.member()) ? List.of() : before.attempts());
+    attempts.retainAll(data.replicas().keySet());
+    attempts.add(lease.member());
+    long accepted = before.acceptedMembership() == lease.joinRevision() ? lease.joinRevision() : 0;
+    ReplicatedData next =
+        data.with(before.withRequest(0).withAttempts(attempts).withLossAcceptedFor(accepted));
+    boolean synchronous = ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS;
+    return data.replica(lease.member()).lastReport().details().detaches()
+        ? next
+        : next.beginLineage(lease, synchronous, false);
+  }
+
+  /** At feature level 3, the grant itself begins the lineage. */
+  private static ReplicatedData afterLevel3Grant(Group group, ReplicatedData data, Lease lease) {
+    FinalPosition last = data.succession().finalPosition();
     boolean lossless =
         last != null && last.isReachedBy(data.replica(lease.member()), data.lineages());
     ReplicatedData next =
         data.fork(lease).with(Succession.NONE.withFinalPosition(lossless ? last : null));
-    put(
-        group,
-        next.inSync().contains(lease.member())
-                && next.replica(lease.member()).offset() >= next.inSync().offset()
-            ? next
-            : resetInSync(group, next));
-    endDelays(group);
-    changes.endDelay(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.GATHER, 0));
-    notifyMembers(group);
+    return next.inSync().contains(lease.member())
+            && next.replica(lease.member()).offset() >= next.inSync().offset()
+        ? next
+        : resetInSync(group, next);
   }
 
   /**
@@ -148,8 +243,8 @@ final class ReplicationChanges {
         && !move.target().equals(granted.member());
   }
 
-  void onLeaseStarted(Group group) {
-    update(group, data -> data.with(data.succession().withFinalPosition(null)));
+  void onLeaseStarted(Group group, Lease lease) {
+    update(group, data -> data.start(lease));
   }
 
   void onLeaseEnded(Group group, Lease lease) {
@@ -163,6 +258,11 @@ final class ReplicationChanges {
       data =
           data.with(
               holder.withReport(holder.joinRevision(), holder.lastReport().withoutStandbys()));
+    }
+    if (state.cluster().putsDataFirst()
+        && !data.hasBegun(lease)
+        && data.succession().acceptedMembership() == lease.joinRevision()) {
+      data = data.with(data.succession().withLossAcceptedFor(0)); // It was accepted for one grant.
     }
     put(group, data.with(data.succession().withRequest(state.revision()).withFinalPosition(last)));
     startDelay(group, PendingDelay.Kind.POSITIONS, GroupSetting.POSITION_WAIT);
@@ -188,7 +288,22 @@ final class ReplicationChanges {
     return (own.isPlanned() && data.isIntact(lease)) || (graceful && replaceable) ? own : earlier;
   }
 
+  /** The holder retains its log again for a member that had expired. */
+  void onMemberJoined(Group group) {
+    if (group.replication() != null && state.cluster().putsDataFirst()) {
+      group
+          .leases()
+          .forEach(lease -> changes.markAssignmentChanged(lease.session(), lease.group()));
+    }
+  }
+
   void onMemberGone(Group group, Member member) {
+    ReplicatedData data = group.replication();
+    if (data != null
+        && state.cluster().putsDataFirst()
+        && data.replicas().containsKey(member.id())) {
+      beginAbsence(group, data.replica(member.id()));
+    }
     if (group.replication() != null
         && group.leases().anyMatch(lease -> lease.session() == member.session())) {
       notifyMembers(group);

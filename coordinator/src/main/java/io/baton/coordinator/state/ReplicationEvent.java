@@ -7,7 +7,9 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.InSyncSet;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.ReplicaTask;
 import io.baton.coordinator.state.model.ReplicatedData;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -119,6 +121,55 @@ public sealed interface ReplicationEvent extends Event {
     @Override
     public void applyTo(EventApplier applier) {
       applier.replication().acceptLossFor(member.group(), member.joinRevision());
+    }
+  }
+
+  /** A member has been absent for so long that the primary stops retaining its log for it. */
+  record Expired(PendingDelay delay, String member) implements ReplicationEvent {
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.REPLICA_EXPIRED)
+          .group(delay.group())
+          .member(member)
+          .cause(ChangeCause.DEADLINE_PASSED);
+    }
+
+    @Override
+    public void applyTo(EventApplier applier) {
+      applier.replication().expired(this);
+    }
+  }
+
+  /** An operator deleted the record of an absent member's copy. */
+  record Forgotten(String group, String member) implements ReplicationEvent {
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.REPLICA_FORGOTTEN)
+          .group(group)
+          .member(member)
+          .cause(ChangeCause.REQUESTED);
+    }
+
+    @Override
+    public void applyTo(EventApplier applier) {
+      applier.replication().forgotten(this);
+    }
+  }
+
+  /** An operator requested a task of a member. */
+  record TaskRequested(Member member, ReplicaTask.Kind kind) implements ReplicationEvent {
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.REPLICA_TASK_REQUESTED)
+          .group(member.group())
+          .member(member.id())
+          .cause(ChangeCause.REQUESTED)
+          .detail("task", kind.name().toLowerCase(Locale.ROOT));
+    }
+
+    @Override
+    public void applyTo(EventApplier applier) {
+      applier.replication().taskRequested(this);
     }
   }
 

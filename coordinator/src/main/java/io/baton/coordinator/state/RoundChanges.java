@@ -12,6 +12,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.SyncRanks;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
@@ -282,6 +283,13 @@ public final class RoundChanges {
 
   /** Returns and clears the groups whose follow-up decisions must be evaluated. */
   List<String> takeUnsettledGroups() {
+    for (String name : unsettledGroups) {
+      // Whatever can change a grant can also change which standbys belong in a limited in-sync set.
+      Group group = state.group(name);
+      if (group != null && SyncRanks.applyTo(group)) {
+        group.leases().forEach(lease -> markAssignmentChanged(lease.session(), name));
+      }
+    }
     return take(unsettledGroups);
   }
 

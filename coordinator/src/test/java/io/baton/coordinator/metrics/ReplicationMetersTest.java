@@ -70,7 +70,16 @@ final class ReplicationMetersTest {
     Member member = Objects.requireNonNull(node.state().requireGroup("db").member(id));
     var report =
         new ReplicaReport(
-            ++reports, id, offset, sourceEpoch, node.state().revision(), 0, 0, Map.of(), following);
+            ++reports,
+            id,
+            offset,
+            sourceEpoch,
+            node.state().revision(),
+            0,
+            0,
+            Map.of(),
+            following,
+            null);
     node.accept(
         new AgentCommand.ReportReplica(member.session(), "db", member.joinRevision(), report));
   }

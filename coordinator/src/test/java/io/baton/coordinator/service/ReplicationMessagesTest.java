@@ -46,7 +46,7 @@ final class ReplicationMessagesTest {
 
   private void keepAlive(Agent agent, long offset, long request) {
     ReplicaReport report =
-        new ReplicaReport(++sequence, agent.id, offset, epoch, request, 0, 0, Map.of(), true);
+        new ReplicaReport(++sequence, agent.id, offset, epoch, request, 0, 0, Map.of(), true, null);
     agent.connection.received(
         new FromAgent.KeepAlive(++agent.keepalive, Map.of(), Map.of(Cluster.GROUP, report)));
     cluster.commit();
@@ -66,7 +66,7 @@ final class ReplicationMessagesTest {
             0,
             false,
             FromAgent.Releases.NONE,
-            new ReplicaReport(++sequence, "m", 20, epoch, 0, epoch, 20, Map.of(), false),
+            new ReplicaReport(++sequence, "m", 20, epoch, 0, epoch, 20, Map.of(), false, null),
             new InSyncSet(epoch, 1, Map.of(), 0)));
     cluster.commit();
   }

@@ -47,7 +47,7 @@ final class RequestSizeTest {
             1,
             NAME,
             1,
-            new ReplicaReport(1, DETAIL, 1, 1, 1, 1, 1, Map.of(NAME, 1L), true),
+            new ReplicaReport(1, DETAIL, 1, 1, 1, 1, 1, Map.of(NAME, 1L), true, null),
             MemberReadiness.READY,
             DETAIL),
         new AgentCommand.ProposeInSync(1, NAME, new InSyncSet(1, 1, Map.of(NAME, DETAIL), 1)),

@@ -96,6 +96,7 @@ final class AbandonedLineageTest {
     cluster.accept(
         ReplicationWords.report(
             new ScenarioWords("replica - orders " + words),
+            cluster.state(),
             cluster.group("orders"),
             cluster.member("orders", id)));
   }

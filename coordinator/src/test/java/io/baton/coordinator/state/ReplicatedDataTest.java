@@ -50,6 +50,7 @@ final class ReplicatedDataTest {
   private Command report(String id, String words) {
     return ReplicationWords.report(
         new ScenarioWords("replica - orders " + words),
+        cluster.state(),
         cluster.group("orders"),
         cluster.member("orders", id));
   }

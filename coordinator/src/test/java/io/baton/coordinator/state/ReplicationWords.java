@@ -5,8 +5,10 @@ import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.model.InSyncSet;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.ReplicaDetails;
 import io.baton.coordinator.state.model.ReplicaRecord;
 import io.baton.coordinator.state.model.ReplicaReport;
+import io.baton.coordinator.state.model.ReplicaTask;
 import io.baton.coordinator.state.model.ReplicatedData;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ final class ReplicationWords {
    * {@code follows=1}, its source is the latest primary, and with {@code final=1}, the offset is
    * the member's final one. {@code source=EPOCH} names an earlier source.
    */
-  static Command report(ScenarioWords words, Group group, Member member) {
+  static Command report(ScenarioWords words, ClusterState state, Group group, Member member) {
     ReplicatedData data = Objects.requireNonNull(group.replication());
     ReplicaRecord known = data.replica(member.id());
     long offset = Long.parseLong(words.word(3));
@@ -41,7 +43,10 @@ final class ReplicationWords {
             words.optionsWithPrefix("standby.").entrySet().stream()
                 .collect(
                     Collectors.toMap(Map.Entry::getKey, each -> Long.valueOf(each.getValue()))),
-            follows);
+            follows,
+            words.option("old-agent", 0) == 1 || !state.cluster().putsDataFirst()
+                ? null
+                : details(words, group, known));
     String readiness = words.wordOr(4, "");
     return new AgentCommand.ReportReplica(
         member.session(),
@@ -49,6 +54,29 @@ final class ReplicationWords {
         member.joinRevision(),
         report,
         readiness.isEmpty() ? null : MemberReadiness.valueOf(readiness),
+        "");
+  }
+
+  /**
+   * Parses the options of feature level 4. {@code detaches=1} declares the ability for this and
+   * later reports, {@code detached=1} uses it for the current lease, and {@code detached-for=EPOCH}
+   * for another. With {@code tasks=1}, the member supports tasks, and {@code ended=1} ends its
+   * task.
+   */
+  private static ReplicaDetails details(ScenarioWords words, Group group, ReplicaRecord known) {
+    ReplicaDetails before = known.lastReport().details();
+    long applied = words.option("applied", -1);
+    return new ReplicaDetails(
+        applied < 0 ? OptionalLong.empty() : OptionalLong.of(applied),
+        words.option("replay-problem", ""),
+        "",
+        "",
+        words.option("detaches", before.detaches() ? 1 : 0) == 1,
+        words.option("detached", 0) == 1 ? group.lease(0).epoch() : words.option("detached-for", 0),
+        words.option("tasks", 0) == 1
+            ? List.of(ReplicaTask.Kind.values())
+            : before.supportedTasks(),
+        words.option("ended", 0) == 1 ? known.task().revision() : before.endedTask(),
         "");
   }
 

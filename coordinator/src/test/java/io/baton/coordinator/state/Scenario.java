@@ -24,6 +24,7 @@ import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.ReplicaTask;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.model.WithheldFailovers;
@@ -278,6 +279,10 @@ public final class Scenario {
               words.option("accept-data-loss", 0) == 1);
       case "revoke" ->
           new OperatorCommand.Revoke(words.word(1), slot(words), words.option("from", ""));
+      case "forget-copy" -> new OperatorCommand.ForgetReplica(words.word(1), words.word(2));
+      case "task" ->
+          new OperatorCommand.StartReplicaTask(
+              words.word(1), words.word(2), ReplicaTask.Kind.valueOf(words.word(3)));
       case "ack" -> new OperatorCommand.Acknowledge(words.word(1));
       case "drain", "undrain" ->
           new OperatorCommand.DrainMember(
@@ -315,7 +320,8 @@ public final class Scenario {
     return switch (words.verb()) {
       case "join" -> join(words, session, group);
       case "replica" ->
-          ReplicationWords.report(words, cluster.group(group), cluster.membership(session, group));
+          ReplicationWords.report(
+              words, cluster.state(), cluster.group(group), cluster.membership(session, group));
       case "in-sync" ->
           ReplicationWords.proposal(words, cluster.group(group), session, epoch(words, group));
       case "acquire", "release", "register", "claim", "finish" ->

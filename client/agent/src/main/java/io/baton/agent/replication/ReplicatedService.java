@@ -2,6 +2,7 @@ package io.baton.agent.replication;
 
 import io.baton.agent.ActiveMember;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -34,6 +35,21 @@ public interface ReplicatedService {
   ReplicaStatus probe() throws Exception;
 
   /**
+   * Observes the service in more detail. The agent calls this instead of {@link #probe}, which a
+   * service that overrides it can implement as {@code probeCondition().status()}.
+   *
+   * @throws Exception as {@link #probe} does
+   */
+  default ReplicaCondition probeCondition() throws Exception {
+    return ReplicaCondition.of(Objects.requireNonNull(probe(), "probe() returned null"));
+  }
+
+  /** Returns the service's optional operations. The agent asks once. */
+  default ReplicaOperations replicaOperations() {
+    return ReplicaOperations.NONE;
+  }
+
+  /**
    * Makes the service a replica of the primary, and returns once it is replicating. Writes that the
    * primary does not have must be gone by then, so rewinding and cloning belong here. The member is
    * SYNCING meanwhile.
@@ -56,10 +72,12 @@ public interface ReplicatedService {
    * Sets the standbys that the primary replicates to. It is called before {@code onActive}, and
    * then whenever one of the sets changes.
    *
-   * @param standbys the member IDs of all known standbys, including absent ones, for which the
-   *     service may retain its log
+   * @param standbys the member IDs of all known standbys, including those that have been absent for
+   *     less than {@code retain-absent}, for which the service may retain its log
    * @param synchronous the standbys that must all have a write before the service acknowledges it.
-   *     This must be in effect when the method returns. Empty with asynchronous replication
+   *     This must be in effect when the method returns. Empty with asynchronous replication. While
+   *     fewer copies than {@code min-in-sync} are in sync, it includes {@code _missing}, which
+   *     names no member, so that writes wait
    * @throws Exception if the change may not be in effect. Either the old or the new set must be
    */
   default void setStandbys(Set<String> standbys, Set<String> synchronous) throws Exception {}

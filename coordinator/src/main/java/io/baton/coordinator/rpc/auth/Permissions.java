@@ -60,6 +60,8 @@ public final class Permissions {
             "Pause",
             "ReleaseLock",
             "DeleteJob",
+            "StartReplicaTask",
+            "ForgetReplica",
             "Acknowledge")
         .forEach(name -> needed.put(ADMIN + name, Account.Role.OPERATOR));
     needed.put("baton.v1.WatchService/Watch", Account.Role.VIEWER);

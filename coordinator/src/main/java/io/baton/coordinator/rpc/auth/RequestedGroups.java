@@ -8,6 +8,7 @@ import io.baton.proto.v1.DeleteJobRequest;
 import io.baton.proto.v1.DoctorServiceGrpc;
 import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.FailoverRequest;
+import io.baton.proto.v1.ForgetReplicaRequest;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GroupToApply;
 import io.baton.proto.v1.HandoverSelector;
@@ -20,6 +21,7 @@ import io.baton.proto.v1.LoggingServiceGrpc;
 import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.ReleaseLockRequest;
 import io.baton.proto.v1.RevokeRequest;
+import io.baton.proto.v1.StartReplicaTaskRequest;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.WatchGroupRequest;
@@ -51,6 +53,8 @@ final class RequestedGroups {
           oneGroup(AdminServiceGrpc.getRevokeMethod(), RevokeRequest::getGroup),
           oneGroup(AdminServiceGrpc.getPauseMethod(), PauseRequest::getGroup),
           oneGroup(AdminServiceGrpc.getAcknowledgeMethod(), AcknowledgeRequest::getGroup),
+          oneGroup(AdminServiceGrpc.getStartReplicaTaskMethod(), StartReplicaTaskRequest::getGroup),
+          oneGroup(AdminServiceGrpc.getForgetReplicaMethod(), ForgetReplicaRequest::getGroup),
           oneGroup(AdminServiceGrpc.getReleaseLockMethod(), ReleaseLockRequest::getGroup),
           oneGroup(AdminServiceGrpc.getDeleteJobMethod(), DeleteJobRequest::getGroup),
           oneGroup(WatchServiceGrpc.getWatchGroupMethod(), WatchGroupRequest::getGroup),

@@ -83,7 +83,8 @@ public final class EventText {
               + lease(event)
               + previousHolderClause(event)
               + causeClause(event.cause())
-              + ".";
+              + "."
+              + ReplicationText.discarded(event);
       case LEASE_STARTED -> member + " is active for " + slot(event) + "." + handover(event);
       case LEASE_RELEASE_REQUESTED -> ReleaseText.begun(event);
       case LEASE_RELEASE_ABORTED -> ReleaseText.aborted(event);

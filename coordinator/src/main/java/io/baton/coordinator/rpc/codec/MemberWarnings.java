@@ -58,6 +58,7 @@ final class MemberWarnings {
             check.spread(),
             check.maxLag(),
             check.replication(),
+            check.replicationLevel(),
             check.preferences(),
             check.priorities(),
             check.peers(),
@@ -134,6 +135,14 @@ final class MemberWarnings {
             "replication excludes members that report no copy of the data: "
                 + names(silent)
                 + "; run them with a recipe or a ReplicatedService");
+  }
+
+  private Optional<String> replicationLevel() {
+    return warn(
+        ReplicationMode.of(spec) != ReplicationMode.NONE && !state.cluster().putsDataFirst(),
+        () ->
+            "below feature level 4, a failed handover or promotion can promote a stale copy over a"
+                + " complete one; upgrade all coordinators, and run baton cluster raise-level");
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.baton.coordinator.rpc.codec;
 
 import io.baton.coordinator.service.ToAgent;
+import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.FinalPosition;
 import io.baton.coordinator.state.model.InSyncSet;
@@ -10,6 +11,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.ReplicaRecord;
 import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.policy.AbsentCopies;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.proto.v1.GroupReplication;
@@ -40,7 +42,10 @@ public final class ReplicationCodec {
         FieldValidation.number(field + ".final_epoch", wire.getFinalEpoch()),
         FieldValidation.number(field + ".final_offset", wire.getFinalOffset()),
         wire.getStandbyOffsetsMap(),
-        wire.getFollowing());
+        wire.getFollowing(),
+        wire.hasDetails()
+            ? ReplicaDetailsCodec.decode(field + ".details", wire.getDetails())
+            : null);
   }
 
   static InSyncSet decode(String field, io.baton.proto.v1.InSyncSet wire) {
@@ -89,11 +94,15 @@ public final class ReplicationCodec {
           .setStarted(primary.started())
           .putAllMetadata(primary.metadata());
     }
+    ToAgent.ReplicationDetails details = replication.details();
+    if (details != null) {
+      ReplicaDetailsCodec.encode(details, wire);
+    }
     return wire.build();
   }
 
   /** Returns the state of a group's replicated data, or empty if the group has no replication. */
-  public static Optional<GroupReplication> encode(Group group) {
+  public static Optional<GroupReplication> encode(ClusterState state, Group group) {
     ReplicatedData data = group.replication();
     if (data == null) {
       return Optional.empty();
@@ -105,7 +114,9 @@ public final class ReplicationCodec {
             .setLineage(latest.epoch())
             .setPrimary(latest.primary())
             .setOffset(latest.highestOffset());
-    data.replicas().keySet().forEach(member -> replica(group, member).ifPresent(wire::addReplicas));
+    data.replicas()
+        .keySet()
+        .forEach(member -> replica(state, group, member).ifPresent(wire::addReplicas));
     FinalPosition last = data.succession().finalPosition();
     if (last != null && !group.hasLeases()) {
       last.offset().ifPresent(wire::setFinalOffset);
@@ -114,7 +125,7 @@ public final class ReplicationCodec {
   }
 
   /** Returns the record of a member's copy, or empty if there is none. */
-  static Optional<Replica> replica(Group group, String id) {
+  static Optional<Replica> replica(ClusterState state, Group group, String id) {
     ReplicatedData data = group.replication();
     if (data == null || !data.replica(id).hasData()) {
       return Optional.empty();
@@ -131,7 +142,10 @@ public final class ReplicationCodec {
             .setInSync(data.inSync().contains(id))
             .setFollowing(
                 member != null && isFollowing(group.lease(0), member, replica.reportOf(member)));
+    wire.setExpired(AbsentCopies.isExpired(state, group, replica));
     data.lag(replica).ifPresent(wire::setLag);
+    ReplicaDetailsCodec.describe(
+        replica, member, group.leases().anyMatch(lease -> lease.member().equals(id)), wire);
     return Optional.of(wire.build());
   }
 

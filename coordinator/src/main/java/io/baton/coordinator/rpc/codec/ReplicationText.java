@@ -45,6 +45,19 @@ final class ReplicationText {
             event.details().getOrDefault("lag", "unknown"));
   }
 
+  /** Returns the sentence that a grant adds if it discards writes, or an empty string. */
+  static String discarded(HistoryEvent event) {
+    String amount = event.details().get("discarded");
+    if (amount == null) {
+      return "";
+    }
+    return amount.equals("unknown")
+        ? " Its promotion discards an unknown amount of the last primary's log."
+        : " Its promotion discards at least "
+            + amount
+            + " of the last primary's log, counted in offsets.";
+  }
+
   private static String clause(HistoryEvent event, String prefix, String detail) {
     String value = event.details().get(detail);
     return value == null ? "" : prefix + value;

@@ -21,9 +21,11 @@ import io.baton.proto.v1.DeleteJobRequest;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.FailoverRequest;
 import io.baton.proto.v1.ForceHandoverRequest;
+import io.baton.proto.v1.ForgetReplicaRequest;
 import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.ReleaseLockRequest;
 import io.baton.proto.v1.RevokeRequest;
+import io.baton.proto.v1.StartReplicaTaskRequest;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.UpdateGroupRequest;
 import java.util.UUID;
@@ -185,6 +187,27 @@ public final class RequestCodec {
         request.getId(),
         request.getActor(),
         new OperatorCommand.Acknowledge(FieldValidation.name("group", request.getGroup())));
+  }
+
+  public static CommandRequest startReplicaTask(StartReplicaTaskRequest request) {
+    return request(
+        request.getId(),
+        request.getActor(),
+        new OperatorCommand.StartReplicaTask(
+            FieldValidation.name("group", request.getGroup()),
+            FieldValidation.name("member", request.getMember()),
+            ReplicaDetailsCodec.decode(request.getKind())
+                .orElseThrow(
+                    () -> InvalidRequestException.field("kind", "must be RESTART or RECLONE"))));
+  }
+
+  public static CommandRequest forgetReplica(ForgetReplicaRequest request) {
+    return request(
+        request.getId(),
+        request.getActor(),
+        new OperatorCommand.ForgetReplica(
+            FieldValidation.name("group", request.getGroup()),
+            FieldValidation.name("member", request.getMember())));
   }
 
   /**

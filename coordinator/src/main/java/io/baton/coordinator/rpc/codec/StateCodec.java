@@ -61,7 +61,7 @@ public final class StateCodec {
     encode(info.operating(), wire);
     heldBack(group).forEach(wire::addHeldBack);
     wire.addAllCrossZoneWaits(crossZoneWaits(view.state(), group));
-    ReplicationCodec.encode(group).ifPresent(wire::setReplication);
+    ReplicationCodec.encode(view.state(), group).ifPresent(wire::setReplication);
     PeerAgreement agreement = view.state().agreement(info.name());
     if (agreement != null && agreement.hasAcknowledgedPeers()) {
       wire.setAgreement(encode(agreement, group));
@@ -171,7 +171,7 @@ public final class StateCodec {
     excludedBy
         .filter(rule -> rule != FailoverRule.HOLDS_A_LEASE)
         .ifPresent(rule -> wire.setExcludedBy(rule.name()));
-    ReplicationCodec.replica(group, member.id()).ifPresent(wire::setReplica);
+    ReplicationCodec.replica(view.state(), group, member.id()).ifPresent(wire::setReplica);
     Member.Gone gone = member.gone();
     if (gone != null) {
       wire.setGoneCause(WireEnums.cause(gone.cause())).setGoneAtMillis(gone.atMillis());

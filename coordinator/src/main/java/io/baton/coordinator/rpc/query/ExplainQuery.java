@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc.query;
 
+
 import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.coordinator.rpc.UnaryResponse;
 import io.baton.coordinator.rpc.auth.GroupScope;
@@ -124,7 +125,7 @@ public final class ExplainQuery {
                       .setEpoch(explanation.epoch())
                       .setChosen(explanation.chosen());
               lease(view, scope, group, explanation.slot()).ifPresent(response::setLease);
-              ReplicationCodec.encode(view.state().requireGroup(group))
+              ReplicationCodec.encode(view.state(), view.state().requireGroup(group))
                   .ifPresent(response::setReplication);
               StateCodec.crossZoneWaits(view.state(), view.state().requireGroup(group)).stream()
                   .filter(wait -> wait.getSlot() == slot)

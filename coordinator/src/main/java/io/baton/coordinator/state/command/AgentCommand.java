@@ -297,7 +297,7 @@ public sealed interface AgentCommand extends Command {
 
     @Override
     public int neededLevel() {
-      return FeatureLevel.THIRD;
+      return report.reportedDetails() == null ? FeatureLevel.THIRD : FeatureLevel.FOURTH;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.command;
 
 import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.ReplicaTask;
 import io.baton.coordinator.state.spec.FeatureLevel;
 
 /** A command issued by an operator. */
@@ -144,6 +145,35 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
+  /**
+   * Asks a member of a group with replication to restart its service, or to copy its data again.
+   */
+  record StartReplicaTask(String group, String member, ReplicaTask.Kind kind)
+      implements OperatorCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.FOURTH;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.startReplicaTask(this);
+    }
+  }
+
+  /** Deletes the record of an absent member's copy. */
+  record ForgetReplica(String group, String member) implements OperatorCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.FOURTH;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.forgetReplica(this);
+    }
+  }
+
   /** Stops waiting for the selected holders to release their leases, and revokes those leases. */
   record ForceHandover(HandoverSelector selector) implements OperatorCommand {
     @Override
@@ -189,6 +219,10 @@ public sealed interface OperatorCommand extends Command {
     R resume(Resume command);
 
     R acknowledge(Acknowledge command);
+
+    R startReplicaTask(StartReplicaTask command);
+
+    R forgetReplica(ForgetReplica command);
 
     R forceHandover(ForceHandover command);
 

@@ -351,7 +351,8 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     Member member = state.member(command.session(), command.group(), command.joinRevision());
     return member == null
         ? noMembership(command.group())
-        : ReplicaDecisions.report(state.requireGroup(command.group()), member, command);
+        : ReplicaDecisions.report(
+            state.cluster(), state.requireGroup(command.group()), member, command);
   }
 
   @Override

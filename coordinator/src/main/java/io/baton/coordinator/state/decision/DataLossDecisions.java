@@ -36,8 +36,8 @@ final class DataLossDecisions {
           ? Decision.reject(Code.PRECONDITION, "to", FailoverRule.DATA_UNVERIFIED.text())
           : null;
     }
-    FailoverRule rule = violatedRule(replicas, target);
-    if (rule == FailoverRule.NO_POSITION) {
+    FailoverRule rule = violatedRule(rules, replicas, target);
+    if (rule == FailoverRule.NO_POSITION || rule == FailoverRule.OLD_AGENT) {
       return Decision.reject(
           Code.PRECONDITION, "to", target.id() + " is not a candidate: " + rule.text());
     }
@@ -57,12 +57,13 @@ final class DataLossDecisions {
     return command.acceptDataLoss() && replicas != null && target != null
         ? List.of(
             new ReplicationEvent.DataLossAccepted(
-                target, violatedRule(replicas, target), replicas.lag(target)))
+                target, violatedRule(rules, replicas, target), replicas.lag(target)))
         : List.of();
   }
 
-  private static @Nullable FailoverRule violatedRule(ReplicaRules replicas, Member target) {
-    FailoverRule rule = replicas.exclusionRule(target);
+  private static @Nullable FailoverRule violatedRule(
+      GroupRules rules, ReplicaRules replicas, Member target) {
+    FailoverRule rule = rules.members().dataRuleForNamed(target);
     return rule == null && replicas.data().succession().unverified()
         ? FailoverRule.DATA_UNVERIFIED
         : rule;

@@ -10,9 +10,11 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.FloatingIpRules;
 import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.InputValidation;
 import io.baton.coordinator.state.spec.SpecValidation;
@@ -75,12 +77,31 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
       return Decision.accept(new Outcome.GroupStored(group.info().specRevision()), List.of());
     }
     Decision unsafe = unsafeForFloatingIp(group, command.spec());
+    unsafe = unsafe != null ? unsafe : unenforcedMinInSync(group, command.spec());
     if (unsafe != null) {
       return unsafe;
     }
     return Decision.accept(
         new Outcome.GroupStored(state.revision() + 1),
         List.of(new GroupEvent.GroupChanged(command.group(), command.spec())));
+  }
+
+  /** Rejects a new minimum that the current holder would silently ignore. */
+  private static @Nullable Decision unenforcedMinInSync(Group group, GroupSpec next) {
+    ReplicatedData data = group.replication();
+    Lease lease = group.lease(0);
+    if (lease == null
+        || next.setting(GroupSetting.MIN_IN_SYNC)
+            <= group.info().spec().setting(GroupSetting.MIN_IN_SYNC)
+        || (data != null && data.replica(lease.member()).lastReport().reportedDetails() != null)) {
+      return null;
+    }
+    return Decision.reject(
+        Code.PRECONDITION,
+        "spec.min_in_sync",
+        "the active member "
+            + lease.member()
+            + " cannot enforce it; it must report its data with an agent of version 0.4.0 or later");
   }
 
   /** Rejects settings under which the members would have to give up their floating IP address. */

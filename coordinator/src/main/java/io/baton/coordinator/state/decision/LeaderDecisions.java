@@ -21,6 +21,7 @@ import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.policy.SuccessionRules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Decides {@link LeaderCommand}s by verifying that the condition that the leader detected still
@@ -215,6 +216,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
           POSITIONS ->
           List.of(passed);
       case CATCH_UP -> List.of(catchUpEnded(delay));
+      case ABSENCE -> List.of(absenceEnded(delay));
       case RELEASE -> throw new IllegalStateException("only ReleaseOverdue may end " + delay);
       case PAUSE ->
           List.of(
@@ -242,5 +244,17 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
     return succession == null || awaited == null
         ? new GroupEvent.WaitPassed(delay)
         : new ReplicationEvent.CatchUpTimedOut(delay, awaited, succession.target());
+  }
+
+  /** The member may have returned without reporting its copy yet. */
+  private Event absenceEnded(PendingDelay delay) {
+    Group group = state.requireGroup(delay.group());
+    return Stream.ofNullable(group.replication())
+        .flatMap(data -> data.replicas().values().stream())
+        .filter(
+            copy -> copy.joinRevision() == delay.number() && group.member(copy.member()) == null)
+        .<Event>map(copy -> new ReplicationEvent.Expired(delay, copy.member()))
+        .findFirst()
+        .orElse(new GroupEvent.WaitPassed(delay));
   }
 }

@@ -487,6 +487,22 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
         : Decision.noChange();
   }
 
+  @Override
+  public Decision startReplicaTask(OperatorCommand.StartReplicaTask command) {
+    Decision noGroup = noGroup(command.group());
+    return noGroup != null
+        ? noGroup
+        : ReplicaMaintenance.startTask(state.requireGroup(command.group()), command);
+  }
+
+  @Override
+  public Decision forgetReplica(OperatorCommand.ForgetReplica command) {
+    Decision noGroup = noGroup(command.group());
+    return noGroup != null
+        ? noGroup
+        : ReplicaMaintenance.forget(state.requireGroup(command.group()), command);
+  }
+
   // ------------------------------------------------------------------ lookups and rejections
 
   private @Nullable Decision noGroup(String name) {

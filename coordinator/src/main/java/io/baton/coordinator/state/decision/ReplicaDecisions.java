@@ -8,6 +8,7 @@ import io.baton.coordinator.state.ReplicationEvent.DataChange;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.FinalPosition;
 import io.baton.coordinator.state.model.InSyncSet;
 import io.baton.coordinator.state.model.Lease;
@@ -31,7 +32,8 @@ import java.util.Optional;
 final class ReplicaDecisions {
   private ReplicaDecisions() {}
 
-  static Decision report(Group group, Member member, AgentCommand.ReportReplica command) {
+  static Decision report(
+      ClusterInfo cluster, Group group, Member member, AgentCommand.ReportReplica command) {
     ReplicaReport report = command.report();
     ReplicatedData data = group.replication();
     if (data == null || !data.isNew(member, report)) {
@@ -49,7 +51,7 @@ final class ReplicaDecisions {
       }
       data = data.without(evicted.get().member());
     }
-    List<Event> events = events(group, data, member, report);
+    List<Event> events = events(group, data, member, report, cluster.putsDataFirst());
     MemberReadiness readiness = command.readiness();
     // A holder's readiness must follow its lapses, and nothing is granted while it holds the slot.
     if (readiness != null && readiness != member.readiness() && !group.hasLeases()) {
@@ -69,7 +71,7 @@ final class ReplicaDecisions {
   }
 
   private static List<Event> events(
-      Group group, ReplicatedData data, Member member, ReplicaReport report) {
+      Group group, ReplicatedData data, Member member, ReplicaReport report, boolean dataFirst) {
     Lease held =
         group
             .leases()
@@ -78,8 +80,17 @@ final class ReplicaDecisions {
             .orElse(null);
     ReplicaRecord before = data.replica(member.id());
     DataChange change = change(data, before, report);
+    if (dataFirst
+        && change == DataChange.NONE
+        && report.hasData()
+        && CopyEvidenceRules.hasLostWrites(data, before, member, report)) {
+      change = DataChange.RESTORED;
+    }
     ReplicaRecord after =
         before.withReport(member.joinRevision(), held == null ? report.withoutStandbys() : report);
+    if (dataFirst) {
+      after = CopyEvidenceRules.observe(after, change != DataChange.NONE);
+    }
     ReplicatedData next = change == DataChange.NONE ? data.with(after) : replace(data, after);
     InSyncSet inSync =
         change == DataChange.NONE ? data.inSync() : data.inSync().without(member.id());
@@ -90,15 +101,27 @@ final class ReplicaDecisions {
         inSync = inSync.withOnly(after);
       }
     }
+    next = advanceLineages(next);
+    if (dataFirst) {
+      next = advanceLineages(CopyEvidenceRules.noteSource(next, member.id()));
+    }
+    boolean lost = held != null && data.isIntact(held) && !next.isIntact(held);
+    if (dataFirst && held != null && !held.isRevoked() && !next.hasBegun(held)) {
+      lost = change != DataChange.NONE || lacksConfirmedWrites(next, member);
+      if (!lost && report.hasData() && report.details().detachedForEpoch() == held.epoch()) {
+        boolean synchronous =
+            ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS;
+        next = next.beginLineage(held, synchronous, true);
+        inSync = next.inSync();
+      }
+    }
     List<Event> events = new ArrayList<>();
-    events.add(
-        new ReplicationEvent.Reported(
-            withLateFinalOffset(advanceLineages(next)), member.id(), change));
+    events.add(new ReplicationEvent.Reported(withLateFinalOffset(next), member.id(), change));
     if (!inSync.equals(data.inSync())) {
       events.add(new ReplicationEvent.InSyncChanged(data.group(), data.inSync(), inSync));
     }
     // The grant may have crossed this report, in which case the agent sees nothing wrong.
-    if (held != null && !held.isRevoked() && data.isIntact(held) && !next.isIntact(held)) {
+    if (held != null && !held.isRevoked() && lost) {
       events.add(
           LeaseTerminations.revokeLost(
               held,
@@ -106,6 +129,13 @@ final class ReplicaDecisions {
               "the holder no longer has the data with which it was chosen"));
     }
     return events;
+  }
+
+  /** Returns whether a holder that was chosen for being in sync turns out to have less. */
+  private static boolean lacksConfirmedWrites(ReplicatedData data, Member holder) {
+    return data.inSync().contains(holder.id())
+        && !data.isInSync(data.replica(holder.id()))
+        && data.succession().acceptedMembership() != holder.joinRevision();
   }
 
   private static DataChange change(
@@ -142,7 +172,9 @@ final class ReplicaDecisions {
   private static ReplicatedData advanceLineages(ReplicatedData data) {
     ReplicatedData next = data;
     for (ReplicaRecord replica : data.replicas().values()) {
-      Lineage source = data.lineages().get(replica.lastReport().sourceEpoch());
+      Lineage source =
+          data.lineages()
+              .get(Math.max(replica.lastReport().sourceEpoch(), replica.evidence().source()));
       if (replica.lastReport().hasData()
           && source.epoch() > replica.lineage()
           && !source.primary().equals(replica.member())

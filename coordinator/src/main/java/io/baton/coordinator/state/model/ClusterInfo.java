@@ -1,5 +1,6 @@
 package io.baton.coordinator.state.model;
 
+import io.baton.coordinator.service.StateVerdict.Kind;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +56,14 @@ public record ClusterInfo(
    * can get the slot of a manual or paused group if its holder fails to resume after an abort.
    */
   public boolean abortEndsHandover() {
+    return featureLevel >= FeatureLevel.FOURTH;
+  }
+
+  /**
+   * Returns whether the data decides before any policy which copy of a replicated group is
+   * promoted.
+   */
+  public boolean putsDataFirst() {
     return featureLevel >= FeatureLevel.FOURTH;
   }
 

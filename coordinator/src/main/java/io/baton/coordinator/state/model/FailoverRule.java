@@ -20,13 +20,19 @@ public enum FailoverRule {
       "the previous holder may still be running, and this member is not on its peer list"),
   UNHEALTHY(Kind.EXCLUDES, "a health check is failing, or it failed recently"),
   NO_POSITION(Kind.EXCLUDES, "it does not report the position of its data"),
+  OLD_AGENT(Kind.EXCLUDES, "its agent is older than 0.4.0, and cannot enforce min-in-sync"),
   STALE_POSITION(Kind.EXCLUDES, "it has not reported its position since the slot became free"),
   NOT_IN_SYNC(Kind.EXCLUDES, "it is not in the in-sync set, so it may lack acknowledged writes"),
   UNKNOWN_DATA(Kind.EXCLUDES, "its data is not known to be a copy of any primary's data"),
   BEHIND_FINAL_POSITION(Kind.EXCLUDES, "it is not known to have all writes of the previous holder"),
   LAGS(Kind.EXCLUDES, "its position lags by more than max-lag"),
+  REPLAY_STOPPED(
+      Kind.EXCLUDES, "it does not apply its log, so a handover to it would not end promptly"),
   OTHER_ZONE(
       Kind.EXCLUDES, "cross-zone failover is manual, and it is not known to be in the slot's zone"),
+  ATTEMPTS_USED(
+      Kind.EXCLUDES, "it got the slot twice without starting, and another member qualifies"),
+  BEHIND_OTHER_COPY(Kind.EXCLUDES, "another member that can be promoted has more of the data"),
 
   // ------------------------------------------------------------------ rules that block a grant
   OLD_COPY(Kind.HOLDS_BACK, "the coordinators' data was rolled back, so epochs could repeat"),

@@ -212,7 +212,16 @@ public record HistoryEvent(
     /** An operator drained a zone, which applies to all members in it. */
     ZONE_DRAINED(ViewPart.MEMBERS_OF_ZONE, "Zone {zone} was marked as drained."),
     /** An operator undrained a zone. */
-    ZONE_UNDRAINED(ViewPart.MEMBERS_OF_ZONE, "Zone {zone} is no longer drained.");
+    ZONE_UNDRAINED(ViewPart.MEMBERS_OF_ZONE, "Zone {zone} is no longer drained."),
+    /** A member has been absent for {@code retain-absent}. */
+    REPLICA_EXPIRED(
+        ViewPart.NOTHING,
+        "Group {group} no longer retains its log for the absent member {member}."),
+    /** An operator deleted the record of an absent member's copy. */
+    REPLICA_FORGOTTEN(ViewPart.NOTHING, "Group {group} forgot the copy of member {member}."),
+    /** An operator asked a member to restart its service or to copy its data again. */
+    REPLICA_TASK_REQUESTED(
+        ViewPart.NOTHING, "Member {member} of group {group} was asked to {task} its service.");
 
     private final ViewPart viewPart;
     private final String sentence;

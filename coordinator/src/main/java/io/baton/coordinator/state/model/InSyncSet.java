@@ -36,6 +36,12 @@ public record InSyncSet(long epoch, long sequence, Map<String, String> members, 
     return new InSyncSet(epoch, sequence, Map.of(replica.member(), replica.dataId()), 0);
   }
 
+  public InSyncSet with(ReplicaRecord replica) {
+    Map<String, String> next = new TreeMap<>(members);
+    next.put(replica.member(), replica.dataId());
+    return withMembers(next);
+  }
+
   public InSyncSet without(String member) {
     Map<String, String> next = new TreeMap<>(members);
     next.remove(member);

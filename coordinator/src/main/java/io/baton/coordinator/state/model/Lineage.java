@@ -10,6 +10,8 @@ import java.util.OptionalLong;
  * @param forkOffset the offset up to which this lineage is known to equal its parent
  * @param startOffset the first offset that the holder reported as a primary, if it has reported one
  * @param highestOffset the highest offset that was reported in this lineage
+ * @param exact whether the holder had stopped receiving when it committed {@code forkOffset}
+ * @param unstarted whether the holder has yet to report its start; false below feature level 4
  */
 public record Lineage(
     long epoch,
@@ -17,13 +19,27 @@ public record Lineage(
     long parent,
     long forkOffset,
     OptionalLong startOffset,
-    long highestOffset) {
+    long highestOffset,
+    boolean exact,
+    boolean unstarted) {
   /** Stands for a lineage that is not recorded. */
-  public static final Lineage NONE = new Lineage(0, "", 0, 0, OptionalLong.empty(), 0);
+  public static final Lineage NONE =
+      new Lineage(0, "", 0, 0, OptionalLong.empty(), 0, false, false);
 
   /** Returns whether a follower at this offset has everything that the primary started with. */
   public boolean isReachedAt(long offset) {
-    return startOffset.isPresent() && offset >= startOffset.getAsLong();
+    return exact
+        ? offset >= forkOffset
+        : startOffset.isPresent() && offset >= startOffset.getAsLong();
+  }
+
+  /** Returns whether the holder has started, or is known to have written. */
+  boolean hasServed() {
+    return (startOffset.isPresent() && !unstarted) || highestOffset > forkOffset;
+  }
+
+  Lineage withUnstarted(boolean next) {
+    return new Lineage(epoch, primary, parent, forkOffset, startOffset, highestOffset, exact, next);
   }
 
   /** Returns a copy that accounts for the last report of a copy in this lineage. */
@@ -38,7 +54,9 @@ public record Lineage(
         parent,
         forkOffset,
         starts ? OptionalLong.of(replica.offset()) : startOffset,
-        Math.max(highestOffset, highest));
+        Math.max(highestOffset, highest),
+        exact,
+        unstarted);
   }
 
   /** Returns a copy that descends directly from the parent of a dropped lineage. */
@@ -51,6 +69,8 @@ public record Lineage(
             dropped.parent,
             dropped.parent == 0 ? forkOffset : Math.min(forkOffset, dropped.forkOffset),
             startOffset,
-            highestOffset);
+            highestOffset,
+            exact,
+            unstarted);
   }
 }

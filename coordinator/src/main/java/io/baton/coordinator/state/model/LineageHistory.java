@@ -16,9 +16,14 @@ public record LineageHistory(List<Lineage> all) {
     all = List.copyOf(all);
   }
 
-  /** Returns the lineage of the latest grant, or {@link Lineage#NONE}. */
+  /** Returns the lineage that began last, or {@link Lineage#NONE}. */
   public Lineage latest() {
     return all.isEmpty() ? Lineage.NONE : all.get(all.size() - 1);
+  }
+
+  /** Returns the latest lineage whose holder has served, or {@link Lineage#NONE}. */
+  public Lineage lastServed() {
+    return all.stream().filter(Lineage::hasServed).reduce(Lineage.NONE, (earlier, later) -> later);
   }
 
   /** Returns the lineage of an epoch, or {@link Lineage#NONE}. */
@@ -34,7 +39,8 @@ public record LineageHistory(List<Lineage> all) {
     return sharedOffset(replica.lineage(), replica.offset(), epoch);
   }
 
-  private OptionalLong sharedOffset(long lineage, long offset, long epoch) {
+  /** Like {@link #sharedOffset(ReplicaRecord, long)}, for a log that ends at this position. */
+  public OptionalLong sharedOffset(long lineage, long offset, long epoch) {
     long shared = offset;
     long older = Math.min(lineage, epoch);
     long newer = Math.max(lineage, epoch);
@@ -63,6 +69,13 @@ public record LineageHistory(List<Lineage> all) {
         : OptionalLong.of(Math.max(0, latest().highestOffset() - shared.getAsLong()));
   }
 
+  LineageHistory withUnstarted(long epoch, boolean unstarted) {
+    return new LineageHistory(
+        all.stream()
+            .map(each -> each.epoch() == epoch ? each.withUnstarted(unstarted) : each)
+            .toList());
+  }
+
   LineageHistory observe(ReplicaRecord replica) {
     return new LineageHistory(
         all.stream()
@@ -75,7 +88,7 @@ public record LineageHistory(List<Lineage> all) {
    * to their parents, so that a long series of failed promotions does not make the other copies
    * unrelated.
    */
-  LineageHistory fork(long epoch, ReplicaRecord holder, LongPredicate inUse) {
+  LineageHistory fork(long epoch, ReplicaRecord holder, boolean exact, LongPredicate inUse) {
     List<Lineage> next = new ArrayList<>(all);
     next.add(
         new Lineage(
@@ -84,7 +97,9 @@ public record LineageHistory(List<Lineage> all) {
             holder.lineage(),
             holder.offset(),
             OptionalLong.empty(),
-            holder.offset()));
+            holder.offset(),
+            exact,
+            false));
     int index = 0;
     while (next.size() > StateLimits.LINEAGES_KEPT && index < next.size() - 1) {
       if (inUse.test(next.get(index).epoch())) {

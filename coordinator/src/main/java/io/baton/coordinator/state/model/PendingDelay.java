@@ -9,8 +9,8 @@ import io.baton.coordinator.state.spec.StateLimits;
  * specified, but never shorter.
  *
  * @param group the group, or empty for a cluster-wide delay
- * @param number distinguishes delays of the same kind: a slot, the revision of a failover, or a
- *     session
+ * @param number distinguishes delays of the same kind: a slot, the revision of a failover, a
+ *     session, or the membership that last reported a copy
  * @param revision the revision at which the delay began
  */
 public record PendingDelay(String group, Kind kind, long number, long revision, long millis)
@@ -60,7 +60,9 @@ public record PendingDelay(String group, Kind kind, long number, long revision, 
     /** A free slot stops waiting for members that have not reported a fresh position. */
     POSITIONS,
     /** A free slot stops waiting for a successor to reach the previous holder's final offset. */
-    CATCH_UP
+    CATCH_UP,
+    /** The primary stops retaining its log for an absent member. */
+    ABSENCE
   }
 
   @Override

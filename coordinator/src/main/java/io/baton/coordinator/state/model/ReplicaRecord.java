@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.model;
 
 import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is known about one member's copy of the data. The record outlasts the membership.
@@ -9,6 +10,7 @@ import java.util.Comparator;
  * @param lineage the latest epoch of which the copy has everything that the holder had at its
  *     promotion, or 0 if there is none
  * @param joinRevision the membership that sent {@code lastReport}
+ * @param task the latest task of that membership, or null if it has had none
  */
 public record ReplicaRecord(
     String member,
@@ -16,13 +18,15 @@ public record ReplicaRecord(
     long lineage,
     long offset,
     long joinRevision,
-    ReplicaReport lastReport) {
+    ReplicaReport lastReport,
+    CopyEvidence evidence,
+    @Nullable ReplicaTask task) {
   /** Orders copies from the least to the most recent position. */
   public static final Comparator<ReplicaRecord> BY_POSITION =
       Comparator.comparingLong(ReplicaRecord::lineage).thenComparingLong(ReplicaRecord::offset);
 
   static ReplicaRecord unknown(String member) {
-    return new ReplicaRecord(member, "", 0, 0, 0, ReplicaReport.NONE);
+    return new ReplicaRecord(member, "", 0, 0, 0, ReplicaReport.NONE, CopyEvidence.NONE, null);
   }
 
   public boolean hasData() {
@@ -36,12 +40,33 @@ public record ReplicaRecord(
 
   /** Returns a copy with a newer report. A report without data leaves the position as it is. */
   public ReplicaRecord withReport(long membership, ReplicaReport report) {
+    ReplicaTask kept = membership == joinRevision ? task : null;
     return report.hasData()
-        ? new ReplicaRecord(member, report.dataId(), lineage, report.offset(), membership, report)
-        : new ReplicaRecord(member, dataId, lineage, offset, membership, report);
+        ? new ReplicaRecord(
+            member, report.dataId(), lineage, report.offset(), membership, report, evidence, kept)
+        : new ReplicaRecord(member, dataId, lineage, offset, membership, report, evidence, kept);
   }
 
   public ReplicaRecord withLineage(long epoch) {
-    return new ReplicaRecord(member, dataId, epoch, offset, joinRevision, lastReport);
+    return new ReplicaRecord(
+        member, dataId, epoch, offset, joinRevision, lastReport, evidence, task);
+  }
+
+  public ReplicaRecord with(CopyEvidence next) {
+    return new ReplicaRecord(member, dataId, lineage, offset, joinRevision, lastReport, next, task);
+  }
+
+  public ReplicaRecord with(ReplicaTask next) {
+    return new ReplicaRecord(
+        member, dataId, lineage, offset, joinRevision, lastReport, evidence, next);
+  }
+
+  /** Returns the task that this membership has yet to end, or null if there is none. */
+  public @Nullable ReplicaTask pendingTask(Member current) {
+    return task != null
+            && current.joinRevision() == joinRevision
+            && lastReport.details().endedTask() != task.revision()
+        ? task
+        : null;
   }
 }

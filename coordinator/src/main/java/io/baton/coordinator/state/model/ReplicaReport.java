@@ -1,8 +1,11 @@
 package io.baton.coordinator.state.model;
 
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One observation of a member's copy of the data.
@@ -14,6 +17,7 @@ import java.util.TreeMap;
  * @param finalEpoch the epoch under which the member cleanly stopped at {@code finalOffset}, or 0
  * @param standbyOffsets on a primary, the offsets that its standbys had confirmed, by member
  * @param following whether a replica is connected to the primary of {@code sourceEpoch}
+ * @param reportedDetails the details, or null if the agent or the cluster is below feature level 4
  */
 public record ReplicaReport(
     long sequence,
@@ -24,9 +28,11 @@ public record ReplicaReport(
     long finalEpoch,
     long finalOffset,
     Map<String, Long> standbyOffsets,
-    boolean following) {
+    boolean following,
+    @Nullable ReplicaDetails reportedDetails) {
   /** The value for a member that has not reported. */
-  public static final ReplicaReport NONE = new ReplicaReport(0, "", 0, 0, 0, 0, 0, Map.of(), false);
+  public static final ReplicaReport NONE =
+      new ReplicaReport(0, "", 0, 0, 0, 0, 0, Map.of(), false, null);
 
   public ReplicaReport {
     standbyOffsets = Collections.unmodifiableSortedMap(new TreeMap<>(standbyOffsets));
@@ -36,7 +42,25 @@ public record ReplicaReport(
     return !dataId.isEmpty();
   }
 
+  /** Returns the details, with defaults if there are none. */
+  public ReplicaDetails details() {
+    return Objects.requireNonNullElse(reportedDetails, ReplicaDetails.NONE);
+  }
+
+  public long appliedOffset() {
+    return Math.min(offset, details().appliedOffset().orElse(offset));
+  }
+
   public ReplicaReport withoutStandbys() {
+    return with(Map.of(), reportedDetails);
+  }
+
+  /** Returns the part of the report that all coordinators of a cluster at this level can store. */
+  public ReplicaReport atLevel(int featureLevel) {
+    return featureLevel >= FeatureLevel.FOURTH ? this : with(standbyOffsets, null);
+  }
+
+  private ReplicaReport with(Map<String, Long> standbys, @Nullable ReplicaDetails details) {
     return new ReplicaReport(
         sequence,
         dataId,
@@ -45,7 +69,8 @@ public record ReplicaReport(
         positionRequest,
         finalEpoch,
         finalOffset,
-        Map.of(),
-        following);
+        standbys,
+        following,
+        details);
   }
 }

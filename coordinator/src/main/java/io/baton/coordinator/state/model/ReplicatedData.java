@@ -1,10 +1,12 @@
 package io.baton.coordinator.state.model;
 
+import io.baton.coordinator.service.StateVerdict.Kind;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /**
  * What the coordinators know about a group's replicated data. It exists exactly while the group's
@@ -78,16 +80,107 @@ public record ReplicatedData(
         : OptionalLong.of(Math.min(lag.getAsLong(), Math.max(0, primary.offset() - confirmed)));
   }
 
-  /** Returns a copy in which the holder of a lease begins a new lineage. */
+  /** Returns whether the holder's lineage has begun, without which it accepts no writes. */
+  public boolean hasBegun(Lease lease) {
+    return lineages.latest().epoch() >= lease.epoch();
+  }
+
+  /** Returns a copy in which the holder of a lease begins a new lineage at its last report. */
   public ReplicatedData fork(Lease lease) {
+    return fork(lease, false, this::usesLineage);
+  }
+
+  private ReplicatedData fork(Lease lease, boolean exact, LongPredicate inUse) {
     ReplicaRecord holder = replica(lease.member());
     return new ReplicatedData(
-            group,
-            replicas,
-            lineages.fork(lease.epoch(), holder, this::usesLineage),
-            inSync,
-            succession)
+            group, replicas, lineages.fork(lease.epoch(), holder, exact, inUse), inSync, succession)
         .with(holder.withLineage(lease.epoch()));
+  }
+
+  /**
+   * Returns a copy in which a holder's lineage begins, from feature level 4 on. This ends the
+   * conditions under which the holder was chosen. A final position that the holder has reached
+   * stays until the holder has started, because the lease may still have to return.
+   *
+   * @param exact whether the holder has stopped receiving
+   */
+  public ReplicatedData beginLineage(Lease lease, boolean synchronous, boolean exact) {
+    ReplicaRecord holder = replica(lease.member());
+    FinalPosition last = succession.finalPosition();
+    boolean lossless = last != null && last.isReachedBy(holder, lineages);
+    long served = lineages.lastServed().epoch();
+    ReplicatedData next =
+        fork(lease, exact, epoch -> epoch == served || usesLineage(epoch))
+            .withUnstarted(lease, true)
+            .with(
+                Succession.NONE
+                    .withFinalPosition(lossless ? last : null)
+                    .withAttempts(succession.attempts()));
+    if (!synchronous) {
+      return next;
+    }
+    return next.with(isInSync(holder) ? inSync.with(holder) : inSync.withOnly(holder));
+  }
+
+  /** Returns a copy in which the holder's start ends the search for a successor. */
+  public ReplicatedData start(Lease lease) {
+    return withUnstarted(lease, false)
+        .with(succession.withFinalPosition(null).withAttempts(List.of()));
+  }
+
+  private ReplicatedData withUnstarted(Lease lease, boolean unstarted) {
+    return new ReplicatedData(
+        group, replicas, lineages.withUnstarted(lease.epoch(), unstarted), inSync, succession);
+  }
+
+  /** Returns whether a copy has every write that a synchronous group has acknowledged. */
+  public boolean isInSync(ReplicaRecord replica) {
+    return isComplete(replica)
+        || (inSync.contains(replica.member()) && replica.offset() >= inSync.offset());
+  }
+
+  /**
+   * Returns whether a copy has every write of every primary: it is at the final position, and no
+   * later lineage has begun.
+   */
+  public boolean isComplete(ReplicaRecord replica) {
+    FinalPosition last = succession.finalPosition();
+    return last != null
+        && last.offset().isPresent()
+        && last.lease().epoch() == lineages.latest().epoch()
+        && last.isReachedBy(replica, lineages);
+  }
+
+  /**
+   * Returns the lineage against which copies are measured from feature level 4 on: that of the last
+   * primary that served. If no copy of it is left, it is that of the last holder.
+   */
+  public Lineage reference() {
+    Lineage served = lineages.lastServed();
+    boolean copyExists =
+        replicas.values().stream()
+            .anyMatch(each -> lineages.sharedOffset(each, served.epoch()).isPresent());
+    return copyExists ? served : lineages.latest();
+  }
+
+  /**
+   * Returns how much of the reported log a copy's promotion discards, or empty if that is unknown.
+   */
+  public OptionalLong loss(ReplicaRecord replica) {
+    Lineage reference = reference();
+    FinalPosition last = succession.finalPosition();
+    if (succession.unverified()) {
+      return OptionalLong.empty();
+    }
+    if (last != null
+        && last.lease().epoch() >= reference.epoch()
+        && last.isReachedBy(replica, lineages)) {
+      return OptionalLong.of(0);
+    }
+    OptionalLong shared = lineages.sharedOffset(replica, reference.epoch());
+    return shared.isEmpty()
+        ? shared
+        : OptionalLong.of(Math.max(0, reference.highestOffset() - shared.getAsLong()));
   }
 
   private boolean usesLineage(long epoch) {
@@ -98,7 +191,8 @@ public record ReplicatedData(
 
   /** Returns a copy for a cluster that may have forgotten later promotions and in-sync sets. */
   public ReplicatedData asUnverified(long positionRequest) {
-    return with(inSync.withMembers(Map.of())).with(new Succession(positionRequest, null, 0, true));
+    return with(inSync.withMembers(Map.of()))
+        .with(new Succession(positionRequest, null, 0, true, List.of()));
   }
 
   public ReplicatedData with(ReplicaRecord replica) {

@@ -1,5 +1,8 @@
 package io.baton.coordinator.state.model;
 
+import io.baton.coordinator.state.spec.StateLimits;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,24 +15,40 @@ import org.jspecify.annotations.Nullable;
  *     loss, or 0
  * @param unverified whether the records may be outdated, because the cluster was restored or rolled
  *     back
+ * @param attempts from feature level 4 on, the members that were granted the slot since a holder
+ *     last started, sorted, with one entry for each grant
  */
 public record Succession(
     long positionRequest,
     @Nullable FinalPosition finalPosition,
     long acceptedMembership,
-    boolean unverified) {
+    boolean unverified,
+    List<String> attempts) {
   /** The value while a primary is active. */
-  public static final Succession NONE = new Succession(0, null, 0, false);
+  public static final Succession NONE = new Succession(0, null, 0, false, List.of());
+
+  public Succession {
+    attempts = attempts.stream().sorted().toList();
+  }
 
   public Succession withRequest(long revision) {
-    return new Succession(revision, finalPosition, acceptedMembership, unverified);
+    return new Succession(revision, finalPosition, acceptedMembership, unverified, attempts);
   }
 
   public Succession withFinalPosition(@Nullable FinalPosition next) {
-    return new Succession(positionRequest, next, acceptedMembership, unverified);
+    return new Succession(positionRequest, next, acceptedMembership, unverified, attempts);
   }
 
   public Succession withLossAcceptedFor(long joinRevision) {
-    return new Succession(positionRequest, finalPosition, joinRevision, unverified);
+    return new Succession(positionRequest, finalPosition, joinRevision, unverified, attempts);
+  }
+
+  public Succession withAttempts(List<String> next) {
+    return new Succession(positionRequest, finalPosition, acceptedMembership, unverified, next);
+  }
+
+  /** Returns whether the member was granted the slot too often without starting. */
+  public boolean hasUsedAttempts(String member) {
+    return Collections.frequency(attempts, member) >= StateLimits.PROMOTION_ATTEMPTS;
   }
 }

@@ -7,7 +7,6 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
-import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -33,6 +32,7 @@ public final class MemberRules {
   private final ZoneLimit zoneLimit;
   private final DrainScope drainingScope;
   private @Nullable Set<DrainScope> drainingScopes;
+  private @Nullable List<Member> promotable;
 
   MemberRules(
       ClusterState state,
@@ -44,9 +44,7 @@ public final class MemberRules {
     this.drainingScope = drainingScope;
     this.agreement = agreement;
     this.spec = group.info().spec();
-    ReplicatedData data = group.replication();
-    this.replicas =
-        data == null ? null : new ReplicaRules(state, group, data, this::isAllowedByAgreement);
+    this.replicas = ReplicaRules.of(state, group, this::isAllowedByAgreement);
     this.highestPosition = spec.preference().maxLag() == Preference.ANY_LAG ? 0 : highestPosition();
     this.zoneLimit = ZoneLimit.NONE;
   }
@@ -67,6 +65,22 @@ public final class MemberRules {
    * Returns the rule that excludes the member from the candidates, or null if it is a candidate.
    */
   public @Nullable FailoverRule exclusionRule(Member member) {
+    FailoverRule rule = ownExclusionRule(member);
+    return rule != null || replicas == null ? rule : replicas.comparisonRule(member, promotable());
+  }
+
+  /** Returns the members that only a comparison with other copies can exclude. */
+  private List<Member> promotable() {
+    if (promotable == null) {
+      promotable =
+          group.nonSyncingMembers().stream()
+              .filter(each -> ownExclusionRule(each) == null)
+              .toList();
+    }
+    return promotable;
+  }
+
+  private @Nullable FailoverRule ownExclusionRule(Member member) {
     FailoverRule rule = exclusionRuleInAnyZone(member);
     return rule != null || isInAllowedZone(member) ? rule : FailoverRule.OTHER_ZONE;
   }
@@ -96,8 +110,30 @@ public final class MemberRules {
 
   /** Returns whether the member gets a slot if an operator's failover names it. */
   boolean mayBeNamed(Member member) {
-    return hardExclusionRule(member) == null
-        && (replicas == null || replicas.exclusionRule(member) == null);
+    return hardExclusionRule(member) == null && dataRuleForNamed(member) == null;
+  }
+
+  /** Returns the replication rule that excludes a member that an operator names, or null. */
+  public @Nullable FailoverRule dataRuleForNamed(Member member) {
+    if (replicas == null) {
+      return null;
+    }
+    FailoverRule rule = replicas.exclusionRule(member);
+    return rule == null && !replicas.needsNoComparison(member, true) && isBehind(member)
+        ? FailoverRule.BEHIND_OTHER_COPY
+        : rule;
+  }
+
+  /**
+   * Returns whether a candidate has a better copy than this member, which need not be a candidate.
+   */
+  boolean isBehind(Member member) {
+    return replicas != null
+        && state.cluster().putsDataFirst()
+        && !group.hasLeases()
+        && !replicas.isExempt(member)
+        && promotable().stream()
+            .anyMatch(other -> byPosition().compare(other, member) > 0 && isCandidate(other));
   }
 
   /**
@@ -223,7 +259,7 @@ public final class MemberRules {
 
   /** Orders members from the least to the most recent position. */
   Comparator<Member> byPosition() {
-    return Comparator.comparingLong(this::lineage).thenComparingLong(this::position);
+    return replicas != null ? replicas.byPosition() : Comparator.comparingLong(this::position);
   }
 
   long lineage(Member member) {

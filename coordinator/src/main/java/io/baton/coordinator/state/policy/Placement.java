@@ -1,5 +1,6 @@
 package io.baton.coordinator.state.policy;
 
+
 import io.baton.coordinator.state.model.Candidate;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
@@ -133,7 +134,13 @@ public final class Placement {
     Comparator<Member> order = Criterion.orderOf(criteria);
     List<Member> ranked = rankedCandidates(free, order);
     if (!ranked.isEmpty()) {
-      return choice(ranked.get(0), ruleFor(ranked, criteria));
+      boolean outranks =
+          ranked.size() == 1
+              && members()
+                  .anyMatch(
+                      m -> rules.members().exclusionRule(m) == FailoverRule.BEHIND_OTHER_COPY);
+      return choice(
+          ranked.get(0), outranks ? FailoverRule.MOST_CAUGHT_UP : ruleFor(ranked, criteria));
     }
     Member leastBad = leastBad(order);
     return leastBad == null
@@ -162,7 +169,10 @@ public final class Placement {
         : remaining;
   }
 
-  /** Returns whether the primary whose service failed has writes that no other candidate has. */
+  /**
+   * Returns whether the primary whose service failed has writes that no other candidate has. From
+   * feature level 4 on, all candidates have equal copies.
+   */
   private boolean hasBestCopyAfterCrash(List<Member> ranked, Slot.Handover handover) {
     return rules.members().replicas() != null
         && handover.cause() == ChangeCause.SERVICE_FAILED

@@ -8,24 +8,25 @@ import io.baton.coordinator.state.model.FinalPosition;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.model.ReplicaRecord;
 import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.spec.GroupSpec;
-import io.baton.coordinator.state.spec.Preference;
 import io.baton.coordinator.state.spec.ReplicationMode;
+import java.util.Comparator;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whose copy of the data may be promoted in a group with replication. An instance is valid
- * until the state changes.
+ * The rules for the copies of a group with replication that all feature levels share: which
+ * positions are fresh, and when a planned move returns to its holder. {@link SafeCopies} decides
+ * which copies may be promoted. An instance is valid until the state changes.
  */
-public final class ReplicaRules {
+public abstract sealed class ReplicaRules permits SafeCopies, Level3ReplicaRules {
   private final ClusterState state;
-  private final Group group;
-  private final ReplicatedData data;
-  private final boolean synchronous;
+  final Group group;
+  final ReplicatedData data;
+  final boolean synchronous;
   private final Predicate<Member> allowedByAgreement;
 
   ReplicaRules(
@@ -37,54 +38,53 @@ public final class ReplicaRules {
     this.synchronous = ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS;
   }
 
+  /** Returns the rules of the cluster's feature level, or null if the group has no replication. */
+  static @Nullable ReplicaRules of(
+      ClusterState state, Group group, Predicate<Member> allowedByAgreement) {
+    ReplicatedData data = group.replication();
+    if (data == null) {
+      return null;
+    }
+    return state.cluster().putsDataFirst()
+        ? new SafeCopies(state, group, data, allowedByAgreement)
+        : new Level3ReplicaRules(state, group, data, allowedByAgreement);
+  }
+
+  /** Returns the rule that excludes the member's copy regardless of other copies, or null. */
+  abstract @Nullable FailoverRule exclusionRule(Member member);
+
+  /**
+   * Returns the rule that excludes the member's copy because of the other copies, or null.
+   *
+   * @param promotable the members that no other rule excludes
+   */
+  abstract @Nullable FailoverRule comparisonRule(Member member, List<Member> promotable);
+
+  /** Orders members from the worst to the best copy. */
+  abstract Comparator<Member> byPosition();
+
+  /**
+   * Returns whether the intended successor can be granted the slot before the others have reported.
+   */
+  abstract boolean needsNoComparison(Member target, boolean named);
+
+  abstract boolean isOutOfSync(Member member);
+
+  abstract boolean exceedsMaxLag(Member member);
+
+  /** Returns how much a promotion of the member would discard, or empty if that is unknown. */
+  public abstract OptionalLong lag(Member member);
+
   public ReplicatedData data() {
     return data;
   }
 
-  /** Returns the replication rule that excludes the member, or null if there is none. */
-  public @Nullable FailoverRule exclusionRule(Member member) {
-    ReplicaRecord replica = data.replica(member.id());
-    if (!replica.reportOf(member).hasData()) {
-      return FailoverRule.NO_POSITION;
-    }
-    if (isLossAccepted(member) || data.succession().unverified()) {
-      return null;
-    }
-    if (!hasFreshPosition(member)) {
-      return FailoverRule.STALE_POSITION;
-    }
-    if (isOutOfSync(member)) {
-      return FailoverRule.NOT_IN_SYNC;
-    }
-    if (!synchronous && replica.lineage() == 0) {
-      boolean knownCopyExists =
-          data.replicas().values().stream().anyMatch(each -> each.lineage() != 0);
-      return knownCopyExists ? FailoverRule.UNKNOWN_DATA : null;
-    }
-    if (isFinalPositionRequired() && !hasReachedFinalPosition(member)) {
-      return FailoverRule.BEHIND_FINAL_POSITION;
-    }
-    return exceedsMaxLag(member) ? FailoverRule.LAGS : null;
-  }
-
   /**
-   * A copy at the final position lacks no writes, unless there has been a later grant: a successor
-   * can acknowledge writes and then fail without ever reporting that it has started.
+   * Unverified records exclude nobody, because they block every grant that loss was not accepted
+   * for.
    */
-  private boolean exceedsMaxLag(Member member) {
-    FinalPosition last = finalPosition();
-    boolean complete =
-        last != null
-            && last.lease().epoch() == data.lineages().latest().epoch()
-            && hasReachedFinalPosition(member);
-    return !synchronous
-        && !complete
-        && lag(member).orElse(Preference.ANY_LAG) > group.info().spec().preference().maxLag();
-  }
-
-  /** Returns how much the member lacks of the latest primary's log, or empty if that is unknown. */
-  public OptionalLong lag(Member member) {
-    return data.lag(data.replica(member.id()));
+  boolean isExempt(Member member) {
+    return isLossAccepted(member) || data.succession().unverified();
   }
 
   boolean isLossAccepted(Member member) {
@@ -99,20 +99,8 @@ public final class ReplicaRules {
         >= data.succession().positionRequest();
   }
 
-  private boolean hasFreshPosition(Member member) {
+  boolean hasFreshPosition(Member member) {
     return hasResponded(member) && data.replica(member.id()).reportOf(member).hasData();
-  }
-
-  /** Before the first grant no write has been acknowledged, so no member is out of sync. */
-  boolean isOutOfSync(Member member) {
-    if (!synchronous || data.lineages().latest().epoch() == 0) {
-      return false;
-    }
-    boolean lacksConfirmedWrites =
-        !group.hasLeases()
-            && hasFreshPosition(member)
-            && data.replica(member.id()).offset() < data.inSync().offset();
-    return lacksConfirmedWrites || !data.inSync().contains(member.id());
   }
 
   boolean hasLatestLineage(Member member) {

@@ -39,7 +39,7 @@ public final class SuccessionRules {
     if (replicas.data().succession().unverified()) {
       return FailoverRule.DATA_UNVERIFIED;
     }
-    if (eligible) {
+    if (target != null && eligible && replicas.needsNoComparison(target, isApproved())) {
       return null;
     }
     if (awaitedPosition() != null) {
@@ -79,12 +79,18 @@ public final class SuccessionRules {
 
   private boolean isEligibleTarget(Member target) {
     if (followsAbort()) {
-      return replicas.canReturnTo(target);
+      return canReturnTo(target);
     }
+    return isApproved() ? members.mayBeNamed(target) : members.isCandidate(target);
+  }
+
+  private boolean isApproved() {
     Slot.Handover handover = slot.handover();
-    return (handover != null && handover.approved())
-        ? members.mayBeNamed(target)
-        : members.isCandidate(target);
+    return handover != null && handover.approved();
+  }
+
+  private boolean canReturnTo(Member former) {
+    return replicas.canReturnTo(former) && !members.isBehind(former);
   }
 
   /**
@@ -144,7 +150,7 @@ public final class SuccessionRules {
    */
   @Nullable Member returningHolder() {
     Member former = replicas.formerHolder();
-    if (former == null || !replicas.canReturnTo(former) || !members.isInAllowedZone(former)) {
+    if (former == null || !canReturnTo(former) || !members.isInAllowedZone(former)) {
       return null;
     }
     // Members whose promotions have failed take turns, so that none of them blocks the others.

@@ -1,5 +1,6 @@
 package io.baton.coordinator.state.spec;
 
+
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.files.internal.GroupKey;
 import java.util.EnumSet;
@@ -57,6 +58,21 @@ public enum GroupSetting {
       100,
       StateLimits.MAX_POLICY_MILLIS,
       EnumSet.of(GroupMode.ACTIVE_PASSIVE)),
+  /** How many copies must have a write before it is acknowledged, including the primary's. */
+  MIN_IN_SYNC(
+      GroupKey.MIN_IN_SYNC, 1, StateLimits.MAX_REPLICAS, EnumSet.of(GroupMode.ACTIVE_PASSIVE)),
+
+  /** The largest size of the in-sync set, including the primary. */
+  MAX_IN_SYNC(
+      GroupKey.MAX_IN_SYNC, 2, StateLimits.MAX_REPLICAS, EnumSet.of(GroupMode.ACTIVE_PASSIVE)),
+
+  /** How long the primary retains its log for an absent member. */
+  RETAIN_ABSENT(
+      GroupKey.RETAIN_ABSENT,
+      1_000,
+      30 * StateLimits.DAY_MILLIS,
+      EnumSet.of(GroupMode.ACTIVE_PASSIVE)),
+
   /** Who decides that a slot moves to another zone, a {@link CrossZoneFailover}. */
   CROSS_ZONE_FAILOVER(
       GroupKey.CROSS_ZONE_FAILOVER, 1, 2, EnumSet.complementOf(EnumSet.of(GroupMode.ALL_ACTIVE)));

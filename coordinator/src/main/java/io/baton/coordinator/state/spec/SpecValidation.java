@@ -48,7 +48,20 @@ public final class SpecValidation {
         .map(each -> each.getKey().validateValue(each.getValue(), spec.mode(), clusterLevel))
         .filter(Objects::nonNull)
         .findFirst()
-        .orElse(null);
+        .orElse(inSyncLimits(spec));
+  }
+
+  private static @Nullable Rejected inSyncLimits(GroupSpec spec) {
+    long min = spec.setting(GroupSetting.MIN_IN_SYNC);
+    long max = spec.setting(GroupSetting.MAX_IN_SYNC);
+    if (min > 1 && ReplicationMode.of(spec) != ReplicationMode.SYNCHRONOUS) {
+      return InputValidation.invalid(
+          "spec.min_in_sync", "above 1 requires synchronous replication");
+    }
+    return min > max
+        ? InputValidation.invalid(
+            "spec.min_in_sync", min + " is above max-in-sync, which is " + max)
+        : null;
   }
 
   /**

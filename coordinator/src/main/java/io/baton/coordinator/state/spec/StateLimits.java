@@ -163,6 +163,9 @@ public final class StateLimits {
   /** The number of a group's lineages above which those that no copy has are dropped. */
   public static final int LINEAGES_KEPT = 16;
 
+  /** How often the best copy gets a slot without starting, before the next best is tried. */
+  public static final int PROMOTION_ATTEMPTS = 2;
+
   private StateLimits() {}
 
   /** Returns whether {@code name} is a valid name for a group, a member or a coordinator. */

@@ -145,9 +145,10 @@ final class MemberWarningsTest extends AdminTest {
     assertThat(
             warnings(
                 GroupSpec.newBuilder().setReplication(Replication.REPLICATION_SYNCHRONOUS).build()))
-        .singleElement()
-        .asString()
-        .contains("report no copy of the data: a;");
+        .satisfiesExactly(
+            first -> assertThat(first).contains("report no copy of the data: a;"),
+            second ->
+                assertThat(second).contains("below feature level 4", "stale copy", "raise-level"));
   }
 
   @Test

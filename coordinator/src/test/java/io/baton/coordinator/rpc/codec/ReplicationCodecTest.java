@@ -46,7 +46,7 @@ final class ReplicationCodecTest {
     StateFixture cluster = StateFixture.withGroup();
     cluster.member("a");
     long standby = cluster.member("b");
-    assertThat(ReplicationCodec.encode(cluster.group("orders"))).isEmpty();
+    assertThat(ReplicationCodec.encode(cluster.state(), cluster.group("orders"))).isEmpty();
     cluster.accept(new ClusterCommand.RaiseLevel(3, "0.3.0"));
     cluster.accept(
         new GroupCommand.UpdateGroup(
@@ -56,12 +56,21 @@ final class ReplicationCodecTest {
     send(cluster, "b", report().setSourceEpoch(epoch).setOffset(3).setFollowing(true));
     send(cluster, "a", report().setSequence(2).setOffset(10));
     Replica.Builder expected =
-        Replica.newBuilder().setMember("b").setDataId("x").setLineage(epoch).setOffset(3).setLag(7);
-    assertThat(ReplicationCodec.replica(cluster.group("orders"), "b"))
+        Replica.newBuilder()
+            .setMember("b")
+            .setDataId("x")
+            .setLineage(epoch)
+            .setOffset(3)
+            .setLag(7)
+            .setAppliedLag(7);
+    assertThat(ReplicationCodec.replica(cluster.state(), cluster.group("orders"), "b"))
         .hasValue(expected.clone().setPresent(true).setFollowing(true).build());
 
     cluster.accept(cluster.expiry(standby, "orders"));
-    assertThat(ReplicationCodec.encode(cluster.group("orders")).orElseThrow().getReplicas(1))
+    assertThat(
+            ReplicationCodec.encode(cluster.state(), cluster.group("orders"))
+                .orElseThrow()
+                .getReplicas(1))
         .isEqualTo(expected.build());
   }
 

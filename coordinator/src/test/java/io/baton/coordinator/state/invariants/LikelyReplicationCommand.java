@@ -12,11 +12,16 @@ import io.baton.coordinator.state.model.Lineage;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.ReplicaDetails;
 import io.baton.coordinator.state.model.ReplicaRecord;
 import io.baton.coordinator.state.model.ReplicaReport;
+import io.baton.coordinator.state.model.ReplicaTask;
 import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.policy.AbsentCopies;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** Generates a random command about a member's copy of the data in a group with replication. */
@@ -28,6 +33,9 @@ final class LikelyReplicationCommand {
     Group group = state.requireGroup(name);
     ReplicatedData data = Objects.requireNonNull(group.replication());
     Lease lease = group.lease(0);
+    if (lease != null && data.isIntact(lease) && !lease.started() && dice.oneIn(2)) {
+      return new AgentCommand.Started(lease.session(), name, 0, lease.epoch());
+    }
     if (lease != null && dice.oneIn(4)) {
       Map<String, String> members = new TreeMap<>();
       data.replicas()
@@ -48,18 +56,33 @@ final class LikelyReplicationCommand {
     if (delay != null && dice.oneIn(3)) {
       return new LeaderCommand.WaitOver(name, delay.kind(), 0, delay.revision());
     }
+    if (state.cluster().putsDataFirst() && dice.oneIn(lease != null && lease.started() ? 2 : 10)) {
+      String copy =
+          data.replicas().keySet().stream()
+              .filter(id -> group.member(id) == null)
+              .findFirst()
+              .orElse(member.id());
+      PendingDelay absence = state.pendingDelay(AbsentCopies.delayKey(name, data.replica(copy)));
+      return absence != null && dice.oneIn(2)
+          ? new LeaderCommand.WaitOver(name, absence.kind(), absence.number(), absence.revision())
+          : dice.<Command>pick(
+              new OperatorCommand.ForgetReplica(name, copy),
+              new OperatorCommand.StartReplicaTask(
+                  name, member.id(), dice.pick(ReplicaTask.Kind.values())));
+    }
     return dice.oneIn(20)
         ? new OperatorCommand.Failover(name, 0, member.id(), false, true)
         : new AgentCommand.ReportReplica(
             member.session(),
             name,
             member.joinRevision(),
-            report(data, dice, member),
+            report(data, lease, dice, member).atLevel(state.cluster().featureLevel()),
             dice.oneIn(2) ? null : MemberReadiness.READY,
             "");
   }
 
-  private static ReplicaReport report(ReplicatedData data, SeededRandom dice, Member member) {
+  private static ReplicaReport report(
+      ReplicatedData data, Lease lease, SeededRandom dice, Member member) {
     ReplicaRecord known = data.replica(member.id());
     Lineage latest = data.lineages().latest();
     long offset = dice.oneIn(30) ? 0 : dice.pick(known.offset() + 1, latest.highestOffset());
@@ -72,6 +95,18 @@ final class LikelyReplicationCommand {
         dice.oneIn(4) ? 0 : known.lineage(),
         offset,
         Map.of(),
-        true);
+        true,
+        dice.oneIn(8)
+            ? null
+            : new ReplicaDetails(
+                dice.oneIn(2) ? OptionalLong.empty() : OptionalLong.of(offset),
+                dice.oneIn(10) ? "paused" : "",
+                "",
+                "",
+                !dice.oneIn(4),
+                lease == null || dice.oneIn(4) ? 0 : lease.epoch(),
+                List.of(ReplicaTask.Kind.values()),
+                known.task() == null || dice.oneIn(2) ? 0 : known.task().revision(),
+                ""));
   }
 }

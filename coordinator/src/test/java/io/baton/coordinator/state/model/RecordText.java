@@ -56,6 +56,7 @@ public final class RecordText {
           ReplicationProgress.class, ReplicationProgress.NONE,
           FailoverPolicy.class, FailoverPolicy.DEFAULT,
           Preference.class, Preference.NONE,
+          CopyEvidence.class, CopyEvidence.NONE,
           OperatingState.class, OperatingState.NORMAL,
           WithheldFailovers.class, WithheldFailovers.NONE);
 

@@ -41,10 +41,6 @@ final class ExhaustiveSearchTest {
           Violation.LAG_FROM_UNSTARTED_HOLDER,
           Violation.ROLLED_BACK_COPY_PROMOTED);
 
-  /** The latest level still chooses a primary as level 3 does. Remove each kind that is fixed. */
-  private static final Set<Violation> STALE_PROMOTIONS_AT_LATEST_LEVEL =
-      STALE_PROMOTIONS_AT_LEVEL_3;
-
   private static final String MANUAL = "failover=manual";
   private static final String LOCK_DELAY = "failover=manual lock-delay=1000";
   private static final String TWO_SLOTS = "mode=n-active slots=2";
@@ -88,7 +84,7 @@ final class ExhaustiveSearchTest {
     return switch (subject) {
       case LEASES, LOCKS, JOBS -> Set.of();
       case HANDOVERS -> third ? Set.of(Violation.FAILS_OVER_AFTER_ABORT) : Set.of();
-      case REPLICATION -> third ? STALE_PROMOTIONS_AT_LEVEL_3 : STALE_PROMOTIONS_AT_LATEST_LEVEL;
+      case REPLICATION -> third ? STALE_PROMOTIONS_AT_LEVEL_3 : Set.of();
     };
   }
 

@@ -50,6 +50,7 @@ enum FieldKind {
   private static final Pattern ORDERED_FIELDS =
       Pattern.compile(
           "(?i).*(revision|epoch|session|lineage|membership|positionRequest|answersFloor)"
+              + "|CopyEvidence.source|ReplicaDetails.endedTask"
               + "|Lineage.parent|LockEpoch.last|SessionInfo.id"
               + "|OperatingState.(flappingSince|failovers|counted)");
 

@@ -5,8 +5,10 @@ import io.baton.agent.Readiness;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.health.ReadinessEvaluator;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
+import io.baton.agent.internal.replication.FollowCall;
 import io.baton.agent.internal.replication.ReplicaStep;
 import io.baton.agent.internal.replication.ReplicaTracker;
+import io.baton.agent.replication.ReplicaCondition;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
@@ -16,6 +18,7 @@ import io.baton.simulation.platform.Alarm;
 import io.baton.simulation.platform.DriftingClock;
 import io.baton.simulation.platform.SimProcess;
 import io.baton.simulation.platform.SimScheduler;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +53,8 @@ public final class SimReplicaDriver {
     this.clock = clock;
     this.database = cluster.replication().database(agent.member());
     this.tracker =
-        new ReplicaTracker(agent.member(), true, SimScheduler.SECOND, 30 * SimScheduler.SECOND);
+        new ReplicaTracker(
+            agent.member(), true, Set.of(), SimScheduler.SECOND, 30 * SimScheduler.SECOND);
     this.alarm = new Alarm(cluster.scheduler(), () -> run(() -> {}));
     this.roleChanges = new SimRoleChanges(cluster, database, tracker, alarm);
     alarm.set(0);
@@ -121,7 +125,7 @@ public final class SimReplicaDriver {
     boolean takesEffect = !fails || cluster.random().nextBoolean();
     if (step instanceof ReplicaStep.Probe && !fails) {
       ReplicaStatus status = database.probe();
-      later(CALL_MILLIS, () -> tracker.onProbed(status, clock.nanos()));
+      later(CALL_MILLIS, () -> tracker.onProbed(ReplicaCondition.of(status), clock.nanos()));
       return;
     } else if (step instanceof ReplicaStep.SetStandbys change && takesEffect) {
       database.setSynchronousStandbys(change.synchronous());
@@ -134,8 +138,9 @@ public final class SimReplicaDriver {
 
   private void advanceFollow() {
     long call = endedFollows;
-    ActiveMember primary = tracker.takeFollow(clock.nanos());
-    if (primary != null) {
+    FollowCall next = tracker.takeFollow(clock.nanos());
+    if (next != null) {
+      ActiveMember primary = next.primary();
       cluster.replication().tracker().onFollow(database, primary.epoch());
       later(FOLLOW_MILLIS, () -> follow(call, cluster.replication().database(primary.member())));
     } else if (tracker.isFollowObsolete() && !followInterrupted) {

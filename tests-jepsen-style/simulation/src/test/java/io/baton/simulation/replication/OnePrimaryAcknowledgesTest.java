@@ -2,6 +2,7 @@ package io.baton.simulation.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.state.model.CopyEvidence;
 import io.baton.coordinator.state.model.ReplicaRecord;
 import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.model.ReplicatedData;
@@ -32,7 +33,16 @@ final class OnePrimaryAcknowledgesTest {
         GroupSpec.DEFAULT.withSettings(
             Map.of(GroupSetting.REPLICATION, (long) Replication.REPLICATION_SYNCHRONOUS_VALUE)),
         ReplicatedData.empty("g")
-            .with(new ReplicaRecord("m3", successor.dataId(), 2, 5, 1, ReplicaReport.NONE)));
+            .with(
+                new ReplicaRecord(
+                    "m3",
+                    successor.dataId(),
+                    2,
+                    5,
+                    1,
+                    ReplicaReport.NONE,
+                    CopyEvidence.NONE,
+                    null)));
     OnePrimaryAcknowledges invariant = new OnePrimaryAcknowledges();
 
     invariant.onAcknowledged(old, replicated, ledger);

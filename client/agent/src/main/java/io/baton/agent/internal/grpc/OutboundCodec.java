@@ -177,7 +177,7 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
         .build();
   }
 
-  private static String truncate(String text) {
+  static String truncate(String text) {
     return text.length() <= MAX_DETAIL_CHARS ? text : text.substring(0, MAX_DETAIL_CHARS);
   }
 

@@ -1,8 +1,12 @@
 package io.baton.agent.internal.grpc;
 
 import io.baton.agent.internal.protocol.replica.InSyncSet;
+import io.baton.agent.internal.protocol.replica.ReplicaDetails;
 import io.baton.agent.internal.protocol.replica.ReplicaReport;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
+import io.baton.agent.internal.protocol.replica.ViewDetails;
+import io.baton.agent.replication.ReplicaOperations;
+import io.baton.proto.v1.ReplicaTaskKind;
 import io.baton.proto.v1.ReplicationAssignment;
 import java.util.Set;
 
@@ -19,7 +23,26 @@ final class ReplicationCodec {
         assignment.getDataIdsMap(),
         Set.copyOf(assignment.getFollowersList()),
         assignment.getSyncTimeoutMillis(),
-        assignment.hasPrimary() ? InboundCodec.activeMember(assignment.getPrimary()) : null);
+        assignment.hasPrimary() ? InboundCodec.activeMember(assignment.getPrimary()) : null,
+        assignment.getAcceptsDetails() ? details(assignment) : ViewDetails.NONE);
+  }
+
+  private static ViewDetails details(ReplicationAssignment assignment) {
+    long revision = assignment.getTask().getRevision();
+    return new ViewDetails(
+        true,
+        assignment.getLineage(),
+        assignment.getDetachedForEpoch(),
+        assignment.getMinInSync(),
+        assignment.getMaxInSync(),
+        assignment.getSyncRanksMap(),
+        switch (assignment.getTask().getKind()) {
+          case REPLICA_TASK_KIND_RESTART ->
+              new ViewDetails.Task(ReplicaOperations.Kind.RESTART, revision);
+          case REPLICA_TASK_KIND_RECLONE ->
+              new ViewDetails.Task(ReplicaOperations.Kind.RECLONE, revision);
+          default -> null;
+        });
   }
 
   static io.baton.proto.v1.InSyncSet encode(InSyncSet set) {
@@ -32,8 +55,12 @@ final class ReplicationCodec {
   }
 
   static io.baton.proto.v1.ReplicaReport encode(ReplicaReport report) {
-    return io.baton.proto.v1.ReplicaReport.newBuilder()
-        .setSequence(report.sequence())
+    io.baton.proto.v1.ReplicaReport.Builder wire = io.baton.proto.v1.ReplicaReport.newBuilder();
+    ReplicaDetails details = report.details();
+    if (details != null) {
+      wire.setDetails(encode(details));
+    }
+    return wire.setSequence(report.sequence())
         .setDataId(report.dataId())
         .setOffset(report.offset())
         .setSourceEpoch(report.sourceEpoch())
@@ -43,5 +70,25 @@ final class ReplicationCodec {
         .setFinalOffset(report.finalOffset())
         .putAllStandbyOffsets(report.standbyOffsets())
         .build();
+  }
+
+  private static io.baton.proto.v1.ReplicaDetails encode(ReplicaDetails details) {
+    io.baton.proto.v1.ReplicaDetails.Builder wire =
+        io.baton.proto.v1.ReplicaDetails.newBuilder()
+            .setReplayProblem(OutboundCodec.truncate(details.replayProblem()))
+            .setWarning(OutboundCodec.truncate(details.warning()))
+            .setRestartReason(OutboundCodec.truncate(details.restartReason()))
+            .setDetachedForEpoch(details.detachedForEpoch())
+            .setEndedTask(details.endedTask())
+            .setTaskError(OutboundCodec.truncate(details.taskError()));
+    details.appliedOffset().ifPresent(wire::setAppliedOffset);
+    for (ReplicaOperations.Kind kind : details.operations()) {
+      switch (kind) {
+        case DETACH -> wire.setDetaches(true);
+        case RESTART -> wire.addSupportedTasks(ReplicaTaskKind.REPLICA_TASK_KIND_RESTART);
+        case RECLONE -> wire.addSupportedTasks(ReplicaTaskKind.REPLICA_TASK_KIND_RECLONE);
+      }
+    }
+    return wire.build();
   }
 }

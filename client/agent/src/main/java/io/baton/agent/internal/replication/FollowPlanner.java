@@ -28,9 +28,13 @@ final class FollowPlanner {
   /** The copy that {@link #sourceEpoch} applies to. Empty until the first probe after a follow. */
   private String sourceDataId = "";
 
+  /** The copy that the running or the last call was made for. */
+  private String followedDataId = "";
+
   /** Sets the member to follow, or null if there is none. */
   void setPrimary(@Nullable ActiveMember next, long now) {
-    if (epochOf(next) != epochOf(primary)) {
+    if (epochOf(next) != epochOf(primary)
+        || (hasStarted(next) && !hasStarted(primary) && !error.isEmpty())) {
       dueAt = now;
       backoffNanos = MIN_BACKOFF_NANOS;
       error = "";
@@ -42,13 +46,28 @@ final class FollowPlanner {
     return member == null ? 0 : member.epoch();
   }
 
+  private static boolean hasStarted(@Nullable ActiveMember member) {
+    return member != null && member.started();
+  }
+
+  /** Returns the epoch of a primary that the service has yet to follow, or 0. */
+  long newEpoch() {
+    return running == null && epochOf(primary) != sourceEpoch ? epochOf(primary) : 0;
+  }
+
+  /** Makes a call due at once, even if the service follows already. */
+  void requestCall(long now) {
+    dueAt = Math.min(dueAt, now);
+  }
+
   /** Returns when the next call is due. */
   long dueAt() {
     return running == null && primary != null ? dueAt : NEVER;
   }
 
   /** Records the start of a call that is due, and returns the primary to follow. */
-  ActiveMember begin() {
+  ActiveMember begin(String dataId) {
+    followedDataId = dataId;
     running = Objects.requireNonNull(primary);
     if (sourceEpoch != running.epoch()) {
       sourceEpoch = 0;
@@ -59,7 +78,13 @@ final class FollowPlanner {
   /** Records the end of the call, with null for success. */
   void end(@Nullable String failure, long now) {
     if (isObsolete()) {
+      // The copy may already have writes of that primary, which only its source can show.
+      if (failure == null) {
+        setSource(epochOf(running), "");
+      }
       dueAt = now;
+    } else if (failure != null && !hasStarted(running) && hasStarted(primary)) {
+      dueAt = now; // The call came too early.
     } else if (failure == null) {
       setSource(epochOf(running), "");
       dueAt = NEVER;
@@ -75,7 +100,8 @@ final class FollowPlanner {
 
   /** Handles a probe that did not overlap a call. */
   void onProbe(ReplicaStatus status, long now) {
-    if (sourceDataId.isEmpty() && status.following()) {
+    // The copy may have been replaced since the call, unless it follows or is still the same.
+    if (sourceDataId.isEmpty() && (status.following() || status.dataId().equals(followedDataId))) {
       sourceDataId = status.dataId();
     }
     if (status.following() && sourceEpochOf(status) == epochOf(primary)) {

@@ -3,11 +3,15 @@ package io.baton.agent.internal.replication;
 import io.baton.agent.internal.protocol.replica.InSyncSet;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.replication.ReplicaStatus;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +26,14 @@ import org.jspecify.annotations.Nullable;
  *   <li>To remove a standby, the smaller set is committed first, and then the service stops
  *       waiting.
  * </ul>
+ *
+ * <p>The set never shrinks below {@code min-in-sync}, so writes then wait for a standby that has
+ * failed, until it returns or another one replaces it.
  */
 final class InSyncPlanner {
+  /** Names no member, so a service that waits for it acknowledges no write. */
+  static final String MISSING_STANDBY = "_missing";
+
   private static final long NO_BARRIER = Long.MAX_VALUE;
 
   /** A standby that is being added. Its data ID is noted before its barrier is taken. */
@@ -81,7 +91,7 @@ final class InSyncPlanner {
       return;
     }
     if (view.inSync().epoch() != epoch) {
-      propose(Map.of(), 0);
+      propose(limit(workingStandbys()), 0);
       return;
     }
     takeBarriers(primary.offset());
@@ -99,19 +109,27 @@ final class InSyncPlanner {
   }
 
   private void beginAdmissions() {
-    for (Map.Entry<String, String> copy : view.dataIds().entrySet()) {
-      String standby = copy.getKey();
-      if (view.followers().contains(standby)
-          && !view.inSync().members().containsKey(standby)
-          && progress.keepsUp(standby)) {
-        admissions.putIfAbsent(standby, new Admission(copy.getValue(), NO_BARRIER));
+    List<String> outsiders =
+        view.dataIds().keySet().stream()
+            .filter(standby -> view.followers().contains(standby) && progress.keepsUp(standby))
+            .filter(standby -> !view.inSync().members().containsKey(standby))
+            .sorted(Comparator.comparingInt(this::rank))
+            .toList();
+    for (String standby : outsiders) {
+      long notWorse =
+          Stream.concat(workingStandbys().keySet().stream(), admissions.keySet().stream())
+              .filter(other -> rank(other) <= rank(standby))
+              .count();
+      if (notWorse < maxStandbys()) {
+        admissions.putIfAbsent(
+            standby,
+            new Admission(Objects.requireNonNull(view.dataIds().get(standby)), NO_BARRIER));
       }
     }
   }
 
   private void proposeChanges() {
-    Map<String, String> standbys = committedStandbys();
-    standbys.keySet().removeIf(this::holdsUpWrites);
+    Map<String, String> standbys = workingStandbys();
     long offset = view.inSync().offset();
     for (Map.Entry<String, Admission> entry : admissions.entrySet()) {
       long barrier = Math.max(offset, entry.getValue().barrier());
@@ -121,10 +139,53 @@ final class InSyncPlanner {
         offset = barrier;
       }
     }
-    if (!standbys.equals(committedStandbys())) {
-      propose(standbys, offset);
-      admissions.keySet().removeAll(standbys.keySet());
+    Map<String, String> next = limit(standbys);
+    admissions.keySet().removeAll(standbys.keySet());
+    if (!next.equals(committedStandbys())) {
+      propose(next, standbys.keySet().containsAll(next.keySet()) ? offset : view.inSync().offset());
     }
+  }
+
+  /**
+   * Returns the best of the standbys that work, within the maximum. If they are too few, those that
+   * hold up writes stay, because they still have every acknowledged write.
+   */
+  private Map<String, String> limit(Map<String, String> working) {
+    Map<String, String> all = new TreeMap<>(working);
+    if (working.size() < minStandbys()) {
+      committedStandbys().forEach(all::putIfAbsent);
+    }
+    List<String> best =
+        all.keySet().stream()
+            .sorted(
+                Comparator.comparing((String standby) -> !working.containsKey(standby))
+                    .thenComparingInt(this::rank)
+                    .thenComparing(standby -> !view.inSync().members().containsKey(standby)))
+            .limit(maxStandbys())
+            .toList();
+    all.keySet().retainAll(best);
+    return all;
+  }
+
+  private int rank(String standby) {
+    return view.details().syncRanks().getOrDefault(standby, Integer.MAX_VALUE);
+  }
+
+  private int minStandbys() {
+    return view.synchronous() ? view.details().minInSync() - 1 : 0;
+  }
+
+  private int maxStandbys() {
+    return view.details().maxInSync() - 1;
+  }
+
+  /** An inherited standby that is no follower yet may still be rewinding for an earlier primary. */
+  private Map<String, String> workingStandbys() {
+    Map<String, String> standbys = committedStandbys();
+    standbys
+        .keySet()
+        .removeIf(standby -> holdsUpWrites(standby) || !view.followers().contains(standby));
+    return standbys;
   }
 
   private void propose(Map<String, String> standbys, long offset) {
@@ -154,6 +215,10 @@ final class InSyncPlanner {
     all.addAll(awaited);
     all.remove(self);
     awaited.remove(self);
+    if (committedStandbys().keySet().stream().filter(view.followers()::contains).count()
+        < minStandbys()) {
+      awaited.add(MISSING_STANDBY);
+    }
     ReplicaStep.SetStandbys needed = new ReplicaStep.SetStandbys(all, awaited);
     return needed.equals(inEffect) ? null : needed;
   }

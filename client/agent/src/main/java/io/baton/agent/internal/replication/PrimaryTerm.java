@@ -20,15 +20,54 @@ final class PrimaryTerm {
   private long recoverBy = NEVER;
   private ReplicaPhase phase = ReplicaPhase.PREPARING;
   private boolean verified;
+
+  /** Whether the service has yet to stop receiving, and whether it has yet to commit its offset. */
+  private boolean mustDetach;
+
+  private boolean awaitsLineage;
   private int finalProbes;
   private String failure = "";
 
-  /** Creates a term for the copy with {@code dataId}, which the coordinators have chosen. */
-  PrimaryTerm(String self, long epoch, String dataId, ReplicationView view, long recoveryNanos) {
+  /**
+   * Creates a term for the copy with {@code dataId}, which the coordinators have chosen.
+   *
+   * @param detaches whether the lineage begins only when the service has stopped receiving
+   */
+  PrimaryTerm(
+      String self,
+      long epoch,
+      String dataId,
+      ReplicationView view,
+      long recoveryNanos,
+      boolean detaches) {
+    this.mustDetach = detaches;
+    this.awaitsLineage = detaches && view.details().lineage() != epoch;
     this.recoveryNanos = recoveryNanos;
     this.epoch = epoch;
     this.dataId = dataId;
     this.inSync = new InSyncPlanner(self, dataId, epoch, view);
+  }
+
+  /** Handles an assignment. The view is null if the group no longer has replication. */
+  void onView(@Nullable ReplicationView view) {
+    awaitsLineage &= view != null && view.details().lineage() != epoch;
+    if (view == null) {
+      inSync.onReplicationDisabled();
+    } else {
+      inSync.onView(view);
+    }
+  }
+
+  /** Handles the end of the call that stops the service from receiving. A new probe must follow. */
+  void onDetached(@Nullable String error) {
+    if (phase != ReplicaPhase.PREPARING) {
+      return;
+    }
+    mustDetach = false;
+    verified = false;
+    if (error != null) {
+      fail("cannot stop receiving the log: " + error);
+    }
   }
 
   void enter(ReplicaPhase next) {
@@ -94,14 +133,17 @@ final class PrimaryTerm {
     }
   }
 
-  /** Returns the change of standbys that the service needs now, or null if there is none. */
-  ReplicaStep.@Nullable SetStandbys pendingChange() {
+  /** Returns the call other than a probe that the service needs now, or null if there is none. */
+  @Nullable ReplicaStep pendingChange() {
+    if (phase == ReplicaPhase.PREPARING && mustDetach) {
+      return new ReplicaStep.Detach(epoch);
+    }
     return phase.verifiesRole() && verified ? inSync.pendingChange() : null;
   }
 
   /** Moves on if the phase is complete. Call it only while no step is running. */
   void advance() {
-    if (verified && phase == ReplicaPhase.PREPARING && inSync.pendingChange() == null) {
+    if (verified && phase == ReplicaPhase.PREPARING && !awaitsLineage && pendingChange() == null) {
       enter(ReplicaPhase.PROMOTING);
     } else if (verified && phase == ReplicaPhase.CONFIRMING && inSync.hasTakenOver()) {
       phase = ReplicaPhase.PRIMARY;

@@ -1,13 +1,13 @@
 package io.baton.agent.internal.replication;
 
-import io.baton.agent.ActiveMember;
 import io.baton.agent.Lease;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
-import io.baton.agent.replication.ReplicaStatus;
+import io.baton.agent.replication.ReplicaCondition;
+import io.baton.agent.replication.ReplicaOperations;
 import io.baton.agent.replication.ReplicatedService;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +34,7 @@ public final class ReplicaDriver {
 
   private final String group;
   private final ReplicatedService service;
+  private final ReplicaOperations operations;
   private final ReplicaTracker tracker;
   private final AsyncLog log;
   private final Runnable onChange;
@@ -51,12 +52,14 @@ public final class ReplicaDriver {
       String group, String member, ReplicatedService service, AsyncLog log, Runnable onChange) {
     this.group = group;
     this.service = service;
+    this.operations = service.replicaOperations();
     this.log = log;
     this.onChange = onChange;
     this.tracker =
         new ReplicaTracker(
             member,
             service.supportsSynchronousReplication(),
+            operations.supported(),
             service.probeInterval().toNanos(),
             service.recoveryTimeout().toNanos());
   }
@@ -200,7 +203,7 @@ public final class ReplicaDriver {
 
   private void runStep() throws InterruptedException {
     ReplicaStep next;
-    ServiceCall<ReplicaStatus> call = new ServiceCall<>();
+    ServiceCall<ReplicaCondition> call = new ServiceCall<>();
     synchronized (this) {
       awaitTime(tracker::nextStepAt);
       if (closed) {
@@ -209,7 +212,10 @@ public final class ReplicaDriver {
       next = Objects.requireNonNull(tracker.takeStep(System.nanoTime()));
       step = call;
     }
-    ReplicaStatus status = call.run(() -> perform(next));
+    if (next instanceof ReplicaStep.Restart) {
+      onChange.run();
+    }
+    ReplicaCondition status = call.run(() -> perform(next));
     synchronized (this) {
       step = null;
       if (status != null) {
@@ -223,35 +229,49 @@ public final class ReplicaDriver {
       warnIfFailed(call, "cannot set the standbys");
     } else if (next instanceof ReplicaStep.Demote) {
       warnIfFailed(call, "cannot demote the service");
+    } else if (next instanceof ReplicaStep.Detach) {
+      warnIfFailed(call, "cannot stop receiving the log");
+    } else if (next instanceof ReplicaStep.Restart) {
+      warnIfFailed(call, "cannot restart the service");
     }
   }
 
-  private @Nullable ReplicaStatus perform(ReplicaStep next) throws Exception {
+  private @Nullable ReplicaCondition perform(ReplicaStep next) throws Exception {
     if (next instanceof ReplicaStep.SetStandbys change) {
       service.setStandbys(change.standbys(), change.synchronous());
       return null;
     } else if (next instanceof ReplicaStep.Demote) {
       service.demoteUnexpectedPrimary();
       return null;
+    } else if (next instanceof ReplicaStep.Detach) {
+      operations.detach();
+      return null;
+    } else if (next instanceof ReplicaStep.Restart) {
+      operations.restart();
+      return null;
     }
-    return Objects.requireNonNull(service.probe(), "probe() returned null");
+    return Objects.requireNonNull(service.probeCondition(), "probeCondition() returned null");
   }
 
   private void runFollow() throws InterruptedException {
-    ActiveMember primary;
+    FollowCall next;
     ServiceCall<Void> call = new ServiceCall<>();
     synchronized (this) {
       awaitTime(tracker::nextFollowAt);
       if (closed) {
         return;
       }
-      primary = Objects.requireNonNull(tracker.takeFollow(System.nanoTime()));
+      next = Objects.requireNonNull(tracker.takeFollow(System.nanoTime()));
       follow = call;
     }
     call.run(
         () -> {
           onChange.run();
-          service.follow(primary);
+          if (next.reclones()) {
+            operations.reclone(next.primary());
+          } else {
+            service.follow(next.primary());
+          }
           return null;
         });
     synchronized (this) {
@@ -259,7 +279,9 @@ public final class ReplicaDriver {
       tracker.onFollowEnded(call.error(), System.nanoTime());
     }
     publish();
-    warnIfFailed(call, "cannot follow " + primary.member());
+    if (next.primary().started()) {
+      warnIfFailed(call, "cannot follow " + next.primary().member());
+    }
   }
 
   private void warnIfFailed(ServiceCall<?> call, String what) {

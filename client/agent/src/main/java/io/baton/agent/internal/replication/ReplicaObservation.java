@@ -1,6 +1,9 @@
 package io.baton.agent.internal.replication;
 
+import io.baton.agent.internal.protocol.replica.ReplicaDetails;
 import io.baton.agent.internal.protocol.replica.ReplicaReport;
+import io.baton.agent.replication.ReplicaCondition;
+import io.baton.agent.replication.ReplicaOperations;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicaStatus.ServiceRole;
 import java.util.Map;
@@ -13,7 +16,9 @@ final class ReplicaObservation {
   private static final int MAX_FAILED_PROBES = 3;
   private static final ReplicaStatus UNKNOWN = ReplicaStatus.unavailable("probing the service");
 
-  private ReplicaStatus status = UNKNOWN;
+  private final ReplayProgress replay = new ReplayProgress();
+  private ReplicaCondition condition = ReplicaCondition.of(UNKNOWN);
+  private String replayProblem = "";
   private long sourceEpoch;
   private long positionRequest;
   private long finalEpoch;
@@ -21,15 +26,17 @@ final class ReplicaObservation {
   private Map<String, Long> standbyOffsets = Map.of();
   private int failedProbes;
   private String failure = "";
-  private ReplicaReport report = new ReplicaReport(1, "", 0, 0, false, 0, 0, 0, Map.of());
+  private ReplicaReport report = new ReplicaReport(1, "", 0, 0, false, 0, 0, 0, Map.of(), null);
 
   /**
    * Records the result of a probe.
    *
    * @param members the known members; other consumers of the primary's log are not reported
    */
-  void record(ReplicaStatus next, long source, Set<String> members) {
-    status = next;
+  void record(ReplicaCondition observed, long source, Set<String> members, long now) {
+    ReplicaStatus next = observed.status();
+    condition = observed;
+    replayProblem = replay.onProbe(observed, now);
     sourceEpoch = source;
     standbyOffsets = new TreeMap<>(next.standbyOffsets());
     standbyOffsets.keySet().retainAll(members);
@@ -47,7 +54,8 @@ final class ReplicaObservation {
 
   /** Discards the position, because the service may have changed since it was observed. */
   void invalidate() {
-    status = UNKNOWN;
+    condition = ReplicaCondition.of(UNKNOWN);
+    replayProblem = "";
     sourceEpoch = 0;
     standbyOffsets = Map.of();
   }
@@ -60,11 +68,11 @@ final class ReplicaObservation {
   /** Marks the recorded offset as the end of an epoch. */
   void markFinal(long epoch) {
     finalEpoch = epoch;
-    finalOffset = status.offset();
+    finalOffset = status().offset();
   }
 
   ReplicaStatus status() {
-    return status;
+    return condition.status();
   }
 
   /** Returns why the service counts as unhealthy, or null if it does not. */
@@ -73,27 +81,42 @@ final class ReplicaObservation {
   }
 
   String notReadyReason() {
-    return status.detail().isEmpty() ? "the service is not ready" : status.detail();
+    return status().detail().isEmpty() ? "the service is not ready" : status().detail();
+  }
+
+  /** Returns the details for a cluster at feature level 4. */
+  ReplicaDetails details(
+      Set<ReplicaOperations.Kind> operations, long detachedForEpoch, OperatorTasks tasks) {
+    return new ReplicaDetails(
+        condition.applied(),
+        replayProblem,
+        condition.warning(),
+        condition.restartReason(),
+        operations,
+        detachedForEpoch,
+        tasks.endedTask(),
+        tasks.error());
   }
 
   /** Returns the report, with a new sequence number if it has changed. */
-  ReplicaReport report() {
-    if (!report.equals(build(report.sequence()))) {
-      report = build(report.sequence() + 1);
+  ReplicaReport report(@Nullable ReplicaDetails details) {
+    if (!report.equals(build(report.sequence(), details))) {
+      report = build(report.sequence() + 1, details);
     }
     return report;
   }
 
-  private ReplicaReport build(long sequence) {
+  private ReplicaReport build(long sequence, @Nullable ReplicaDetails details) {
     return new ReplicaReport(
         sequence,
-        status.dataId(),
-        status.offset(),
+        status().dataId(),
+        status().offset(),
         sourceEpoch,
-        status.following(),
+        status().following(),
         positionRequest,
         finalEpoch,
         finalOffset,
-        standbyOffsets);
+        standbyOffsets,
+        details);
   }
 }

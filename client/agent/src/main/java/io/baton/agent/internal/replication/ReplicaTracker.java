@@ -2,11 +2,15 @@ package io.baton.agent.internal.replication;
 
 import io.baton.agent.ActiveMember;
 import io.baton.agent.health.Verdict;
+import io.baton.agent.internal.protocol.replica.ReplicaDetails;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
+import io.baton.agent.replication.ReplicaCondition;
+import io.baton.agent.replication.ReplicaOperations.Kind;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicaStatus.ServiceRole;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -30,10 +34,13 @@ public final class ReplicaTracker {
 
   private final String self;
   private final boolean supportsSynchronous;
+  private final Set<Kind> operations;
   private final long intervalNanos;
   private final long recoveryNanos;
   private final FollowPlanner follow = new FollowPlanner();
   private final ReplicaObservation observation = new ReplicaObservation();
+  private final Detachment detachment = new Detachment();
+  private final OperatorTasks tasks = new OperatorTasks();
   private ReplicationView view = ReplicationView.EMPTY;
   private String misconfiguration = "";
   private @Nullable PrimaryTerm term;
@@ -52,9 +59,14 @@ public final class ReplicaTracker {
   private boolean probed;
 
   public ReplicaTracker(
-      String self, boolean supportsSynchronous, long intervalNanos, long recoveryNanos) {
+      String self,
+      boolean supportsSynchronous,
+      Set<Kind> operations,
+      long intervalNanos,
+      long recoveryNanos) {
     this.self = self;
     this.supportsSynchronous = supportsSynchronous;
+    this.operations = Set.copyOf(operations);
     this.intervalNanos = intervalNanos;
     this.recoveryNanos = recoveryNanos;
   }
@@ -68,10 +80,9 @@ public final class ReplicaTracker {
       electionEndsAt = now + ELECTION_NANOS;
       probeAgain();
     }
-    if (term != null && next == null) {
-      term.inSync().onReplicationDisabled();
-    } else if (term != null) {
-      term.inSync().onView(supportsSynchronous ? view : ReplicationView.EMPTY);
+    tasks.onView(view.details());
+    if (term != null) {
+      term.onView(next == null || supportsSynchronous ? next : next.asynchronous());
     }
     advance(now);
   }
@@ -90,8 +101,12 @@ public final class ReplicaTracker {
   /** Begins a lease. The phase becomes PROMOTING or FAILED once the steps have run. */
   public void beginPromotion(long epoch, long now) {
     String chosen = view.dataIds().getOrDefault(self, observation.status().dataId());
-    term = new PrimaryTerm(self, epoch, chosen, view, recoveryNanos);
+    term = new PrimaryTerm(self, epoch, chosen, view, recoveryNanos, detaches());
     enter(ReplicaPhase.PREPARING, now);
+  }
+
+  private boolean detaches() {
+    return operations.contains(Kind.DETACH) && view.details().accepted();
   }
 
   /** Handles the return of {@code onActive}. The phase becomes PRIMARY or FAILED later. */
@@ -103,6 +118,7 @@ public final class ReplicaTracker {
 
   /** Ends the lease, in any phase. A step that is still running should be interrupted. */
   public void beginDemotion(long now) {
+    detachment.keepOnlyFor(0);
     if (phase() == ReplicaPhase.PROMOTING) {
       follow.setSource(0, ""); // A failed promotion may have written to the log.
     }
@@ -123,9 +139,13 @@ public final class ReplicaTracker {
     if (term != null) {
       term.enter(next);
     }
+    awaitProbe();
+    advance(now);
+  }
+
+  private void awaitProbe() {
     probed = false;
     probeAgain();
-    advance(now);
   }
 
   private void probeAgain() {
@@ -143,6 +163,12 @@ public final class ReplicaTracker {
     ActiveMember primary = view.primary();
     boolean follows = term == null && primary != null && !primary.member().equals(self);
     follow.setPrimary(follows ? primary : null, now);
+    if (tasks.isDue(Kind.RECLONE) && term != null) {
+      tasks.begin();
+      tasks.end("the member has become the primary");
+    } else if (tasks.isDue(Kind.RECLONE)) {
+      follow.requestCall(now);
+    }
   }
 
   // ------------------------------------------------------------------ steps
@@ -165,6 +191,10 @@ public final class ReplicaTracker {
     ReplicaStep change = pendingChange();
     running = change != null ? change : new ReplicaStep.Probe();
     probeOutdated = false;
+    if (running instanceof ReplicaStep.Restart) {
+      tasks.begin();
+      observation.invalidate();
+    }
     return running;
   }
 
@@ -174,7 +204,23 @@ public final class ReplicaTracker {
     } else if (isUnexpectedPrimary()) {
       return follow.isRunning() ? null : new ReplicaStep.Demote();
     }
-    return term == null ? null : term.pendingChange();
+    ReplicaStep change = term != null ? term.pendingChange() : null;
+    if (change != null) {
+      return change;
+    } else if (mustDetachToFollow()) {
+      return new ReplicaStep.Detach(follow.newEpoch());
+    }
+    boolean settled = phase() == ReplicaPhase.PRIMARY || (term == null && !follow.isRunning());
+    return settled && tasks.isDue(Kind.RESTART) ? new ReplicaStep.Restart() : null;
+  }
+
+  /** Only a running replica with a position has anything to gain from detaching. */
+  private boolean mustDetachToFollow() {
+    return detaches()
+        && follow.newEpoch() != 0
+        && !detachment.isAttempted(follow.newEpoch())
+        && observation.status().role() == ServiceRole.REPLICA
+        && !observation.status().dataId().isEmpty();
   }
 
   private boolean isUnexpectedPrimary() {
@@ -182,16 +228,19 @@ public final class ReplicaTracker {
   }
 
   /** Handles the result of a probe. */
-  public void onProbed(ReplicaStatus status, long now) {
+  public void onProbed(ReplicaCondition condition, long now) {
+    ReplicaStatus status = condition.status();
     if (!probeOutdated) {
       if (term == null && status.role() == ServiceRole.PRIMARY) {
         follow.setSource(0, ""); // The service may have accepted writes of its own.
+        detachment.keepOnlyFor(0);
       }
       if (term == null && !follow.isRunning()) {
         follow.onProbe(status, now);
         observation.respondTo(positionRequest);
       }
-      observation.record(status, follow.sourceEpochOf(status), view.dataIds().keySet());
+      detachment.onProbe(status);
+      observation.record(condition, follow.sourceEpochOf(status), view.dataIds().keySet(), now);
       if (term != null) {
         if (term.isFinal(status)) {
           observation.markFinal(term.epoch());
@@ -217,6 +266,16 @@ public final class ReplicaTracker {
       backingOff = error != null;
     } else if (running instanceof ReplicaStep.Demote) {
       backingOff = true;
+    } else if (running instanceof ReplicaStep.Detach step) {
+      detachment.onCallEnded(step.epoch(), error == null);
+      if (term != null && term.epoch() == step.epoch()) {
+        term.onDetached(error);
+      }
+      awaitProbe();
+    } else if (running instanceof ReplicaStep.Restart) {
+      tasks.end(error);
+      follow.requestCall(now);
+      awaitProbe();
     } else if (!probeOutdated) {
       onProbeFailed("the probe failed: " + error, now);
     }
@@ -239,6 +298,7 @@ public final class ReplicaTracker {
         term != null ? term.awaitsProbe() : view.positionRequest() != 0 && now < electionEndsAt;
     probeAt = now + (fast ? Math.min(FAST_PROBE_NANOS, intervalNanos) : intervalNanos);
     probed = true;
+    tasks.onProbeEnded();
     backingOff = false;
   }
 
@@ -246,24 +306,47 @@ public final class ReplicaTracker {
 
   /** Returns when a follow call is due, or {@code Long.MAX_VALUE} if that needs an input. */
   public long nextFollowAt() {
-    return probed && !isUnexpectedPrimary() ? follow.dueAt() : NEVER;
+    boolean uncommitted =
+        follow.newEpoch() != 0
+            && detachment.epoch() == follow.newEpoch()
+            && view.details().detachedForEpoch() != detachment.epoch();
+    boolean waits =
+        !probed
+            || isUnexpectedPrimary()
+            || mustDetachToFollow()
+            || uncommitted
+            || running instanceof ReplicaStep.Detach
+            || tasks.isRunning(Kind.RESTART)
+            || tasks.isDue(Kind.RESTART);
+    return waits ? NEVER : follow.dueAt();
   }
 
-  /** Returns the primary to follow now, or null if no call is due. */
-  public @Nullable ActiveMember takeFollow(long now) {
-    return now < nextFollowAt() ? null : follow.begin();
+  /** Returns the follow call to make now, or null if none is due. */
+  public @Nullable FollowCall takeFollow(long now) {
+    if (now < nextFollowAt()) {
+      return null;
+    }
+    ActiveMember primary = follow.begin(observation.status().dataId());
+    detachment.keepOnlyFor(primary.epoch());
+    if (tasks.isDue(Kind.RECLONE)) {
+      tasks.begin();
+    }
+    return new FollowCall(primary, tasks.isRunning(Kind.RECLONE));
   }
 
   /** Returns whether the running follow call must be interrupted. */
   public boolean isFollowObsolete() {
-    return follow.isObsolete() || (follow.isRunning() && isUnexpectedPrimary());
+    boolean taskWaits = tasks.isDue(Kind.RESTART) || tasks.isDue(Kind.RECLONE);
+    return follow.isObsolete() || (follow.isRunning() && (isUnexpectedPrimary() || taskWaits));
   }
 
   /** Handles the end of a follow call, with a null error for success. */
   public void onFollowEnded(@Nullable String error, long now) {
     follow.end(error, now);
-    probed = false;
-    probeAgain();
+    if (tasks.isRunning(Kind.RECLONE)) {
+      tasks.end(error);
+    }
+    awaitProbe();
   }
 
   // ------------------------------------------------------------------ results
@@ -279,7 +362,12 @@ public final class ReplicaTracker {
 
   /** Returns what to report to the coordinators. */
   public ReplicaUpdate update() {
-    return new ReplicaUpdate(observation.report(), term == null ? null : term.inSync().proposal());
+    ReplicaDetails details =
+        view.details().accepted()
+            ? observation.details(operations, detachment.epoch(), tasks)
+            : null;
+    return new ReplicaUpdate(
+        observation.report(details), term == null ? null : term.inSync().proposal());
   }
 
   /** Returns the service's part of the member's readiness. UNKNOWN stands for SYNCING. */
@@ -293,6 +381,9 @@ public final class ReplicaTracker {
       return new Verdict(Verdict.State.ILL, failure);
     } else if (term != null) {
       return Verdict.HEALTHY;
+    }
+    if (tasks.isRunning(Kind.RESTART)) {
+      return new Verdict(Verdict.State.UNKNOWN, "restarting at an operator's request");
     }
     String following = follow.describe();
     if (probed && observation.status().ready() && !follow.isRunning() && !follow.isPending()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.internal.protocol.replica.InSyncSet;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
+import io.baton.agent.internal.protocol.replica.ViewDetails;
 import io.baton.agent.replication.ReplicaStatus;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,6 +17,7 @@ final class InSyncPlannerTest {
   private static final InSyncSet INHERITED = new InSyncSet(3, 2, Map.of("a", "A", "b", "B"), 0);
 
   private final Map<String, String> dataIds = new HashMap<>(INHERITED.members());
+  private ViewDetails details = ViewDetails.NONE;
   private Set<String> followers = Set.of("b");
   private InSyncSet committed = INHERITED;
   private final InSyncPlanner planner = new InSyncPlanner("a", "A", 7, view());
@@ -23,7 +25,7 @@ final class InSyncPlannerTest {
   private long now;
 
   private ReplicationView view() {
-    return new ReplicationView(true, 0, committed, dataIds, followers, 2_000, null);
+    return new ReplicationView(true, 0, committed, dataIds, followers, 2_000, null, details);
   }
 
   private void probe(long offset, Map<String, Long> standbys) {
@@ -152,5 +154,68 @@ final class InSyncPlannerTest {
     committed = new InSyncSet(9, 1, Map.of(), 0);
     planner.onView(view());
     assertThat(applyStandbys()).containsExactly("b");
+  }
+
+  private void limit(int min, int max, Map<String, Integer> ranks) {
+    details = new ViewDetails(true, 7, 0, min, max, ranks, null);
+    planner.onView(view());
+  }
+
+  private void addFollowerC() {
+    dataIds.put("c", "C");
+    followers = Set.of("b", "c");
+    planner.onView(view());
+  }
+
+  @Test
+  void withAMinimumAFailedStandbyIsAwaitedUntilAnotherReplacesIt() {
+    limit(2, 64, Map.of());
+    takeOver();
+    assertThat(committed.members()).containsOnlyKeys("a", "b");
+    addFollowerC();
+
+    probe(20, Map.of("c", 20L));
+    assertThat(planner.proposal()).isNull();
+    assertThat(applyStandbys()).containsExactly("b", "c");
+    probe(20, Map.of("c", 20L));
+    assertThat(applyStandbys()).containsExactly("b", "c");
+    commit();
+
+    assertThat(committed.members()).containsOnlyKeys("a", "c");
+    assertThat(applyStandbys()).containsExactly("c");
+  }
+
+  @Test
+  void withAMinimumNoWriteIsAcknowledgedUntilEnoughCopiesAreCommitted() {
+    committed = new InSyncSet(3, 2, Map.of("a", "A"), 0);
+    limit(2, 64, Map.of());
+    takeOver();
+    assertThat(awaited).containsExactly(InSyncPlanner.MISSING_STANDBY);
+
+    probe(10, Map.of("b", 10L));
+    applyStandbys();
+    probe(10, Map.of("b", 10L));
+    assertThat(applyStandbys()).contains(InSyncPlanner.MISSING_STANDBY);
+    commit();
+
+    assertThat(applyStandbys()).containsExactly("b");
+  }
+
+  @Test
+  void aFullSetAdmitsOnlyAStandbyThatRanksHigher() {
+    limit(1, 2, Map.of("b", 0, "c", 0));
+    admitStandby();
+    addFollowerC();
+    Map<String, Long> both = Map.of("b", 10L, "c", 10L);
+    probe(10, both);
+    assertThat(applyStandbys()).containsExactly("b");
+
+    limit(1, 2, Map.of("b", 1, "c", 0));
+    probe(10, both);
+    assertThat(applyStandbys()).containsExactly("b", "c");
+    probe(10, both);
+    commit();
+
+    assertThat(applyStandbys()).containsExactly("c");
   }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.internal.protocol.replica.InSyncSet;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
+import io.baton.agent.internal.protocol.replica.ViewDetails;
+import io.baton.agent.replication.ReplicaCondition;
 import io.baton.agent.replication.ReplicaStatus;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +21,8 @@ final class ReplicaTrackerTest {
   private static final ReplicaStatus FOLLOWING = ReplicaStatus.replica("B", 10, true);
   private static final ReplicaStatus PROMOTED = ReplicaStatus.primary("B", 10, Map.of());
 
-  private final ReplicaTracker tracker = new ReplicaTracker("b", false, SECOND, 2 * SECOND);
+  private final ReplicaTracker tracker =
+      new ReplicaTracker("b", false, Set.of(), SECOND, 2 * SECOND);
   private long now = -5 * SECOND;
 
   @BeforeEach
@@ -31,7 +34,14 @@ final class ReplicaTrackerTest {
   private void assign(long positionRequest, ActiveMember primary) {
     tracker.onView(
         new ReplicationView(
-            false, positionRequest, InSyncSet.NONE, Map.of("b", "B"), Set.of(), 0, primary),
+            false,
+            positionRequest,
+            InSyncSet.NONE,
+            Map.of("b", "B"),
+            Set.of(),
+            0,
+            primary,
+            ViewDetails.NONE),
         now);
   }
 
@@ -42,12 +52,12 @@ final class ReplicaTrackerTest {
 
   private void probe(ReplicaStatus status) {
     begin(ReplicaStep.Probe.class);
-    tracker.onProbed(status, now);
+    tracker.onProbed(ReplicaCondition.of(status), now);
   }
 
   private void follow(String error) {
     assign(0, PRIMARY);
-    assertThat(tracker.takeFollow(now)).isEqualTo(PRIMARY);
+    assertThat(tracker.takeFollow(now)).isEqualTo(new FollowCall(PRIMARY, false));
     assertThat(tracker.verdict().isHealthy()).isFalse();
     tracker.onFollowEnded(error, now);
   }
@@ -67,7 +77,7 @@ final class ReplicaTrackerTest {
   void aProbeThatBeganBeforeThePositionRequestIsNoResponse() {
     begin(ReplicaStep.Probe.class);
     assign(5, null);
-    tracker.onProbed(DETACHED, now);
+    tracker.onProbed(ReplicaCondition.of(DETACHED), now);
     assertThat(tracker.update().report().positionRequest()).isZero();
 
     probe(DETACHED);
@@ -77,7 +87,7 @@ final class ReplicaTrackerTest {
   @Test
   void aFollowCallEndsBeforeThePositionIsReported() {
     assign(0, PRIMARY);
-    assertThat(tracker.takeFollow(now)).isEqualTo(PRIMARY);
+    assertThat(tracker.takeFollow(now)).isEqualTo(new FollowCall(PRIMARY, false));
     assign(5, null);
     assertThat(tracker.isFollowObsolete()).isTrue();
     assertThat(tracker.takeStep(now)).isNull();
@@ -97,7 +107,7 @@ final class ReplicaTrackerTest {
 
     probe(ReplicaStatus.replica("wiped", 99, true));
     assertThat(tracker.update().report().sourceEpoch()).isZero();
-    assertThat(tracker.takeFollow(now + 3 * SECOND)).isEqualTo(PRIMARY);
+    assertThat(tracker.takeFollow(now + 3 * SECOND)).isEqualTo(new FollowCall(PRIMARY, false));
   }
 
   @Test
@@ -182,7 +192,9 @@ final class ReplicaTrackerTest {
   void aGroupWithTheWrongReplicationModeMakesTheMemberUnhealthy() {
     tracker.onView(null, now);
     assertThat(tracker.verdict().reason()).contains("needs the setting \"replication\"");
-    tracker.onView(new ReplicationView(true, 0, InSyncSet.NONE, Map.of(), Set.of(), 0, null), now);
+    tracker.onView(
+        new ReplicationView(true, 0, InSyncSet.NONE, Map.of(), Set.of(), 0, null, ViewDetails.NONE),
+        now);
     assertThat(tracker.verdict().reason()).contains("does not support");
     assertThat(tracker.verdict().isUnhealthy()).isTrue();
   }

@@ -2,7 +2,9 @@ package io.baton.agent.internal.protocol.replica;
 
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One observation of the member's copy of the data, as it is sent to the coordinators.
@@ -13,6 +15,7 @@ import java.util.TreeMap;
  * @param positionRequest the latest request for positions that preceded the observation
  * @param finalEpoch the epoch that this member ended cleanly at {@code finalOffset}, or 0
  * @param standbyOffsets on a primary, the offsets that its standbys have confirmed
+ * @param details null below feature level 4
  */
 public record ReplicaReport(
     long sequence,
@@ -23,7 +26,8 @@ public record ReplicaReport(
     long positionRequest,
     long finalEpoch,
     long finalOffset,
-    Map<String, Long> standbyOffsets) {
+    Map<String, Long> standbyOffsets,
+    @Nullable ReplicaDetails details) {
   public ReplicaReport {
     standbyOffsets = Collections.unmodifiableMap(new TreeMap<>(standbyOffsets));
   }
@@ -34,6 +38,11 @@ public record ReplicaReport(
         && sourceEpoch == other.sourceEpoch
         && following == other.following
         && positionRequest == other.positionRequest
-        && finalEpoch == other.finalEpoch;
+        && finalEpoch == other.finalEpoch
+        && Objects.equals(stableDetails(), other.stableDetails());
+  }
+
+  private @Nullable ReplicaDetails stableDetails() {
+    return details == null ? null : details.withoutOffset();
   }
 }

@@ -1,0 +1,134 @@
+package io.baton.coordinator.state.policy;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.ReplicaRecord;
+import io.baton.coordinator.state.model.ReplicaReport;
+import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.coordinator.state.spec.Preference;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which copies of a group are safe to promote: those that are freshly reported, are at the
+ * group's floor, and are not behind another such copy. Targets and preferences choose only among
+ * them.
+ *
+ * <p>The floor is the final position while {@link #isFinalPositionRequired}. Otherwise it is the
+ * in-sync set, or the log of the last primary that served minus {@code max-lag}.
+ */
+final class SafeCopies extends ReplicaRules {
+  SafeCopies(
+      ClusterState state, Group group, ReplicatedData data, Predicate<Member> allowedByAgreement) {
+    super(state, group, data, allowedByAgreement);
+  }
+
+  @Override
+  @Nullable FailoverRule exclusionRule(Member member) {
+    ReplicaReport report = copy(member).reportOf(member);
+    if (!report.hasData()) {
+      return FailoverRule.NO_POSITION;
+    }
+    if (report.reportedDetails() == null
+        && group.info().spec().setting(GroupSetting.MIN_IN_SYNC) > 1) {
+      return FailoverRule.OLD_AGENT;
+    }
+    if (isExempt(member)) {
+      return null;
+    }
+    if (!hasFreshPosition(member)) {
+      return FailoverRule.STALE_POSITION;
+    }
+    FailoverRule floor = floorRule(member);
+    return floor == null && !report.details().replayProblem().isEmpty() && hasHealthyHolder()
+        ? FailoverRule.REPLAY_STOPPED
+        : floor;
+  }
+
+  private @Nullable FailoverRule floorRule(Member member) {
+    if (isOutOfSync(member)) {
+      return FailoverRule.NOT_IN_SYNC;
+    }
+    if (!synchronous && copy(member).lineage() == 0) {
+      boolean knownCopyExists =
+          data.replicas().values().stream().anyMatch(each -> each.lineage() != 0);
+      return knownCopyExists ? FailoverRule.UNKNOWN_DATA : null;
+    }
+    if (isFinalPositionRequired() && !hasReachedFinalPosition(member)) {
+      return FailoverRule.BEHIND_FINAL_POSITION;
+    }
+    return exceedsMaxLag(member) ? FailoverRule.LAGS : null;
+  }
+
+  /**
+   * A copy that has used its attempts is set aside while any other has not, so that a broken best
+   * copy cannot block the group.
+   */
+  @Override
+  @Nullable FailoverRule comparisonRule(Member member, List<Member> promotable) {
+    if (group.hasLeases() || isExempt(member)) {
+      return null;
+    }
+    List<Member> untried =
+        promotable.stream().filter(each -> !data.succession().hasUsedAttempts(each.id())).toList();
+    if (!untried.isEmpty() && data.succession().hasUsedAttempts(member.id())) {
+      return FailoverRule.ATTEMPTS_USED;
+    }
+    Comparator<Member> order = byPosition();
+    return (untried.isEmpty() ? promotable : untried)
+            .stream().anyMatch(other -> order.compare(other, member) > 0)
+        ? FailoverRule.BEHIND_OTHER_COPY
+        : null;
+  }
+
+  @Override
+  Comparator<Member> byPosition() {
+    return Comparator.comparing(this::copy, new CopyOrder(data));
+  }
+
+  /** In a synchronous group, an operator may name any copy that has every acknowledged write. */
+  @Override
+  boolean needsNoComparison(Member target, boolean named) {
+    return data.isComplete(copy(target)) || (named && synchronous && data.isInSync(copy(target)));
+  }
+
+  /** Before the first lineage no write has been acknowledged, so no member is out of sync. */
+  @Override
+  boolean isOutOfSync(Member member) {
+    if (!synchronous || data.lineages().latest().epoch() == 0) {
+      return false;
+    }
+    return group.hasLeases() || !hasFreshPosition(member)
+        ? !data.inSync().contains(member.id())
+        : !data.isInSync(copy(member));
+  }
+
+  @Override
+  boolean exceedsMaxLag(Member member) {
+    return !synchronous
+        && lag(member).orElse(Preference.ANY_LAG) > group.info().spec().preference().maxLag();
+  }
+
+  @Override
+  public OptionalLong lag(Member member) {
+    return group.hasLeases() ? data.lag(copy(member)) : data.loss(copy(member));
+  }
+
+  private boolean hasHealthyHolder() {
+    return group
+        .leases()
+        .map(group::holder)
+        .anyMatch(holder -> holder != null && holder.readiness() != MemberReadiness.UNHEALTHY);
+  }
+
+  private ReplicaRecord copy(Member member) {
+    return data.replica(member.id());
+  }
+}
