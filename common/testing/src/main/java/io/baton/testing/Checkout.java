@@ -24,4 +24,12 @@ public final class Checkout {
     return (base == null ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(base))
         .resolve("baton-tests");
   }
+
+  /**
+   * Returns the directory for downloaded programs that run as another user, who may not be able to
+   * enter the home directory. Only root can write to it.
+   */
+  public static Path systemCache() {
+    return Path.of("/var/cache/baton-tests");
+  }
 }

@@ -57,6 +57,16 @@ public enum Need {
       debian("protoc", "protobuf-compiler")),
 
   POSTGRES(debian("pg_ctlcluster", "postgresql")),
+
+  /** PostgreSQL 18 in the system cache's directory {@code postgres-18}, off the search path. */
+  POSTGRES_18(
+      Prerequisite.of(
+          () -> Files.exists(Checkout.systemCache().resolve("postgres-18/bin/postgres")),
+          () ->
+              Prerequisite.installFromConda(
+                  Checkout.systemCache().resolve("postgres-18"), "postgresql=18"))),
+
+  PGBACKREST(debian("pgbackrest", "pgbackrest")),
   PGBOUNCER(debian("pgbouncer", "pgbouncer")),
   MARIADB(debian("mariadbd", "mariadb-server")),
   GALERA(debian("/usr/lib/galera/libgalera_smm.so", "galera-4")),

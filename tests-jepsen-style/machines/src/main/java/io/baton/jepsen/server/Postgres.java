@@ -4,6 +4,7 @@ import io.baton.jepsen.machine.ChildProcess;
 import io.baton.jepsen.machine.CommandResult;
 import io.baton.jepsen.machine.Machine;
 import io.baton.jepsen.machine.TemporaryDirectories;
+import io.baton.testing.Checkout;
 import io.baton.testing.Need;
 import java.io.File;
 import java.net.URLEncoder;
@@ -28,7 +29,11 @@ public final class Postgres extends SqlServer {
   /** The superuser. */
   public static final String USER = "postgres";
 
+  /** The directory of the programs that {@link Need#POSTGRES_18} installs. */
+  public static final Path PROGRAMS_18 = Checkout.systemCache().resolve("postgres-18/bin");
+
   private final String password;
+  private final Path programs;
 
   /** Creates a server that has no data directory yet, and that trusts its network. */
   public Postgres(Machine machine) {
@@ -37,8 +42,14 @@ public final class Postgres extends SqlServer {
 
   /** Creates a server that has no data directory yet, and whose TCP clients need the password. */
   public Postgres(Machine machine, String password) {
+    this(machine, password, programs());
+  }
+
+  /** Creates a server of the version whose programs are in that directory. */
+  public Postgres(Machine machine, String password, Path programs) {
     super(machine, "postgres");
     this.password = password;
+    this.programs = programs;
   }
 
   /** Starts a new server with additional lines for postgresql.conf. */
@@ -48,7 +59,7 @@ public final class Postgres extends SqlServer {
     return server;
   }
 
-  /** Returns the directory of PostgreSQL's programs. */
+  /** Returns the directory of the default version's programs. */
   public static Path programs() {
     String chosen = System.getProperty("postgres.bin");
     if (chosen != null) {
@@ -90,7 +101,7 @@ public final class Postgres extends SqlServer {
 
   /** Starts an asynchronous streaming standby of this server. */
   public Postgres startStandby(Machine other) throws InterruptedException {
-    Postgres standby = new Postgres(other, password);
+    Postgres standby = new Postgres(other, password, programs);
     other.run(client("pg_basebackup", "-D", standby.data().toString(), "-RN", "--checkpoint=fast"));
     standby.start();
     return standby;
@@ -109,7 +120,7 @@ public final class Postgres extends SqlServer {
   /** Returns the command for a supervisor that is itself {@link #unprivileged}. */
   public List<String> plainCommand() {
     return List.of(
-        programs().resolve("postgres").toString(),
+        programs.resolve("postgres").toString(),
         "-D",
         data().toString(),
         "-p",
@@ -127,7 +138,7 @@ public final class Postgres extends SqlServer {
 
   /** Returns the command for one of PostgreSQL's programs, run by the owner of the data. */
   public List<String> program(String name, String... arguments) {
-    return concat(unprivileged(List.of(programs().resolve(name).toString())), arguments);
+    return concat(unprivileged(List.of(programs.resolve(name).toString())), arguments);
   }
 
   /** Like {@link #program}, for a client that connects to this server. */
@@ -154,7 +165,7 @@ public final class Postgres extends SqlServer {
 
   /** Returns whether the next start needs no crash recovery. */
   public boolean wasShutDownCleanly() {
-    String program = programs().resolve("pg_controldata").toString();
+    String program = programs.resolve("pg_controldata").toString();
     return machine()
         .run(List.of("env", "LC_ALL=C", program, data().toString()))
         .lines()
