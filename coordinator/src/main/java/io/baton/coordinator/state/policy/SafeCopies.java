@@ -105,7 +105,7 @@ final class SafeCopies extends ReplicaRules {
     if (!synchronous || data.lineages().latest().epoch() == 0) {
       return false;
     }
-    return group.hasLeases() || !hasFreshPosition(member)
+    return (group.hasLeases() || !hasFreshPosition(member))
         ? !data.inSync().contains(member.id())
         : !data.isInSync(copy(member));
   }

@@ -5,6 +5,6 @@ import io.baton.agent.ActiveMember;
 /**
  * A call that makes the service replicate from a primary.
  *
- * @param reclones whether to call {@code reclone} instead of {@code follow}
+ * @param reclones whether the service must copy the data again, even if it could follow
  */
 public record FollowCall(ActiveMember primary, boolean reclones) {}
