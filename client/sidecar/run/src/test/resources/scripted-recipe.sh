@@ -1,12 +1,12 @@
 #!/bin/sh
 # A recipe whose service is a few files. A test replaces or extends an action with the file on-ACTION.
 cd "$2" || exit
-[ "$1" = probe ] || echo "$1 $BATON_SERVICE${BATON_SYNC_STANDBYS:+ $BATON_SYNC_STANDBYS}" >>actions
+[ "$1" = probe ] || echo "$1 $BATON_SERVICE${BATON_SYNC_STANDBYS:+ $BATON_SYNC_STANDBYS}${BATON_RESTART:+ restart=$BATON_RESTART}${BATON_RECLONE:+ reclone}" >>actions
 # shellcheck source=/dev/null
 [ ! -e "on-$1" ] || . "./on-$1"
 
 case $1 in
-  check) printf '%s\n' stop-signal=USR1 synchronous=yes env.CHECKED=yes ;;
+  check) printf '%s\n' stop-signal=USR1 synchronous=yes 'operations=detach restart reclone' env.CHECKED=yes ;;
   start)
     rm -f primary
     trap 'echo stop-signal >>actions; exit' USR1

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,11 @@ final class CommandKeeper {
     void run() throws InterruptedException;
   }
 
+  /** Replaces the active command by a new instance. */
+  interface Restart {
+    void run(LeaseEnvironment environment) throws IOException, InterruptedException;
+  }
+
   private final CommandMode mode;
   private final SupervisedCommand command;
   private final MemberStatus status;
@@ -35,6 +41,10 @@ final class CommandKeeper {
   private MonotonicDeadline retryAt = MonotonicDeadline.after(Duration.ZERO);
 
   private @Nullable Thread thread;
+
+  /** The lease under which the thread keeps the command active. Null while passive or paused. */
+  private @Nullable LeaseEnvironment active;
+
   private boolean closed;
 
   CommandKeeper(
@@ -51,8 +61,40 @@ final class CommandKeeper {
   }
 
   /** Keeps an active command running. */
-  void keepActive(LeaseEnvironment environment) {
+  synchronized void keepActive(LeaseEnvironment environment) {
     run(() -> watchActive(environment));
+    active = closed ? null : environment;
+  }
+
+  /**
+   * Restarts the active command on the background thread, so that a role change interrupts the
+   * restart. The member gives up its lease if the restart fails.
+   *
+   * @return completes with the reason for a failure, or with an empty string
+   */
+  synchronized CompletableFuture<String> restartActive(Restart restart) {
+    LeaseEnvironment environment = active;
+    if (environment == null) {
+      return CompletableFuture.completedFuture("the member is giving up its lease");
+    }
+    CompletableFuture<String> result = new CompletableFuture<>();
+    run(
+        () -> {
+          try {
+            restart.run(environment);
+            result.complete("");
+          } catch (IOException e) {
+            status.log("cannot restart the command: " + e.getMessage());
+            giveUp("the restart failed: " + e.getMessage());
+            result.complete(String.valueOf(e.getMessage()));
+            return;
+          } finally {
+            result.complete("the restart was interrupted");
+          }
+          watchActive(environment);
+        });
+    active = environment;
+    return result;
   }
 
   /** Keeps the member ready for a promotion. */
@@ -97,6 +139,7 @@ final class CommandKeeper {
 
   /** Interrupts the background thread, and returns when it has exited, even if interrupted. */
   synchronized void pause() {
+    active = null;
     Thread running = thread;
     if (running == null) {
       return;

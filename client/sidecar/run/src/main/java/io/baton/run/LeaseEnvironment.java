@@ -1,6 +1,7 @@
 package io.baton.run;
 
 import io.baton.agent.Lease;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -14,8 +15,10 @@ final class LeaseEnvironment {
   private final Map<String, String> variables = new LinkedHashMap<>();
   private final String group;
   private final long epoch;
+  private final Duration demoteDeadline;
 
-  private LeaseEnvironment(RunSettings settings, long epoch) {
+  private LeaseEnvironment(RunSettings settings, long epoch, Duration demoteDeadline) {
+    this.demoteDeadline = demoteDeadline;
     this.group = settings.group();
     this.epoch = epoch;
     variables.put(GROUP, group);
@@ -30,12 +33,12 @@ final class LeaseEnvironment {
 
   /** Returns the variables of a member that holds no lease. */
   static LeaseEnvironment passive(RunSettings settings) {
-    return new LeaseEnvironment(settings, 0);
+    return new LeaseEnvironment(settings, 0, Duration.ZERO);
   }
 
   /** Returns the variables under a lease. */
   static LeaseEnvironment of(RunSettings settings, Lease lease) {
-    return new LeaseEnvironment(settings, lease.epoch());
+    return new LeaseEnvironment(settings, lease.epoch(), lease.demoteDeadline());
   }
 
   Map<String, String> variables() {
@@ -44,6 +47,11 @@ final class LeaseEnvironment {
 
   String group() {
     return group;
+  }
+
+  /** Returns the group's demote deadline, or zero without a lease. */
+  Duration demoteDeadline() {
+    return demoteDeadline;
   }
 
   /** Returns the lease's epoch, or 0 without a lease. */

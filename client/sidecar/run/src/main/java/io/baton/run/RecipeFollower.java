@@ -26,7 +26,6 @@ final class RecipeFollower {
   private final SupervisedCommand command;
   private final MemberStatus status;
   private final CommandMetrics metrics;
-  private final Duration stopGrace;
 
   /** The lines of the previous attempt if it failed, which are not logged again. */
   private Set<String> mutedLines = Set.of();
@@ -38,27 +37,30 @@ final class RecipeFollower {
       RecipeProcess process,
       SupervisedCommand command,
       MemberStatus status,
-      CommandMetrics metrics,
-      Duration stopGrace) {
+      CommandMetrics metrics) {
     this.recipe = recipe;
     this.process = process;
     this.command = command;
     this.status = status;
     this.metrics = metrics;
-    this.stopGrace = stopGrace;
   }
 
-  void follow(ActiveMember primary) throws IOException, InterruptedException {
+  /**
+   * Returns once the service follows the primary.
+   *
+   * @param reclone whether to replace the data even if it could follow
+   */
+  void follow(ActiveMember primary, boolean reclone) throws IOException, InterruptedException {
     lines.clear();
     try {
-      if (!followWithoutRepair(primary)) {
+      if (reclone || !followWithoutRepair(primary)) {
         log(
             "rewinding or copying the data from "
                 + primary.member()
                 + ", with the command stopped");
-        stop();
-        process.repair(primary);
-        process.start();
+        process.stop();
+        process.repair(primary, reclone);
+        process.start(Recipe.Start.NORMAL);
         if (!followRunning(primary)) {
           throw new IOException("the recipe asked to stop the command again right after a repair");
         }
@@ -80,7 +82,9 @@ final class RecipeFollower {
   /** Returns false if the data is missing, has diverged, or keeps the command from running. */
   private boolean followWithoutRepair(ActiveMember primary)
       throws IOException, InterruptedException {
-    for (int attempt = 0; attempt < START_ATTEMPTS && process.ensureStarted(); attempt++) {
+    for (int attempt = 0;
+        attempt < START_ATTEMPTS && process.ensureStarted(Recipe.Start.NORMAL);
+        attempt++) {
       try {
         return followRunning(primary);
       } catch (IOException e) {
@@ -108,19 +112,6 @@ final class RecipeFollower {
       throw new IOException(command.awaitExit().describe("the command"));
     }
     return recipe.followRunning(primary, command.latestExit());
-  }
-
-  private void stop() throws InterruptedException {
-    if (command.isRunning()) {
-      command.sendStopSignal();
-      try {
-        if (command.awaitExit(MonotonicDeadline.after(stopGrace)).isEmpty()) {
-          log("killing the command, because it has not stopped within --stop-grace");
-        }
-      } finally {
-        command.kill();
-      }
-    }
   }
 
   private void log(String line) {

@@ -2,6 +2,7 @@ package io.baton.run;
 
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
+import io.baton.agent.replication.ReplicaCondition;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicaStatus.ServiceRole;
 import io.baton.run.guard.Program;
@@ -10,6 +11,7 @@ import io.baton.run.os.Signal;
 import io.baton.run.recipe.Recipe;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -33,6 +35,9 @@ final class RecipeMode implements CommandMode {
    * would only delay the failover.
    */
   private static final int PROBES_UNTIL_UNRESPONSIVE = 3;
+
+  /** A probe that fails faster than this has had a response, such as a refusal. */
+  private static final Duration PROMPT_FAILURE = Duration.ofMillis(900);
 
   private final Recipe recipe;
   private final RecipeProcess process;
@@ -67,30 +72,52 @@ final class RecipeMode implements CommandMode {
   }
 
   /** Probes the service for the agent, which must not see a restarting primary as a replica. */
-  ReplicaStatus probe() throws IOException, InterruptedException {
-    ReplicaStatus restarting = ReplicaStatus.unavailable("restarting after a crash");
+  ReplicaCondition probe() throws IOException, InterruptedException {
+    ReplicaCondition restarting =
+        ReplicaCondition.of(ReplicaStatus.unavailable("restarting after a crash"));
     long promoted = promotedInstance;
     if (leased && !command.isRunning(promoted)) {
       return restarting;
     }
     CountDownLatch awaited = finalProbe;
     RecipeProcess.Observation observation;
+    MonotonicDeadline prompt = MonotonicDeadline.after(PROMPT_FAILURE);
     try {
       observation = process.probe();
       if (leased && observation.instance() != promoted) {
         return restarting;
       }
     } catch (IOException e) {
-      failedProbes.incrementAndGet();
+      failedProbes.updateAndGet(failed -> prompt.hasPassed() ? failed + 1 : 0);
       throw e;
     }
     awaited.countDown();
+    if (observation.result().busy()) {
+      failedProbes.set(0);
+      return describeBusy(observation);
+    }
     boolean responding = observation.status().role() != ServiceRole.STOPPED;
     failedProbes.updateAndGet(failed -> responding ? 0 : failed + 1);
     if (!observation.status().dataId().isEmpty()) {
       reported = observation;
     }
-    return observation.status();
+    return observation.result().condition();
+  }
+
+  /**
+   * A busy primary keeps its lease, because its clients would overload a successor too. Its last
+   * offset is a lower bound, and it confirms no standby. A busy replica has no position.
+   */
+  private ReplicaCondition describeBusy(RecipeProcess.Observation busy) {
+    RecipeProcess.Observation last = reported;
+    String detail = busy.status().detail();
+    ReplicaStatus known =
+        leased && last != null && busy.instance() == promotedInstance
+            ? ReplicaStatus.primary(last.status().dataId(), last.status().offset(), Map.of())
+            : busy.status();
+    return ReplicaCondition.of(known)
+        .withWarning(
+            "the service refuses Baton's probes" + (detail.isEmpty() ? "" : ": " + detail));
   }
 
   /** Applies the standbys. During a restart, that is left to the promotion that completes it. */
@@ -109,6 +136,21 @@ final class RecipeMode implements CommandMode {
 
   @Override
   public void activate(LeaseEnvironment environment) throws IOException, InterruptedException {
+    activate(environment, Recipe.Start.NORMAL);
+  }
+
+  /** Stops the primary in an orderly way, starts it, and promotes it under the same lease. */
+  void restartPrimary(LeaseEnvironment environment) throws IOException, InterruptedException {
+    promotedInstance = SupervisedCommand.NOT_RUNNING;
+    if (command.isRunning()) {
+      process.demote(MonotonicDeadline.after(environment.demoteDeadline()));
+      process.stop();
+    }
+    activate(environment, Recipe.Start.RESTART_PRIMARY);
+  }
+
+  private void activate(LeaseEnvironment environment, Recipe.Start reason)
+      throws IOException, InterruptedException {
     leased = true;
     RecipeProcess.Observation before = reported;
     if (before == null) {
@@ -116,7 +158,7 @@ final class RecipeMode implements CommandMode {
     }
     boolean restart = !command.isRunning(before.instance());
     if (restart) {
-      restartWithSameData(before.status());
+      restartWithSameData(before.status(), reason);
     }
     promotionLock.lockInterruptibly();
     try {
@@ -138,8 +180,9 @@ final class RecipeMode implements CommandMode {
     status.log("promoted the service to primary");
   }
 
-  private void restartWithSameData(ReplicaStatus before) throws IOException, InterruptedException {
-    if (!process.ensureStarted()) {
+  private void restartWithSameData(ReplicaStatus before, Recipe.Start reason)
+      throws IOException, InterruptedException {
+    if (!process.ensureStarted(reason)) {
       throw new IOException("the service has lost its data");
     }
     ReplicaStatus after =
@@ -185,6 +228,15 @@ final class RecipeMode implements CommandMode {
 
   @Override
   public void deactivate(Lease lease, LeaseEnvironment environment, MonotonicDeadline deadline) {
+    try {
+      demote(deadline);
+    } finally {
+      process.stopForeignService();
+    }
+    finalProbe = new CountDownLatch(1);
+  }
+
+  private void demote(MonotonicDeadline deadline) {
     if (!command.isRunning(promotedInstance)) {
       // An instance that runs now is a replica, and its offset need not cover every write.
       throw new ForcedStopException("the service was not running as a primary");
@@ -201,7 +253,10 @@ final class RecipeMode implements CommandMode {
       throw new ForcedStopException("the command was killed because it was not demoted in time");
     }
     command.requireNotKilled();
-    finalProbe = new CountDownLatch(1);
+  }
+
+  boolean isLeased() {
+    return leased;
   }
 
   @Override
@@ -215,7 +270,7 @@ final class RecipeMode implements CommandMode {
     // The agent also derives a readiness from the probes, and reports the worse of the two.
     status.ready();
     boolean unused = finalProbe.await(Recipe.PROBE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
-    while (!process.ensureStarted()) {
+    while (!process.ensureStarted(Recipe.Start.NORMAL)) {
       // A primary to follow interrupts this. Until then, only an operator can provide data.
       Thread.sleep(EMPTY_RECHECK.toMillis());
     }

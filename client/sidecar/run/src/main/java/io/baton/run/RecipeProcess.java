@@ -1,6 +1,7 @@
 package io.baton.run;
 
 import io.baton.agent.ActiveMember;
+import io.baton.agent.replication.ReplicaCondition;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicaStatus.ServiceRole;
 import io.baton.run.recipe.ProbeResult;
@@ -8,6 +9,7 @@ import io.baton.run.recipe.Recipe;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -17,6 +19,7 @@ import java.util.function.Predicate;
 final class RecipeProcess {
   private static final Duration MIN_POLL_INTERVAL = Duration.ofMillis(20);
   private static final Duration MAX_POLL_INTERVAL = Duration.ofMillis(250);
+  private static final Duration FOREIGN_STOP_TIMEOUT = Duration.ofSeconds(30);
 
   /**
    * The result of a probe.
@@ -24,7 +27,11 @@ final class RecipeProcess {
    * @param instance the number of the command's instance that was probed, or {@link
    *     SupervisedCommand#NOT_RUNNING}
    */
-  record Observation(ReplicaStatus status, boolean empty, long instance) {}
+  record Observation(ProbeResult result, long instance) {
+    ReplicaStatus status() {
+      return result.status();
+    }
+  }
 
   /** The service is running, but not under this supervisor, which must leave its data alone. */
   private static final class ForeignServiceException extends IOException {
@@ -37,6 +44,8 @@ final class RecipeProcess {
 
   private final Recipe recipe;
   private final SupervisedCommand command;
+  private final Duration stopGrace;
+  private final Consumer<String> log;
 
   /** Keeps a probe from overlapping another probe, a start, or the beginning of a repair. */
   private final ReentrantLock probeLock = new ReentrantLock(true);
@@ -44,28 +53,35 @@ final class RecipeProcess {
   private volatile boolean repairing;
   private volatile long respondingInstance = SupervisedCommand.NOT_RUNNING;
 
-  RecipeProcess(Recipe recipe, SupervisedCommand command) {
+  RecipeProcess(
+      Recipe recipe, SupervisedCommand command, Duration stopGrace, Consumer<String> log) {
     this.recipe = recipe;
+    this.stopGrace = stopGrace;
+    this.log = log;
     this.command = command;
   }
 
-  /** Probes the service, and does so again if the command has exited meanwhile. */
+  /**
+   * Probes the service, and does so again if the command has exited meanwhile. A service that
+   * another program has started in place of the command is stopped.
+   */
   Observation probe() throws IOException, InterruptedException {
     probeLock.lockInterruptibly();
     try {
       long instance = command.runningInstance();
       if (repairing) {
+        ReplicaStatus status = ReplicaStatus.unavailable("rewinding or copying the data");
         return new Observation(
-            ReplicaStatus.unavailable("rewinding or copying the data"), false, instance);
+            new ProbeResult(ReplicaCondition.of(status), false, false), instance);
       }
       if (instance != SupervisedCommand.NOT_RUNNING) {
         try {
-          ReplicaStatus status = recipe.probe(true).status();
+          ProbeResult result = recipe.probe(true);
           if (command.isRunning()) {
-            if (status.role() != ServiceRole.STOPPED) {
+            if (isAlive(result)) {
               respondingInstance = instance;
             }
-            return new Observation(status, false, instance);
+            return new Observation(result, instance);
           }
         } catch (IOException e) {
           if (command.isRunning()) {
@@ -73,40 +89,85 @@ final class RecipeProcess {
           }
         }
       }
-      ProbeResult result = recipe.probe(false);
-      if (result.status().role() != ServiceRole.STOPPED) {
-        throw new ForeignServiceException();
-      }
-      return new Observation(result.status(), result.empty(), SupervisedCommand.NOT_RUNNING);
+      return new Observation(probeStopped(), SupervisedCommand.NOT_RUNNING);
     } finally {
       probeLock.unlock();
     }
   }
 
+  private ProbeResult probeStopped() throws IOException, InterruptedException {
+    ProbeResult result = recipe.probe(false);
+    // A service that was there before the first start may be an unrelated one, at a mistyped port.
+    if (isAlive(result) && command.wasStarted()) {
+      log.accept("warning: another program has started the service; stopping it");
+      try {
+        recipe.demoteForeign(FOREIGN_STOP_TIMEOUT);
+      } catch (IOException e) {
+        log.accept(String.valueOf(e.getMessage()));
+      }
+      result = recipe.probe(false);
+    }
+    if (isAlive(result)) {
+      throw new ForeignServiceException();
+    }
+    return result;
+  }
+
+  private static boolean isAlive(ProbeResult result) {
+    return result.busy() || result.status().role() != ServiceRole.STOPPED;
+  }
+
+  /** Stops a service that another program has started, if there is one. */
+  void stopForeignService() {
+    try {
+      if (!command.isRunning()) {
+        var unused = probe();
+      }
+    } catch (IOException e) {
+      log.accept(String.valueOf(e.getMessage()));
+    } catch (InterruptedException handoverWasForced) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Stops the command gracefully, or kills it after the grace period. */
+  void stop() throws InterruptedException {
+    if (command.isRunning()) {
+      command.sendStopSignal();
+      try {
+        if (command.awaitExit(MonotonicDeadline.after(stopGrace)).isEmpty()) {
+          log.accept("killing the command, because it has not stopped within --stop-grace");
+        }
+      } finally {
+        command.kill();
+      }
+    }
+  }
+
   /** Starts the command as a replica. */
-  void start() throws IOException, InterruptedException {
+  void start(Recipe.Start reason) throws IOException, InterruptedException {
     probeLock.lockInterruptibly();
     try {
-      command.start(recipe.startProgram());
+      command.start(recipe.startProgram(reason));
     } finally {
       probeLock.unlock();
     }
   }
 
   /** Starts the command unless it is running. Returns false if it has no data to start with. */
-  boolean ensureStarted() throws IOException, InterruptedException {
+  boolean ensureStarted(Recipe.Start reason) throws IOException, InterruptedException {
     if (!command.isRunning()) {
       if (isEmpty()) {
         return false;
       }
-      start();
+      start(reason);
     }
     return true;
   }
 
   private boolean isEmpty() throws ForeignServiceException, InterruptedException {
     try {
-      return probe().empty();
+      return probe().result().empty();
     } catch (ForeignServiceException e) {
       throw e;
     } catch (IOException unreadableData) {
@@ -149,7 +210,7 @@ final class RecipeProcess {
   }
 
   /** Lets the recipe rewind or copy the data of the stopped command. No probe runs meanwhile. */
-  void repair(ActiveMember primary) throws IOException, InterruptedException {
+  void repair(ActiveMember primary, boolean reclone) throws IOException, InterruptedException {
     probeLock.lockInterruptibly();
     try {
       repairing = true;
@@ -157,7 +218,7 @@ final class RecipeProcess {
       probeLock.unlock();
     }
     try {
-      recipe.followStopped(primary);
+      recipe.followStopped(primary, reclone);
     } finally {
       // The action may have left a daemon behind, such as a temporary server.
       command.kill();

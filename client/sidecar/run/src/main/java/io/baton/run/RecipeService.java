@@ -1,6 +1,8 @@
 package io.baton.run;
 
 import io.baton.agent.ActiveMember;
+import io.baton.agent.replication.ReplicaCondition;
+import io.baton.agent.replication.ReplicaOperations;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicatedService;
 import io.baton.run.recipe.Recipe;
@@ -9,16 +11,18 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
 
 /**
  * Presents a command and its recipe to the agent as a replicated service. Calls that may stop the
  * command pause the {@link CommandKeeper}, as role changes do.
  */
-final class RecipeService implements ReplicatedService {
+final class RecipeService implements ReplicatedService, ReplicaOperations {
   private static final Duration UNEXPECTED_PRIMARY_TIMEOUT = Duration.ofSeconds(2);
 
   private final Recipe recipe;
   private final MemberStatus status;
+  private final SupervisedCommand command;
   private final RecipeProcess process;
   private final RecipeMode mode;
   private final RecipeFollower follower;
@@ -35,12 +39,11 @@ final class RecipeService implements ReplicatedService {
       CommandMetrics metrics) {
     this.recipe = recipe;
     this.status = status;
-    process = new RecipeProcess(recipe, command);
+    this.command = command;
+    process = new RecipeProcess(recipe, command, settings.stop().graceOrDefault(), status::log);
     startTimeout = Objects.requireNonNull(settings.replicated()).startTimeout();
     mode = new RecipeMode(recipe, process, command, status, startTimeout);
-    follower =
-        new RecipeFollower(
-            recipe, process, command, status, metrics, settings.stop().graceOrDefault());
+    follower = new RecipeFollower(recipe, process, command, status, metrics);
     keeper = new CommandKeeper(settings, mode, command, status, metrics);
   }
 
@@ -54,9 +57,14 @@ final class RecipeService implements ReplicatedService {
 
   @Override
   public ReplicaStatus probe() throws IOException, InterruptedException {
+    return probeCondition().status();
+  }
+
+  @Override
+  public ReplicaCondition probeCondition() throws IOException, InterruptedException {
     keeper.awaitStarted();
     try {
-      ReplicaStatus current = mode.probe();
+      ReplicaCondition current = mode.probe();
       probeFailed = false;
       return current;
     } catch (IOException e) {
@@ -71,10 +79,69 @@ final class RecipeService implements ReplicatedService {
 
   @Override
   public void follow(ActiveMember primary) throws IOException, InterruptedException {
+    follow(primary, false);
+  }
+
+  private void follow(ActiveMember primary, boolean reclone)
+      throws IOException, InterruptedException {
     keeper.awaitStarted();
     keeper.pause();
     try {
-      follower.follow(primary);
+      follower.follow(primary, reclone);
+      keeper.endBackoff();
+    } finally {
+      keeper.keepPassive();
+    }
+  }
+
+  @Override
+  public ReplicaOperations replicaOperations() {
+    return this;
+  }
+
+  @Override
+  public Set<Kind> supported() {
+    return recipe.operations();
+  }
+
+  @Override
+  public void detach() throws IOException, InterruptedException {
+    // A stopped service receives nothing, and follows nobody when it starts.
+    if (command.isRunning()) {
+      recipe.detach(command.latestExit());
+    }
+  }
+
+  @Override
+  public void reclone(ActiveMember primary) throws IOException, InterruptedException {
+    follow(primary, true);
+  }
+
+  @Override
+  public void restart() throws IOException, InterruptedException, ExecutionException {
+    keeper.awaitStarted();
+    status.log("restarting the command at an operator's request");
+    if (!mode.isLeased()) {
+      restartReplica();
+      return;
+    }
+    String failure = keeper.restartActive(mode::restartPrimary).get();
+    if (!failure.isEmpty()) {
+      throw new IOException(failure);
+    }
+  }
+
+  private void restartReplica() throws IOException, InterruptedException {
+    keeper.pause();
+    try {
+      process.stop();
+      if (!process.ensureStarted(Recipe.Start.RESTART_REPLICA)) {
+        throw new IOException("the service has no data to start with");
+      }
+      // A service that is still starting after that may need follow to finish.
+      if (!process.awaitResponding(startTimeout) && !command.isRunning()) {
+        throw new IOException(command.awaitExit().describe("the command"));
+      }
       keeper.endBackoff();
     } finally {
       keeper.keepPassive();

@@ -48,6 +48,11 @@ final class SupervisedCommand {
     return isRunning() && instance.get() == number;
   }
 
+  /** Returns whether any instance has been started. */
+  boolean wasStarted() {
+    return exit != null;
+  }
+
   /** Returns the number of the running instance, or {@link #NOT_RUNNING}. */
   long runningInstance() {
     return isRunning() ? instance.get() : NOT_RUNNING;

@@ -1,15 +1,20 @@
 package io.baton.run.recipe;
 
+import io.baton.agent.replication.ReplicaOperations.Kind;
 import io.baton.run.os.Signal;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The result of a recipe's {@code check} action.
  *
  * @param synchronous whether the recipe enforces synchronous standbys
+ * @param operations the optional operations that the recipe supports
  * @param variables the environment variables for all later actions
  */
-record CheckResult(Signal stopSignal, boolean synchronous, Map<String, String> variables) {
+record CheckResult(
+    Signal stopSignal, boolean synchronous, Set<Kind> operations, Map<String, String> variables) {
   /** The variables that the supervisor sets. */
   private static final String RESERVED =
       "BATON_(GROUP|MEMBER|ADDRESS|SERVICE|EPOCH|EPOCH_FILE|STANDBYS|SYNC_STANDBYS|PRIMARY_.*)";
@@ -26,13 +31,28 @@ record CheckResult(Signal stopSignal, boolean synchronous, Map<String, String> v
         Signal.parse(name)
             .orElseThrow(() -> ResultLines.invalid("stop-signal", name, "a signal such as INT"));
     boolean synchronous = lines.takeFlag("synchronous");
+    Set<Kind> operations = operations(lines.take("operations").orElse(""));
     Map<String, String> variables = lines.takeAll("env.", "[A-Za-z_][A-Za-z0-9_]*");
-    lines.requireAllTaken("stop-signal, synchronous and env.NAME");
+    lines.requireAllTaken("stop-signal, synchronous, operations and env.NAME");
     for (String variable : variables.keySet()) {
       if (variable.matches(RESERVED)) {
         throw new IllegalArgumentException("env." + variable + " is reserved for Baton");
       }
     }
-    return new CheckResult(signal, synchronous, Map.copyOf(variables));
+    return new CheckResult(signal, synchronous, operations, Map.copyOf(variables));
+  }
+
+  private static Set<Kind> operations(String names) {
+    Set<Kind> operations = EnumSet.noneOf(Kind.class);
+    for (String name : names.split(" ", -1)) {
+      switch (name) {
+        case "" -> {}
+        case "detach" -> operations.add(Kind.DETACH);
+        case "restart" -> operations.add(Kind.RESTART);
+        case "reclone" -> operations.add(Kind.RECLONE);
+        default -> throw ResultLines.invalid("operations", name, "detach, restart or reclone");
+      }
+    }
+    return Set.copyOf(operations);
   }
 }

@@ -1,5 +1,6 @@
 package io.baton.run.recipe;
 
+import io.baton.agent.replication.ReplicaCondition;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicaStatus.ServiceRole;
 import io.baton.tls.TerminalText;
@@ -12,8 +13,14 @@ import java.util.Optional;
  * The result of a recipe's {@code probe} action.
  *
  * @param empty whether the command cannot start before {@code follow} has copied the data
+ * @param busy whether the service is alive, but has refused to tell its state
  */
-public record ProbeResult(ReplicaStatus status, boolean empty) {
+public record ProbeResult(ReplicaCondition condition, boolean empty, boolean busy) {
+  /** Returns the role and the position. */
+  public ReplicaStatus status() {
+    return condition.status();
+  }
+
   /**
    * Parses the action's output.
    *
@@ -33,7 +40,13 @@ public record ProbeResult(ReplicaStatus status, boolean empty) {
     boolean empty = role.equals("empty");
     String detail =
         lines.take("detail").orElse(empty ? "no data yet; waiting for a primary to copy" : "");
-    lines.requireAllTaken("role, data, offset, ready, following, standby.MEMBER and detail");
+    Optional<Long> applied = lines.take("applied").map(value -> offset("applied", value));
+    String replayProblem = lines.take("replay-problem").orElse("");
+    String warning = lines.take("warning").orElse("");
+    String restartReason = lines.take("restart-reason").orElse("");
+    lines.requireAllTaken(
+        "role, data, offset, applied, ready, following, standby.MEMBER, detail, replay-problem,"
+            + " warning and restart-reason");
 
     if (data.isPresent() != offset.isPresent()) {
       throw new IllegalArgumentException("data and offset must be printed together");
@@ -41,10 +54,14 @@ public record ProbeResult(ReplicaStatus status, boolean empty) {
     if (data.isPresent() && data.get().isBlank()) {
       throw new IllegalArgumentException("data must not be empty; omit it if it is unknown");
     }
-    if (empty && data.isPresent()) {
-      throw new IllegalArgumentException("role=empty cannot have data and offset");
+    boolean busy = role.equals("busy");
+    if ((empty || busy) && data.isPresent()) {
+      throw new IllegalArgumentException("role=" + role + " cannot have data and offset");
     }
-    return new ProbeResult(
+    if (applied.isPresent() && offset.isEmpty()) {
+      throw new IllegalArgumentException("applied needs data and offset");
+    }
+    ReplicaStatus status =
         new ReplicaStatus(
             role(role),
             data.orElse(""),
@@ -52,16 +69,26 @@ public record ProbeResult(ReplicaStatus status, boolean empty) {
             ready,
             following,
             standbys,
-            TerminalText.withoutSequences(detail).replaceAll("\\p{Cc}", " ")),
-        empty);
+            plain(detail));
+    ReplicaCondition condition =
+        ReplicaCondition.of(status)
+            .withReplayProblem(plain(replayProblem))
+            .withWarning(plain(warning))
+            .withRestartReason(plain(restartReason));
+    return new ProbeResult(applied.map(condition::withApplied).orElse(condition), empty, busy);
+  }
+
+  private static String plain(String text) {
+    return TerminalText.withoutSequences(text).replaceAll("\\p{Cc}", " ");
   }
 
   private static ServiceRole role(String value) {
     return switch (value) {
       case "primary" -> ServiceRole.PRIMARY;
       case "replica" -> ServiceRole.REPLICA;
-      case "stopped", "empty" -> ServiceRole.STOPPED;
-      default -> throw ResultLines.invalid("role", value, "primary, replica, stopped or empty");
+      case "stopped", "empty", "busy" -> ServiceRole.STOPPED;
+      default ->
+          throw ResultLines.invalid("role", value, "primary, replica, stopped, empty or busy");
     };
   }
 

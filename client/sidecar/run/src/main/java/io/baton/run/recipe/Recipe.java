@@ -1,6 +1,7 @@
 package io.baton.run.recipe;
 
 import io.baton.agent.ActiveMember;
+import io.baton.agent.replication.ReplicaOperations;
 import io.baton.run.guard.ActionResult;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
@@ -27,10 +28,20 @@ public final class Recipe {
 
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration STANDBYS_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration DETACH_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration NO_TIMEOUT = Duration.ofDays(3_650);
 
   /** The exit code with which {@code follow} asks to be called with the command stopped. */
   private static final int NEEDS_STOP = 10;
+
+  /** Why the command is started. */
+  public enum Start {
+    NORMAL,
+    /** An operator restarts a replica. */
+    RESTART_REPLICA,
+    /** An operator restarts the primary, which is promoted again under the same lease. */
+    RESTART_PRIMARY
+  }
 
   private final ActionRunner runner;
   private final Map<String, String> memberVariables;
@@ -72,9 +83,18 @@ public final class Recipe {
     return check.synchronous();
   }
 
+  /** Returns the optional operations that {@code check} has declared. */
+  public Set<ReplicaOperations.Kind> operations() {
+    return check.operations();
+  }
+
   /** Returns the {@code start} action, which becomes the supervised process. */
-  public Program startProgram() {
-    return runner.program("start", variables(false));
+  public Program startProgram(Start reason) {
+    Map<String, String> variables = variables(false);
+    if (reason != Start.NORMAL) {
+      variables.put("BATON_RESTART", reason == Start.RESTART_PRIMARY ? "primary" : "replica");
+    }
+    return runner.program("start", variables);
   }
 
   /** Observes the service. */
@@ -98,9 +118,23 @@ public final class Recipe {
     return true;
   }
 
-  /** Rewinds or copies the data of the stopped service. */
-  public void followStopped(ActiveMember primary) throws IOException, InterruptedException {
-    run("follow", followVariables(false, primary), NO_TIMEOUT, new CompletableFuture<>());
+  /**
+   * Rewinds or copies the data of the stopped service.
+   *
+   * @param reclone whether an operator has asked for a new copy
+   */
+  public void followStopped(ActiveMember primary, boolean reclone)
+      throws IOException, InterruptedException {
+    Map<String, String> variables = followVariables(false, primary);
+    if (reclone) {
+      variables.put("BATON_RECLONE", "yes");
+    }
+    run("follow", variables, NO_TIMEOUT, new CompletableFuture<>());
+  }
+
+  /** Makes the running replica stop receiving the log. */
+  public void detach(CompletableFuture<?> commandExit) throws IOException, InterruptedException {
+    run("detach", variables(true), DETACH_TIMEOUT, commandExit);
   }
 
   /** Sets the standbys that later actions are given. */
@@ -125,6 +159,11 @@ public final class Recipe {
   /** Makes the service stop acknowledging writes, which may stop the command. */
   public void demote(Duration timeout) throws IOException, InterruptedException {
     run("demote", variables(true), timeout, new CompletableFuture<>());
+  }
+
+  /** Demotes or stops a service that another program has started. */
+  public void demoteForeign(Duration timeout) throws IOException, InterruptedException {
+    run("demote", variables(false), timeout, new CompletableFuture<>());
   }
 
   private void run(
@@ -159,6 +198,7 @@ public final class Recipe {
     variables.put("BATON_PRIMARY_HOST", address.getHostString());
     variables.put("BATON_PRIMARY_PORT", Integer.toString(address.getPort()));
     variables.put("BATON_PRIMARY_EPOCH", Long.toString(primary.epoch()));
+    variables.put("BATON_PRIMARY_STARTED", primary.started() ? "yes" : "no");
     return variables;
   }
 
