@@ -61,6 +61,11 @@ position-wait: 2s           # How long a free slot waits for the members to repo
 catch-up-deadline: 3s       # How long a planned handover waits for its target to reach the holder's final position.
 sync-timeout: 2s            # How long a standby may hold up writes before it is removed from the in-sync set.
 
+# Copies of replicated data. Requires feature level 4. The counts include the primary.
+min-in-sync: 1              # Synchronous only: writes wait while fewer copies are in sync.
+max-in-sync: 64             # The largest in-sync set, from 2 to 64. A write waits for the whole set.
+retain-absent: 30m          # How long the primary retains its log for a member that has left, from 1s to 30d.
+
 # Preferences among candidates.
 max-lag: any                # The maximum distance between a candidate's position and the highest reported position,
                             # for example 0 or 500.

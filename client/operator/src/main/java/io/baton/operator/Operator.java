@@ -30,11 +30,11 @@ import java.util.function.Predicate;
  * }</pre>
  *
  * <p>This interface has the status, planned handovers and the event watch. The other calls are
- * grouped by subject: see {@link #groups}, {@link #failovers}, {@link #jobs}, {@link #history},
- * {@link #cluster} and {@link #access}. Most calls have a convenience method, and one that takes
- * the request with all of its options. The client fills in the request id, and the actor's name if
- * it is empty. A read whose request sets {@code local} needs no leader, but its result may be
- * stale.
+ * grouped by subject: see {@link #groups}, {@link #failovers}, {@link #replicas}, {@link #jobs},
+ * {@link #history}, {@link #cluster} and {@link #access}. Most calls have a convenience method, and
+ * one that takes the request with all of its options. The client fills in the request id, and the
+ * actor's name if it is empty. A read whose request sets {@code local} needs no leader, but its
+ * result may be stale.
  *
  * <p>Each call finds the leader, skips unreachable coordinators, and retries until the {@linkplain
  * OperatorBuilder#timeout request timeout} expires. A request that changes the cluster is executed
@@ -63,6 +63,11 @@ public interface Operator extends AutoCloseable {
   /** Returns the calls that explain, force, pause and resume failovers. */
   default FailoverAdmin failovers() {
     throw notImplemented("failovers");
+  }
+
+  /** Returns the calls that restart, reclone and forget the members of a replicated group. */
+  default ReplicaAdmin replicas() {
+    throw notImplemented("replicas");
   }
 
   /** Returns the calls that list and delete the run records of jobs. */

@@ -113,6 +113,27 @@ public final class TestGroup {
     return replication(SYNCHRONOUS);
   }
 
+  /**
+   * Returns a copy with {@code min-in-sync}: the number of copies that must have a write before it
+   * is acknowledged, including the primary's. It requires {@link #synchronousReplication}.
+   */
+  public TestGroup minInSync(int copies) {
+    return with(GroupSetting.MIN_IN_SYNC, copies);
+  }
+
+  /** Returns a copy with {@code max-in-sync}: the largest in-sync set, including the primary. */
+  public TestGroup maxInSync(int copies) {
+    return with(GroupSetting.MAX_IN_SYNC, copies);
+  }
+
+  /**
+   * Returns a copy with {@code retain-absent}: how long the primary retains its log for a member
+   * that has left. Use {@link TestCluster#advanceTime} to end that time.
+   */
+  public TestGroup retainAbsent(Duration time) {
+    return with(GroupSetting.RETAIN_ABSENT, time.toMillis());
+  }
+
   private TestGroup replication(long mode) {
     return with(GroupSetting.REPLICATION, mode)
         .with(GroupSetting.POSITION_WAIT, TTL.toMillis())

@@ -37,6 +37,17 @@ public final class ReplicationHealth {
         .toList();
   }
 
+  /** Returns how many copies must have a write before it is acknowledged, with the primary's. */
+  public static int minInSync(Group group) {
+    return (int) Math.max(1, group.getSpec().getMinInSync());
+  }
+
+  /** Returns whether {@code max-in-sync} keeps further standbys out of the in-sync set. */
+  public static boolean isInSyncSetFull(Group group) {
+    return group.getSpec().hasMaxInSync()
+        && inSync(group.getReplication()).size() >= group.getSpec().getMaxInSync();
+  }
+
   /** Says what a free slot is waiting for, if the replicated data is the reason. */
   public static Optional<String> waitReason(GroupReplication replication) {
     List<String> inSync = inSync(replication);

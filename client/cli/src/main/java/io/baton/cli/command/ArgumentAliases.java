@@ -43,6 +43,7 @@ public final class ArgumentAliases {
           Map.entry("nodes", "members"),
           Map.entry("promote", "switchover"),
           Map.entry("ps", "members"),
+          Map.entry("reinit", "reclone"),
           Map.entry("restore", "snapshot restore"),
           Map.entry("show", "status"),
           Map.entry("show-config", "group describe"),

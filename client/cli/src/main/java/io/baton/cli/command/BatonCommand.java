@@ -53,6 +53,9 @@ import io.baton.cli.command.inspect.StatusCommand;
 import io.baton.cli.command.inspect.TimelineCommand;
 import io.baton.cli.command.inspect.TopCommand;
 import io.baton.cli.command.inspect.WatchCommand;
+import io.baton.cli.command.replica.ForgetCommand;
+import io.baton.cli.command.replica.RecloneCommand;
+import io.baton.cli.command.replica.RestartCommand;
 import io.baton.cli.command.sidecar.BalancerCommands;
 import io.baton.cli.command.sidecar.HaproxyCommand;
 import io.baton.cli.command.sidecar.KubernetesCommand;
@@ -121,6 +124,9 @@ public final class BatonCommand implements Runnable {
           "drain",
           "undrain",
           "rebalance",
+          "restart",
+          "reclone",
+          "forget",
           "pause",
           "resume",
           "ack",
@@ -242,6 +248,9 @@ public final class BatonCommand implements Runnable {
       case "drain" -> new DrainCommand(context);
       case "rebalance" -> new RebalanceCommand(context);
       case "undrain" -> new UndrainCommand(context);
+      case "restart" -> new RestartCommand(context);
+      case "reclone" -> new RecloneCommand(context);
+      case "forget" -> new ForgetCommand(context);
       case "pause" -> new PauseCommand(context);
       case "resume" -> new ResumeCommand(context);
       case "ack" -> new AckCommand(context);

@@ -50,7 +50,10 @@ public record CallFailure(
           Map.entry("spec.replication", "--replication"),
           Map.entry("spec.position_wait_millis", "--position-wait (in ms)"),
           Map.entry("spec.catch_up_deadline_millis", "--catch-up-deadline (in ms)"),
-          Map.entry("spec.sync_timeout_millis", "--sync-timeout (in ms)"));
+          Map.entry("spec.sync_timeout_millis", "--sync-timeout (in ms)"),
+          Map.entry("spec.min_in_sync", "--min-in-sync"),
+          Map.entry("spec.max_in_sync", "--max-in-sync"),
+          Map.entry("spec.retain_absent_millis", "--retain-absent (in ms)"));
 
   public static CallFailure of(HostPort endpoint, StatusRuntimeException failure, boolean sent) {
     return of(endpoint, failure.getStatus(), failure.getTrailers(), sent);

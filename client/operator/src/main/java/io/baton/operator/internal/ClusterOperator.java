@@ -8,6 +8,7 @@ import io.baton.operator.FailoverAdmin;
 import io.baton.operator.GroupAdmin;
 import io.baton.operator.JobAdmin;
 import io.baton.operator.Operator;
+import io.baton.operator.ReplicaAdmin;
 import io.baton.operator.Switchover;
 import io.baton.proto.v1.AbortHandoverRequest;
 import io.baton.proto.v1.AbortHandoverResponse;
@@ -79,6 +80,11 @@ public final class ClusterOperator implements Operator {
   @Override
   public FailoverAdmin failovers() {
     return new FailoverAdminClient(clients, this::withActor);
+  }
+
+  @Override
+  public ReplicaAdmin replicas() {
+    return new ReplicaAdminClient(clients, this::withActor);
   }
 
   @Override

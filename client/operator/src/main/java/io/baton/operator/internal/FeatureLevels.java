@@ -19,8 +19,11 @@ import java.util.function.Supplier;
 public record FeatureLevels(int current, int latest) {
   private static final int RELEASE_REQUESTS = 3;
 
+  /** The feature level that adds the restart, the reclone and the forgetting of a copy. */
+  static final int REPLICA_TASKS = 4;
+
   /** The highest feature level whose group settings this client knows. */
-  static final int KNOWN = 3;
+  static final int KNOWN = 4;
 
   /** Asks the leader for the levels. */
   public static FeatureLevels of(ClusterClient cluster) {
@@ -87,10 +90,15 @@ public record FeatureLevels(int current, int latest) {
 
   /** Throws, with the remedy in the message, if the cluster is below feature level 3. */
   static void requireLevel3(String action, ClusterClient cluster) {
+    require(RELEASE_REQUESTS, action, cluster);
+  }
+
+  /** Throws, with the remedy in the message, if the cluster is below the feature level. */
+  static void require(int level, String action, ClusterClient cluster) {
     FeatureLevels levels = of(cluster);
-    if (!levels.hasReleaseRequests()) {
+    if (levels.current() < level) {
       throw new CommandFailure(
-          ExitCode.PRECONDITION, "cannot " + action + ": " + levels.releaseRequestsMissing());
+          ExitCode.PRECONDITION, "cannot " + action + ": " + levels.missing(level));
     }
   }
 

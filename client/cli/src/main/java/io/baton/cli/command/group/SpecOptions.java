@@ -8,6 +8,7 @@ import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.OnDemoteDeadline;
 import io.baton.proto.v1.Replication;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -73,6 +74,34 @@ final class SpecOptions {
           "How long a synchronous standby may hold up writes before it leaves the in-sync set.")
   Duration syncTimeout = Duration.ZERO;
 
+  @Option(
+      names = "--min-in-sync",
+      paramLabel = "N",
+      converter = CountConverter.class,
+      description = "Copies that must have a write before it is acknowledged, with the primary's.")
+  @Nullable Long minInSync;
+
+  @Option(
+      names = "--max-in-sync",
+      paramLabel = "N",
+      converter = CountConverter.class,
+      description = "Maximum size of the in-sync set, with the primary.")
+  @Nullable Long maxInSync;
+
+  @Option(
+      names = "--retain-absent",
+      paramLabel = "DURATION",
+      description = "How long the primary retains its log for a member that has left.")
+  Duration retainAbsent = Duration.ZERO;
+
+  /** Accepts the same numbers of copies as a group file. */
+  static final class CountConverter implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      return parse(GroupKey.MIN_IN_SYNC, text).getMinInSync();
+    }
+  }
+
   /** Accepts the same words as a group file. */
   static final class CrossZoneConverter implements ITypeConverter<CrossZoneFailover> {
     @Override
@@ -131,6 +160,15 @@ final class SpecOptions {
     }
     if (!syncTimeout.isZero()) {
       spec.setSyncTimeoutMillis(syncTimeout.toMillis());
+    }
+    if (minInSync != null) {
+      spec.setMinInSync(minInSync);
+    }
+    if (maxInSync != null) {
+      spec.setMaxInSync(maxInSync);
+    }
+    if (!retainAbsent.isZero()) {
+      spec.setRetainAbsentMillis(retainAbsent.toMillis());
     }
     return spec.setTtlMillis(ttl.toMillis())
         .setPromoteMillis(promote.toMillis())

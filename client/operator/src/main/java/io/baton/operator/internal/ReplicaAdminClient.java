@@ -1,0 +1,52 @@
+package io.baton.operator.internal;
+
+import io.baton.operator.ReplicaAdmin;
+import io.baton.operator.ReplicaTaskOptions;
+import io.baton.proto.v1.Actor;
+import io.baton.proto.v1.ForgetReplicaRequest;
+import io.baton.proto.v1.ForgetReplicaResponse;
+import io.baton.proto.v1.ReplicaTaskKind;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** Implements {@link ReplicaAdmin} with the calling thread's {@link ClusterClient}. */
+final class ReplicaAdminClient implements ReplicaAdmin {
+  private final Supplier<ClusterClient> clients;
+  private final UnaryOperator<Actor> withActorName;
+
+  ReplicaAdminClient(Supplier<ClusterClient> clients, UnaryOperator<Actor> withActorName) {
+    this.clients = clients;
+    this.withActorName = withActorName;
+  }
+
+  @Override
+  public Result restart(String group, String member, ReplicaTaskOptions options) {
+    return runner("restart a member", group, options)
+        .runOn(member, ReplicaTaskKind.REPLICA_TASK_KIND_RESTART);
+  }
+
+  @Override
+  public Result restartAll(String group, ReplicaTaskOptions options) {
+    return runner("restart a group", group, options).restartAll();
+  }
+
+  @Override
+  public Result reclone(String group, String member, ReplicaTaskOptions options) {
+    return runner("reclone a member", group, options)
+        .runOn(member, ReplicaTaskKind.REPLICA_TASK_KIND_RECLONE);
+  }
+
+  private ReplicaTaskRunner runner(String action, String group, ReplicaTaskOptions options) {
+    FeatureLevels.require(FeatureLevels.REPLICA_TASKS, action, clients.get());
+    Actor actor = withActorName.apply(Actor.newBuilder().setReason(options.reason()).build());
+    return new ReplicaTaskRunner(clients.get(), actor, group, options);
+  }
+
+  @Override
+  public ForgetReplicaResponse forget(ForgetReplicaRequest request) {
+    FeatureLevels.require(FeatureLevels.REPLICA_TASKS, "forget a copy", clients.get());
+    ForgetReplicaRequest.Builder complete =
+        request.toBuilder().setActor(withActorName.apply(request.getActor()));
+    return clients.get().command((stub, id) -> stub.forgetReplica(complete.setId(id).build()));
+  }
+}
