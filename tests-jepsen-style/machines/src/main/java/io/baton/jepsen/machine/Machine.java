@@ -41,6 +41,7 @@ public final class Machine {
   private final MachineProcesses processes;
   private @Nullable ShimControl shim;
   private @Nullable SmallDisk smallDisk;
+  private @Nullable Path localMount;
   private volatile @Nullable Process unshare;
 
   Machine(String name, Machines machines, ProcessLocation host, Path directory) {
@@ -70,6 +71,13 @@ public final class Machine {
   public ProcessLocation location() {
     ProcessLocation marked =
         host.withEnvironment(machines.variables()).withEnvironment(processes.environment());
+    if (localMount != null) {
+      List<String> prefix = new ArrayList<>(marked.prefix());
+      prefix.addAll(
+          List.of("unshare", "--mount", "sh", "-ec", "mount -B \"$0\" \"$1\"; shift; exec \"$@\""));
+      prefix.addAll(List.of(directory.resolve("local").toString(), localMount.toString()));
+      marked = marked.withPrefix(prefix);
+    }
     if (unshare != null) {
       long pid = init().orElseThrow(() -> new IllegalStateException(name + " is off")).pid();
       marked =
@@ -98,6 +106,17 @@ public final class Machine {
     if (smallDisk == null) {
       smallDisk = SmallDisk.mount(directory, megabytes);
     }
+    return this;
+  }
+
+  /**
+   * Shows the disk's directory {@code local} to all later commands at the given path. Several
+   * machines can then have their own files at one path, as a tablespace requires. Needs {@link
+   * Need#NAMESPACES}, and does not apply after {@link #boot}.
+   */
+  public Machine withLocalMount(Path path) {
+    run(List.of("mkdir", "-p", "-m777", "local", path.toString()));
+    localMount = path;
     return this;
   }
 
