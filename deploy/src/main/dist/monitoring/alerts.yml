@@ -154,6 +154,7 @@ groups:
       - alert: BatonNoInSyncStandby
         expr: |
           max by (cluster, group) (baton_group_in_sync_standbys and baton_group_synchronous == 1 and baton_group_active_slots > 0) == 0
+          unless on (cluster, group) baton_group_replication_problems{kind="writes_blocked"} > 0
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -168,6 +169,46 @@ groups:
         annotations:
           summary: "Group {{ $labels.group }} has {{ $value }} standby(s) that do not replicate from its primary."
           action: "Find them with: baton members {{ $labels.group }}. Then check their logs."
+
+      - alert: BatonWritesBlocked
+        expr: max by (cluster, group) (baton_group_replication_problems{kind="writes_blocked"}) > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "Group {{ $labels.group }} acknowledges no writes, because fewer copies than min-in-sync are in sync."
+          action: "Bring a standby back, or lower min-in-sync. Check the standbys with: baton explain {{ $labels.group }}"
+
+      - alert: BatonReplayStopped
+        expr: max by (cluster, group) (baton_group_replication_problems{kind="replay_stopped"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A standby of group {{ $labels.group }} does not apply its log, so its readers see old data."
+          action: "Find the standby and the reason with: baton status {{ $labels.group }}"
+
+      - alert: BatonServiceWarning
+        expr: max by (cluster, group) (baton_group_replication_problems{kind="service_warning"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A service in group {{ $labels.group }} reports a problem that needs an operator."
+          action: "Read the warning with: baton status {{ $labels.group }}"
+
+      - alert: BatonLogRetained
+        expr: max by (cluster, group) (baton_group_replication_problems{kind="log_retained"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The primary of group {{ $labels.group }} retains its log for an absent member, which can fill its disk."
+          action: "Find the member with: baton status {{ $labels.group }}. Start it, or run: baton forget {{ $labels.group }} MEMBER"
+
+      - alert: BatonRestartNeeded
+        expr: max by (cluster, group) (baton_group_replication_problems{kind="restart_needed"}) > 0
+        for: 1h
+        labels: {severity: info}
+        annotations:
+          summary: "A service in group {{ $labels.group }} needs a restart."
+          action: "Find the reason with: baton status {{ $labels.group }}. Then run: baton restart {{ $labels.group }}"
 
       - alert: BatonFailover
         expr: time() - max by (cluster, group) (baton_group_last_failover_timestamp_seconds > 0) < 300

@@ -28,6 +28,8 @@ import io.baton.proto.v1.FailoverRequest;
 import io.baton.proto.v1.FailoverResponse;
 import io.baton.proto.v1.ForceHandoverRequest;
 import io.baton.proto.v1.ForceHandoverResponse;
+import io.baton.proto.v1.ForgetReplicaRequest;
+import io.baton.proto.v1.ForgetReplicaResponse;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GetGroupResponse;
 import io.baton.proto.v1.GetStatusRequest;
@@ -59,6 +61,8 @@ import io.baton.proto.v1.RemoveCoordinatorRequest;
 import io.baton.proto.v1.RemoveCoordinatorResponse;
 import io.baton.proto.v1.RevokeRequest;
 import io.baton.proto.v1.RevokeResponse;
+import io.baton.proto.v1.StartReplicaTaskRequest;
+import io.baton.proto.v1.StartReplicaTaskResponse;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
 import io.baton.proto.v1.TransferLeadershipRequest;
@@ -251,6 +255,9 @@ final class FakeCoordinator implements AutoCloseable {
     Object answer = nextAnswer(type);
     if (answer instanceof RuntimeException failure) {
       observer.onError(failure);
+    } else if (answer instanceof Message && !type.isInstance(answer)) {
+      // Unlike an exception, this status is not retried until the client's timeout.
+      observer.onError(Status.INTERNAL.withDescription("no reply is queued").asRuntimeException());
     } else if (answer != this && answer != Freeze.FOR_EVER) {
       observer.onNext(type.cast(answer));
       observer.onCompleted();
@@ -420,6 +427,18 @@ final class FakeCoordinator implements AutoCloseable {
     @Override
     public void failover(FailoverRequest request, StreamObserver<FailoverResponse> observer) {
       answer(request, FailoverResponse.class, observer);
+    }
+
+    @Override
+    public void startReplicaTask(
+        StartReplicaTaskRequest request, StreamObserver<StartReplicaTaskResponse> observer) {
+      answer(request, StartReplicaTaskResponse.class, observer);
+    }
+
+    @Override
+    public void forgetReplica(
+        ForgetReplicaRequest request, StreamObserver<ForgetReplicaResponse> observer) {
+      answer(request, ForgetReplicaResponse.class, observer);
     }
 
     @Override

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the subcommands on a synchronous group whose standby db2 is behind its primary db1. */
 @Timeout(120)
@@ -44,6 +45,10 @@ final class ReplicationCommandsTest {
               Replica.newBuilder().setMember("db1").setOffset(900).setLag(0).setInSync(true))
           .addReplicas(
               Replica.newBuilder().setMember("db2").setPresent(true).setOffset(600).setLag(300));
+
+  ReplicationCommandsTest() {
+    coordinator.group = this::group;
+  }
 
   @Test
   void explainSaysWhomTheGroupWaitsForAndHowToOverrideIt() {
@@ -110,11 +115,17 @@ final class ReplicationCommandsTest {
 
   @Test
   void acceptingALossNeedsATargetAndSaysWhatIsLost() {
-    coordinator.replies(explanation().build()).replies(FailoverResponse.getDefaultInstance());
+    coordinator
+        .replies(explanation().build())
+        .replies(FailoverResponse.getDefaultInstance())
+        .replies(explanation().setLease(Lease.newBuilder().setRevokedAtRevision(50)).build())
+        .replies(explanation().setEpoch(53).setLease(Lease.newBuilder().setEpoch(53)).build())
+        .replies(ExplainResponse.newBuilder().setEvent(discardingGrant("db2", "300")).build());
 
     assertThat(run("failover db --accept-data-loss").code()).isEqualTo(2);
     assertThat(run("failover db --to db2 --accept-data-loss").out())
-        .startsWith("Promoting db2 loses its lag of 300");
+        .startsWith("Promoting db2 loses its lag of 300")
+        .contains("The promotion of db2 in db discards at least 300 of");
     assertThat(coordinator.requests(FailoverRequest.class))
         .extracting(FailoverRequest::getAcceptDataLoss)
         .containsOnly(true);
@@ -156,6 +167,67 @@ final class ReplicationCommandsTest {
 
     assertThat(run.err()).contains(message, "db2 did not catch up within catch-up-deadline");
     assertThat(run.code()).isEqualTo(1);
+  }
+
+  @Test
+  void aSwitchoverSaysWhoGotTheRoleInsteadAndWhatThatDiscarded() {
+    Event.Builder grant = discardingGrant("db3", "300").toBuilder();
+    grant.addCandidatesBuilder().setMember("db2").setRule("BEHIND_OTHER_COPY");
+    WatchResponse events =
+        WatchResponse.newBuilder()
+            .addEvents(event(51, "LEASE_ENDED", "db1", 7))
+            .addEvents(grant)
+            .addEvents(event(54, "LEASE_STARTED", "db3", 53))
+            .build();
+    coordinator
+        .replies(
+            SwitchoverResponse.newBuilder()
+                .setRevision(50)
+                .setFrom("db1")
+                .setTo("db2")
+                .setEpoch(7)
+                .build())
+        .watch((request, observer) -> observer.onNext(events));
+
+    CommandRun named = run("switchover db --to db2");
+    assertThat(named.err())
+        .contains("db3 is active, not db2", "BEHIND_OTHER_COPY", "discarded at least 300");
+    assertThat(named.code()).isEqualTo(1);
+    assertThat(run("switchover db").out())
+        .contains("went to db3, not to the intended db2", "discards at least 300");
+    assertThat(run("switchover db -o json").out()).contains("\"discarded\"", "\"amount\": 300");
+  }
+
+  @Test
+  void aDrainSaysWhatAPromotionAfterItsLastPollDiscarded() {
+    Event ended = event(51, "LEASE_ENDED", "db1", 7);
+    coordinator.history = List.of(ended);
+    coordinator.group =
+        () -> {
+          coordinator.history = List.of(ended, discardingGrant("db2", "unknown"));
+          return heldBy("db2");
+        };
+    coordinator
+        .replies(DrainResponse.newBuilder().setRevision(50).build())
+        .replies(ListLeasesResponse.getDefaultInstance());
+
+    assertThat(run("drain db db1").out()).contains("db2 in db discards an unknown amount");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --from-revision 54"})
+  void theHandoverRecordsShowWhatWasDiscarded(String options) {
+    Event.Builder started = event(54, "LEASE_STARTED", "db2", 53).toBuilder();
+    started.getHandoverBuilder().setFrom("db1");
+    coordinator.history = List.of(discardingGrant("db2", "300"), started.build());
+
+    assertThat(run("history db --handovers" + options).out()).contains("DISCARDED", " 300");
+  }
+
+  private static Event discardingGrant(String member, String amount) {
+    return event(53, "LEASE_GRANTED", member, 53).toBuilder()
+        .putDetails("discarded", amount)
+        .build();
   }
 
   @Test

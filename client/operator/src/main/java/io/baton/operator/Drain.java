@@ -66,4 +66,12 @@ public interface Drain {
   default List<ForcedStop> forcedStops() {
     return List.of();
   }
+
+  /**
+   * Returns the promotions of successors that discarded a part of the log, as far as they were
+   * observed while waiting. That can happen if a holder fails during its handover.
+   */
+  default List<DiscardedLog> discarded() {
+    return List.of();
+  }
 }

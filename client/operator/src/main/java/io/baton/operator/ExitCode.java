@@ -26,11 +26,14 @@ public enum ExitCode {
   OUTCOME_OPEN(7),
   /** The caller is not authenticated, or is not authorized for the operation. */
   PERMISSION(8),
-  /** A health check found that a member is active, but something needs attention. */
+  /**
+   * A health check or a rolling restart found that a member is active, but something needs
+   * attention.
+   */
   WARNING(10),
   /**
-   * A health check found that a group has no active member, or that the cluster cannot make
-   * decisions.
+   * A health check found that a group has no active member or blocks writes, or that the cluster
+   * cannot make decisions.
    */
   DOWN(11),
   /** The operation was interrupted by SIGINT, by a thread interrupt, or by closing the client. */

@@ -85,4 +85,12 @@ public interface Switchover {
   default Result awaitWhileHolderFinishes(Duration timeout, Consumer<Step> steps) {
     return await(timeout, steps);
   }
+
+  /**
+   * Returns what the promotion of the new active member discarded, if a wait has observed that. It
+   * can happen if the former holder fails during the switchover.
+   */
+  default Optional<DiscardedLog> discarded() {
+    return Optional.empty();
+  }
 }

@@ -4,7 +4,6 @@ import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupReplication;
 import io.baton.proto.v1.Replica;
 import io.baton.proto.v1.Replication;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +25,14 @@ public final class ReplicationHealth {
         .filter(
             replica ->
                 replica.getPresent() && !replica.getMember().equals(replication.getPrimary()))
+        .toList();
+  }
+
+  /** Returns the copies of the absent members for which the primary still retains its log. */
+  public static List<Replica> retained(GroupReplication replication) {
+    return replication.getReplicasList().stream()
+        .filter(replica -> !replica.getPresent() && !replica.getExpired())
+        .filter(replica -> !replica.getMember().equals(replication.getPrimary()))
         .toList();
   }
 
@@ -88,23 +95,13 @@ public final class ReplicationHealth {
             + (positions.isEmpty() ? "" : " (" + String.join(", ", positions) + ")"));
   }
 
-  /** Returns the problems of a group that has an active member. */
+  /** Returns the descriptions of a group's {@linkplain ReplicationProblem#of problems}. */
   public static List<String> problems(Group group) {
-    if (GroupHealth.activeLeases(group).isEmpty()) {
-      return List.of();
-    }
-    GroupReplication replication = group.getReplication();
-    List<Replica> standbys = standbys(replication);
-    List<String> problems = new ArrayList<>();
-    if (isSynchronous(replication) && standbys.stream().noneMatch(Replica::getInSync)) {
-      problems.add(
-          "no standby is in sync, so new writes may exist only on " + replication.getPrimary());
-    }
-    for (Replica standby : standbys) {
-      if (!standby.getFollowing()) {
-        problems.add(standby.getMember() + " does not replicate from " + replication.getPrimary());
-      }
-    }
-    return problems;
+    return ReplicationProblem.of(group).stream().map(ReplicationProblem::text).toList();
+  }
+
+  /** Returns whether the group has a primary whose writes wait because of {@code min-in-sync}. */
+  public static boolean blocksWrites(Group group) {
+    return ReplicationProblem.of(group).stream().anyMatch(ReplicationProblem::isDown);
   }
 }

@@ -90,7 +90,7 @@ record GroupStats(
         info.operating().isFlapping(),
         CrossZoneWait.in(state, group).size(),
         failovers,
-        ReplicationStats.of(group));
+        ReplicationStats.of(state, group));
   }
 
   boolean lacksActive() {

@@ -3,6 +3,7 @@ package io.baton.coordinator.metrics;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.JobTable;
+import io.baton.health.ReplicationProblem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -95,7 +96,7 @@ final class GroupStatsCollector {
     FAILED_OVER,
     HANDOVER_WAITING,
     WITHOUT_STANDBY,
-    STANDBY_NOT_FOLLOWING,
+    REPLICATION_PROBLEM,
     PAUSED,
     HEALTHY
   }
@@ -104,7 +105,10 @@ final class GroupStatsCollector {
     if (group.lacksActive() && !group.paused()) {
       return Urgency.WITHOUT_ACTIVE;
     }
-    if (group.flapping() || group.crossZoneWaits() > 0) {
+    boolean blocked =
+        group.replication().stream()
+            .anyMatch(stats -> stats.count(ReplicationProblem.Kind.WRITES_BLOCKED) > 0);
+    if (blocked || group.flapping() || group.crossZoneWaits() > 0) {
       return Urgency.NEEDS_OPERATOR;
     }
     if (group.active() < group.slots() && !group.paused()) {
@@ -120,8 +124,8 @@ final class GroupStatsCollector {
     if (group.standbys() == 0 && group.active() > 0) {
       return Urgency.WITHOUT_STANDBY;
     }
-    if (group.replication().filter(stats -> stats.notFollowing() > 0).isPresent()) {
-      return Urgency.STANDBY_NOT_FOLLOWING;
+    if (group.replication().filter(stats -> !stats.problems().isEmpty()).isPresent()) {
+      return Urgency.REPLICATION_PROBLEM;
     }
     return group.paused() ? Urgency.PAUSED : Urgency.HEALTHY;
   }

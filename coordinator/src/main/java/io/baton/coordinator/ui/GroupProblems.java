@@ -1,13 +1,14 @@
 package io.baton.coordinator.ui;
 
 import io.baton.health.GroupHealth;
-import io.baton.health.ReplicationHealth;
+import io.baton.health.ReplicationProblem;
 import io.baton.health.ZoneHealth;
 import io.baton.proto.v1.CrossZoneWait;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -30,12 +31,14 @@ public final class GroupProblems {
     GroupProblems finder = new GroupProblems(group, members);
     if (!group.getDeleting()) {
       finder.checkSlots(atMillis);
-      ReplicationHealth.problems(group).forEach(text -> finder.warn(text, "explain"));
+      for (ReplicationProblem each : ReplicationProblem.of(group)) {
+        finder.problems.add(new Problem(each.isDown(), each.text(), each.command()));
+      }
       finder.checkOperatorActions();
       finder.checkMembers();
       group.getWarningsList().forEach(text -> finder.warn(text, "group describe"));
     }
-    return List.copyOf(finder.problems);
+    return finder.problems.stream().sorted(Comparator.comparing(each -> !each.down())).toList();
   }
 
   private void checkSlots(long atMillis) {

@@ -15,8 +15,9 @@ const ROLES = { leader: 'info', follower: 'plain', unreachable: 'down', candidat
 export function healthSummary() {
   const { cluster, groups } = state;
   if (!cluster.leader) return ['down', '?', 'No contact with a leader'];
-  const down = groups.filter((group) => group.level === 'down').length;
-  if (down > 0) return ['down', '!', `${plural(down, 'group')} without an active member`];
+  const down = groups.filter((group) => group.level === 'down');
+  const why = down.some((group) => group.held > 0) ? 'down' : 'without an active member';
+  if (down.length > 0) return ['down', '!', `${plural(down.length, 'group')} ${why}`];
   const problems = groups.reduce((sum, group) => sum + group.concerns.length, cluster.concerns.length);
   if (problems > 0) return ['warning', '!', `${plural(problems, 'problem')} found`];
   return ['ok', '✓', groups.length > 0 ? 'All groups are healthy' : 'Ready for the first group'];

@@ -18,17 +18,19 @@ export function replicationSection({ group: { replication, leases = [], heldBack
 }
 
 function replicaRow(replica, context) {
-  const { member, present, lag } = replica;
+  const { member, present, expired, lag, appliedLag = lag } = replica;
   const holds = member === context.holder;
   return h('tr', { 'data-key': member },
-    h('th', { scope: 'row' }, h('b', null, member), !present && h('small', null, 'absent')),
+    h('th', { scope: 'row' }, h('b', null, member), !present && h('small', null, expired ? 'absent, expired' : 'absent')),
     h('td', null, holds ? pill('ok', 'primary') : statePill(replica)),
-    h('td', null, lag === undefined ? 'unknown' : number(lag)),
+    h('td', null, lag === undefined ? 'unknown' : number(lag), appliedLag !== lag && h('small', null, `applied: ${number(appliedLag)}`)),
     h('td', null, !holds && loss(replica, context)));
 }
 
-function statePill({ inSync, following }) {
+function statePill({ inSync, following, expired, replayProblem }) {
+  if (replayProblem) return pill('warning', 'not applying');
   if (inSync) return pill('ok', 'in sync');
+  if (expired) return pill('plain', 'expired');
   return following ? pill('plain', 'following') : pill('warning', 'not following');
 }
 

@@ -10,6 +10,7 @@ import io.baton.coordinator.state.model.InSyncSet;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.ReplicaDetails;
 import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
@@ -17,8 +18,11 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.storage.RocksStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,10 +67,32 @@ final class ReplicationMetersTest {
         .containsEntry("baton_group_in_sync_standbys{group=db}", 1.0)
         .containsEntry("baton_group_standbys_not_following{group=db}", 1.0)
         .containsEntry("baton_group_min_lag{group=db}", 10.0)
-        .containsEntry("baton_group_max_lag{group=db}", 300.0);
+        .containsEntry("baton_group_max_lag{group=db}", 300.0)
+        .containsEntry("baton_group_max_applied_lag{group=db}", 300.0)
+        .containsEntry("baton_group_max_retained_lag{group=db}", 0.0)
+        .containsEntry("baton_group_replication_problems{group=db,kind=not_following}", 1.0)
+        .containsEntry("baton_group_replication_problems{group=db,kind=writes_blocked}", 0.0);
+
+    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FOURTH, "0.4.0"));
+    var stalled =
+        new ReplicaDetails(OptionalLong.of(100), "paused", "", "", false, 0, List.of(), 0, "");
+    report("b", 900, lease.epoch(), true, stalled);
+    assertThat(node.scrape())
+        .containsEntry("baton_group_min_lag{group=db}", 0.0)
+        .containsEntry("baton_group_max_applied_lag{group=db}", 800.0)
+        .containsEntry("baton_group_replication_problems{group=db,kind=replay_stopped}", 1.0);
   }
 
   private void report(String id, long offset, long sourceEpoch, boolean following) {
+    report(id, offset, sourceEpoch, following, null);
+  }
+
+  private void report(
+      String id,
+      long offset,
+      long sourceEpoch,
+      boolean following,
+      @Nullable ReplicaDetails details) {
     Member member = Objects.requireNonNull(node.state().requireGroup("db").member(id));
     var report =
         new ReplicaReport(
@@ -79,7 +105,7 @@ final class ReplicationMetersTest {
             0,
             Map.of(),
             following,
-            null);
+            details);
     node.accept(
         new AgentCommand.ReportReplica(member.session(), "db", member.joinRevision(), report));
   }

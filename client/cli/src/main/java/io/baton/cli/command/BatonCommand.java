@@ -97,7 +97,7 @@ import picocli.CommandLine.ScopeType;
       "",
       "Exit codes: 0 success, 1 failure, 2 usage error, 3 no coordinator reachable, 4 no leader or"
           + " quorum, 5 precondition failed, 6 not found, 7 timed out waiting, 8 permission denied,"
-          + " 130/143 interrupted. status --check and doctor also use 10 WARNING and 11 DOWN.",
+          + " 130/143 interrupted. status --check and doctor also use 10 WARNING and 11 DOWN, and restart uses 10.",
       "Set $BATON_CREDENTIALS to the directory that contains your certificate or token.",
       "All times are UTC. Run \"baton SUBCOMMAND --help\" for details."
     })

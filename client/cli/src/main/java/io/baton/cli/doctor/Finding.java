@@ -17,7 +17,7 @@ public record Finding(String id, Severity severity, String about, String text, S
     NOTE,
     /** The condition needs attention. */
     WARNING,
-    /** The cluster cannot make decisions, or a group has no active member. */
+    /** The cluster cannot make decisions, or a group has no active member or blocks writes. */
     DOWN
   }
 

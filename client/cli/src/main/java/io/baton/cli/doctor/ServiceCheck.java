@@ -2,7 +2,9 @@ package io.baton.cli.doctor;
 
 import io.baton.cli.text.HealthStatus;
 import io.baton.cli.text.StatusDiagnosis;
+import io.baton.health.GroupHealth;
 import io.baton.health.JobHealth;
+import io.baton.health.ReplicationHealth;
 import io.baton.health.ZoneHealth;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -11,9 +13,12 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Summarizes the health of the groups. {@code baton status} has the details. */
 final class ServiceCheck {
+  private static final int SAFE_REPLICATION_LEVEL = 4;
+
   private ServiceCheck() {}
 
   static CheckReport of(ClusterFacts facts) {
@@ -33,14 +38,20 @@ final class ServiceCheck {
           .add(withoutWarnings);
     }
     List<Finding> findings = new ArrayList<>();
-    List<Group> down = groups.getOrDefault(HealthStatus.DOWN, List.of());
+    List<Group> notWorking = groups.getOrDefault(HealthStatus.DOWN, List.of());
+    List<Group> down = notWorking.stream().filter(GroupHealth::isDown).toList();
     if (!down.isEmpty()) {
       findings.add(finding("no-active", Finding.Severity.DOWN, status, down));
+    }
+    List<Group> blocked = notWorking.stream().filter(ReplicationHealth::blocksWrites).toList();
+    if (!blocked.isEmpty()) {
+      findings.add(finding("writes-blocked", Finding.Severity.DOWN, status, blocked));
     }
     List<Group> degraded = groups.getOrDefault(HealthStatus.WARNING, List.of());
     if (!degraded.isEmpty()) {
       findings.add(finding("group-problem", Finding.Severity.WARNING, status, degraded));
     }
+    replicationLevel(status).ifPresent(findings::add);
     if (!problemJobs.isEmpty()) {
       findings.add(
           Finding.warning(
@@ -90,6 +101,22 @@ final class ServiceCheck {
             + down.size()
             + " with no active member",
         findings);
+  }
+
+  /** Derived here, because coordinators that cannot raise the level do not warn about it. */
+  private static Optional<Finding> replicationLevel(GetStatusResponse status) {
+    List<String> replicated =
+        status.getGroupsList().stream().filter(Group::hasReplication).map(Group::getName).toList();
+    if (replicated.isEmpty() || status.getFeatureLevel() >= SAFE_REPLICATION_LEVEL) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Finding.warning(
+            "replication-level",
+            "",
+            "below feature level 4, a failed handover or promotion can promote a stale copy over a complete one in "
+                + MeasurementFormat.abbreviate(replicated),
+            "upgrade all coordinators, then: baton cluster raise-level"));
   }
 
   private static Finding finding(

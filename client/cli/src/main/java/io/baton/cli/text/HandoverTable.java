@@ -1,6 +1,7 @@
 package io.baton.cli.text;
 
 import io.baton.operator.internal.EnumNames;
+import io.baton.operator.internal.GrantEvents;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.Event;
@@ -54,6 +55,8 @@ public final class HandoverTable {
         .number("ACTIVE", e -> after(e.getHandover(), e.getHandover().getActiveAtMillis()))
         .number("EPOCH", Event::getEpoch)
         .optional()
+        .number("DISCARDED", e -> e.getDetailsOrDefault(GrantEvents.DISCARDED, ""))
+        .omitIfEmpty()
         .message("WHAT WAS SEEN", e -> details(e.getHandover()));
   }
 

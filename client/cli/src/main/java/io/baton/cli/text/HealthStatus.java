@@ -1,6 +1,7 @@
 package io.baton.cli.text;
 
 import io.baton.health.GroupHealth;
+import io.baton.health.ReplicationHealth;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -14,7 +15,7 @@ public enum HealthStatus {
   OK,
   /** A member is active, but something needs attention. */
   WARNING,
-  /** No member is active, or the cluster has no quorum. */
+  /** No member is active, a primary's writes are blocked, or the cluster has no quorum. */
   DOWN,
   /** The group is being deleted. */
   DELETING,
@@ -29,7 +30,7 @@ public enum HealthStatus {
     if (group.getDeleting()) {
       return DELETING;
     }
-    if (GroupHealth.isDown(group)) {
+    if (GroupHealth.isDown(group) || ReplicationHealth.blocksWrites(group)) {
       return DOWN;
     }
     return ProblemFinder.ofGroup(status, group).isEmpty() ? OK : WARNING;

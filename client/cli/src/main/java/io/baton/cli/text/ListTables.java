@@ -84,6 +84,8 @@ public final class ListTables {
         .omitIfEmpty()
         .number("LAG", m -> m.hasReplica() ? ReplicationText.lag(m.getReplica()) : "")
         .omitIfEmpty()
+        .number("APPLIED LAG", m -> ReplicationText.appliedLag(m.getReplica()))
+        .omitIfEmpty()
         .text(
             "FLOATING IP",
             m -> m.getEpoch() == 0 ? "" : MemberMetadata.get(m, FloatingIpCheck.METADATA_KEY))

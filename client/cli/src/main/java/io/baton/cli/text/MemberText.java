@@ -59,6 +59,7 @@ final class MemberText {
         && !ReadinessCode.START_FAILED.isCodeOf(member.getReadinessDetail())) {
       notes.add("could not be started");
     }
+    notes.addAll(ReplicationText.notes(member.getReplica()));
     if (member.getSlotsHeld() > 1) {
       notes.add(member.getSlotsHeld() + " slots");
     }

@@ -4,7 +4,7 @@ import static io.baton.cli.text.GroupProblem.withRemedy;
 
 import io.baton.health.CoordinatorFault;
 import io.baton.health.GroupHealth;
-import io.baton.health.ReplicationHealth;
+import io.baton.health.ReplicationProblem;
 import io.baton.health.ZoneHealth;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Coordinator;
@@ -171,8 +171,10 @@ final class ProblemFinder {
       problems.add(unfilledSlots(group, actives, starting));
     }
     LeaseText.releaseProblem(group, status.getAtMillis()).ifPresent(problems::add);
-    for (String problem : ReplicationHealth.problems(group)) {
-      problems.add(withRemedy(name + ": " + problem, "baton explain " + name));
+    for (ReplicationProblem problem : ReplicationProblem.of(group)) {
+      String remedy = problem.command().isEmpty() ? "check its log" : problem.command();
+      problems.add(
+          problem.isDown() ? 0 : problems.size(), withRemedy(name + ": " + problem.text(), remedy));
     }
     problems.addAll(operatorProblems(group));
     for (Lease lease : GroupHealth.slowToStart(group, status.getAtMillis())) {

@@ -1,8 +1,12 @@
 package io.baton.cli.text;
 
 import io.baton.health.ReplicationHealth;
+import io.baton.health.ReplicationProblem;
+import io.baton.operator.internal.EnumNames;
+import io.baton.operator.internal.replica.TaskHarm;
 import io.baton.proto.v1.Candidate;
 import io.baton.proto.v1.ExplainResponse;
+import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupReplication;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Replica;
@@ -11,12 +15,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Describes a group's replicated data, and what a forced failover would lose. */
 public final class ReplicationText {
   /** The rules that exclude a member because of its data, and that an operator can override. */
   private static final Set<String> OVERRIDABLE =
       Set.of("STALE_POSITION", "UNKNOWN_DATA", "LAGS", "NOT_IN_SYNC", "BEHIND_FINAL_POSITION");
+
+  /** The rules that even {@code --accept-data-loss} does not override. */
+  private static final Set<String> NEVER_PROMOTED = Set.of("NO_POSITION", "OLD_AGENT");
 
   private ReplicationText() {}
 
@@ -43,9 +51,57 @@ public final class ReplicationText {
     return replica.hasLag() ? Long.toString(replica.getLag()) : "unknown";
   }
 
+  /** Returns the lag that a reader sees, or an empty string if it equals the lag. */
+  static String appliedLag(Replica replica) {
+    return replica.getAppliedLag() > replica.getLag() ? Long.toString(replica.getAppliedLag()) : "";
+  }
+
+  /** Returns short notes on a present member's service. The problems have the details. */
+  static List<String> notes(Replica replica) {
+    List<String> notes = new ArrayList<>();
+    if (replica.hasTask() && !replica.getTask().getEnded()) {
+      notes.add(TaskHarm.name(replica.getTask().getKind()) + " in progress");
+    }
+    if (!replica.getReplayProblem().isEmpty()) {
+      notes.add("does not apply its log");
+    }
+    if (!replica.getWarning().isEmpty()) {
+      notes.add("has a warning");
+    }
+    if (!replica.getRestartReason().isEmpty()) {
+      notes.add("needs a restart");
+    }
+    return notes;
+  }
+
+  /** Returns the section of {@code baton explain} with the problems, or an empty string. */
+  public static String problems(Group group) {
+    List<String> lines = new ArrayList<>();
+    for (ReplicationProblem problem : ReplicationProblem.of(group)) {
+      boolean hasNextStep =
+          !problem.command().isEmpty()
+              && !problem.command().equals("baton explain " + group.getName());
+      lines.add(problem.text() + (hasNextStep ? ". Try: " + problem.command() : ""));
+    }
+    if (ReplicationHealth.blocksWrites(group)) {
+      lines.add(
+          "to resume writes, bring a standby back, or accept fewer copies: baton group set %s --min-in-sync N"
+              .formatted(group.getName()));
+    }
+    lines.addAll(group.getWarningsList());
+    return lines.isEmpty()
+        ? ""
+        : lines.stream()
+            .map(EnumNames::printable)
+            .collect(Collectors.joining("\n  ", "\n\nProblems:\n  ", ""));
+  }
+
   static String state(Replica replica) {
     if (replica.getInSync()) {
       return "in sync";
+    }
+    if (replica.getExpired()) {
+      return "expired";
     }
     return replica.getFollowing() ? "following" : "not following";
   }
@@ -75,6 +131,8 @@ public final class ReplicationText {
             .number("OFFSET", Replica::getOffset)
             .optional()
             .number("LAG", ReplicationText::lag)
+            .number("APPLIED LAG", ReplicationText::appliedLag)
+            .omitIfEmpty()
             .message(
                 "A FAILOVER TO IT LOSES",
                 r -> r.getMember().equals(response.getHolder()) ? "" : loss(response, r))
@@ -115,7 +173,7 @@ public final class ReplicationText {
             .filter(
                 c ->
                     OVERRIDABLE.contains(c.getRule())
-                        || (unverified && !c.getRule().equals("NO_POSITION")))
+                        || (unverified && !NEVER_PROMOTED.contains(c.getRule())))
             .map(Candidate::getMember)
             .toList();
     return response.getReplication().getReplicasList().stream()

@@ -20,8 +20,8 @@ class BatonCommandTest {
 
   @Test
   void loadsAllSubcommandsForHelpOrAnUnknownName() {
-    assertThat(subcommands("stauts")).contains("status", "members", "group", "server").hasSize(38);
-    assertThat(subcommands("--help", "status")).hasSize(38);
+    assertThat(subcommands("stauts")).contains("status", "members", "group", "server").hasSize(41);
+    assertThat(subcommands("--help", "status")).hasSize(41);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.operator.ExitCode;
 import io.baton.proto.v1.DiskExamination;
+import io.baton.proto.v1.Replication;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -192,6 +193,20 @@ final class MeasurementsTest {
     assertThat(cluster.findingIds())
         .containsExactly(
             "settings-differ timing.election-timeout", "settings-differ tls.mode", "insecure");
+  }
+
+  @Test
+  void aReplicatedGroupIsReportedBelowLevel4AndWhileItBlocksWrites() {
+    var group = ClusterFactsFixture.group("db", 5_000);
+    group.getReplicationBuilder().setMode(Replication.REPLICATION_ASYNCHRONOUS);
+    cluster.status.setFeatureLevel(3).addGroups(group);
+    assertThat(cluster.findingIds()).anyMatch(id -> id.startsWith("replication-level"));
+
+    group.getReplicationBuilder().setMode(Replication.REPLICATION_SYNCHRONOUS);
+    group.getSpecBuilder().setMinInSync(2);
+    cluster.status.setFeatureLevel(4).clearGroups().addGroups(group);
+    assertThat(cluster.onlyFindingText()).contains("writes are blocked");
+    assertThat(cluster.assessment().code()).isEqualTo(ExitCode.DOWN);
   }
 
   @Test

@@ -26,7 +26,7 @@ final class MetricsPage {
           new Section("router", "lb_.*"),
           new Section("process", "(build|certificate|ca)_.*"),
           new Section("job", ".*job.*"),
-          new Section("replication", "group_.*(sync|following|_lag).*"),
+          new Section("replication", "group_.*(sync|following|_lag|replication).*"),
           new Section("group", "group.*|members|active_slots|handovers_waiting"),
           new Section("failover", "(failover|planned|stops|handovers).*"),
           new Section("coordinator", ".*"));

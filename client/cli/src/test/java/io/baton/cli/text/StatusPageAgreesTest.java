@@ -50,6 +50,13 @@ final class StatusPageAgreesTest {
           group -> group.addDrained("m9"),
           group -> group.addCrossZoneWaits(CrossZoneWait.newBuilder().setZone("east")),
           group -> group.getReplicationBuilder().setMode(Replication.REPLICATION_SYNCHRONOUS),
+          group ->
+              group
+                  .mergeSpec(GroupSpec.newBuilder().setMinInSync(2).build())
+                  .getReplicationBuilder()
+                  .setMode(Replication.REPLICATION_SYNCHRONOUS),
+          group -> group.getReplicationBuilder().addReplicasBuilder().setMember("absent"),
+          group -> group.getReplicationBuilder().addReplicasBuilder().setWarning("disk"),
           group -> group.addWarnings("its TTL is short"),
           group -> group.setAgreement(Agreement.newBuilder().setOpen(true)),
           group -> group.addHeldBack(HeldBack.newBuilder().setRule("MANUAL")),

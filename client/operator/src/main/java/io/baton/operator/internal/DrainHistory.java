@@ -1,15 +1,18 @@
 package io.baton.operator.internal;
 
+import io.baton.operator.DiscardedLog;
 import io.baton.operator.ForcedStop;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -21,6 +24,8 @@ final class DrainHistory {
   private final List<ForcedStop> forcedStops = new CopyOnWriteArrayList<>();
   private final Map<String, Event> aborts = new LinkedHashMap<>();
   private final Map<Long, Event> revocations = new HashMap<>();
+  private final Set<String> vacatedGroups = new HashSet<>();
+  private final Map<String, DiscardedLog> discarded = new ConcurrentSkipListMap<>();
   private final DrainSuccessors successors;
   private long nextRevision;
 
@@ -53,6 +58,9 @@ final class DrainHistory {
         } else if (drained.contains(holder)) {
           apply(holder, event);
         }
+        if (vacatedGroups.contains(event.getGroup())) {
+          applyToSuccessor(event);
+        }
       }
       nextRevision = page.getNextRevision() == 0 ? page.getRevision() + 1 : page.getNextRevision();
     } while (page.getNextRevision() != 0);
@@ -68,11 +76,26 @@ final class DrainHistory {
       case "LEASE_REVOKED" -> revocations.put(event.getEpoch(), event);
       case "LEASE_ENDED" -> {
         successors.onLeaseEnded(event);
+        vacatedGroups.add(event.getGroup());
         StopEvents.forcedStop(event, revocations.remove(event.getEpoch()))
             .ifPresent(forcedStops::add);
       }
       default -> {}
     }
+  }
+
+  /** Only the last grant before a start counts, because each is measured against the same log. */
+  private void applyToSuccessor(Event event) {
+    if (event.getType().equals("LEASE_GRANTED")) {
+      discarded.remove(event.getGroup());
+      GrantEvents.discarded(event).ifPresent(log -> discarded.put(event.getGroup(), log));
+    } else if (event.getType().equals("LEASE_STARTED")) {
+      vacatedGroups.remove(event.getGroup());
+    }
+  }
+
+  List<DiscardedLog> discarded() {
+    return List.copyOf(discarded.values());
   }
 
   /** Returns an aborted handover of a member that still holds a lease. */

@@ -47,8 +47,13 @@ final class DrainSuccessors {
     timedOut.add(group);
   }
 
-  /** Reads the groups, and forgets those whose handover is complete. */
-  void refresh(ClusterClient cluster) {
+  /**
+   * Reads the groups, and forgets those whose handover is complete.
+   *
+   * @return whether a group with replication was among those
+   */
+  boolean refresh(ClusterClient cluster) {
+    boolean promoted = false;
     pending.clear();
     for (Event ended : List.copyOf(endedLeases.values())) {
       Group group = read(cluster, ended.getGroup());
@@ -58,10 +63,12 @@ final class DrainSuccessors {
       boolean canReturn = group.hasReplication() && group.getSpec().getMinActive() > 0;
       if (succeeded || !canReturn || group.getDeleting()) {
         endedLeases.remove(ended.getGroup());
+        promoted |= group.hasReplication();
       } else {
         pending.put(ended.getGroup(), group);
       }
     }
+    return promoted;
   }
 
   private static Group read(ClusterClient cluster, String name) {

@@ -1,7 +1,9 @@
 package io.baton.operator.internal;
 
+import io.baton.operator.DiscardedLog;
 import io.baton.operator.ForcedStop;
 import io.baton.operator.Switchover;
+import io.baton.proto.v1.Candidate;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.SwitchoverRequest;
@@ -47,6 +49,7 @@ public final class HandoverTracker {
   private String reason = "";
   private Optional<ForcedStop> forcedStop = Optional.empty();
   private @Nullable Event revocation;
+  private Event grant = Event.getDefaultInstance();
   private boolean catchUpTimedOut;
   private State state = State.RUNNING;
 
@@ -76,6 +79,19 @@ public final class HandoverTracker {
    */
   Optional<ForcedStop> forcedStop() {
     return forcedStop;
+  }
+
+  /** Returns what the promotion under the latest grant discards. */
+  Optional<DiscardedLog> discarded() {
+    return GrantEvents.discarded(grant);
+  }
+
+  /** Returns the rule by which the latest grant passed over a member, if it lists the member. */
+  Optional<String> ruleAgainst(String member) {
+    return grant.getCandidatesList().stream()
+        .filter(candidate -> candidate.getMember().equals(member) && !candidate.getChosen())
+        .map(Candidate::getRule)
+        .findFirst();
   }
 
   /** Returns whether the old lease has ended, and no new one has been granted yet. */
@@ -308,6 +324,7 @@ public final class HandoverTracker {
   }
 
   private String onGranted(Event event) {
+    grant = event;
     grantedAtMillis = event.getAtMillis();
     holder = event.getMember();
     epoch = event.getEpoch();

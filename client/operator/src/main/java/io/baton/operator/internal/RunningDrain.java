@@ -1,5 +1,6 @@
 package io.baton.operator.internal;
 
+import io.baton.operator.DiscardedLog;
 import io.baton.operator.Drain;
 import io.baton.operator.ExitCode;
 import io.baton.operator.ForcedStop;
@@ -54,6 +55,11 @@ final class RunningDrain implements Drain {
   @Override
   public List<ForcedStop> forcedStops() {
     return history.forcedStops();
+  }
+
+  @Override
+  public List<DiscardedLog> discarded() {
+    return history.discarded();
   }
 
   /** Forces the handovers that are pending now, and those that later polls find. */
@@ -149,8 +155,10 @@ final class RunningDrain implements Drain {
             leases.stream()
                 .filter(l -> drained.contains(RemainingLeases.holder(l.getGroup(), l.getMember())))
                 .toList());
-    history.catchUp(clients.get(), drained);
-    successors.refresh(clients.get());
+    // A successor may have been granted its lease after the history was read.
+    do {
+      history.catchUp(clients.get(), drained);
+    } while (successors.refresh(clients.get()));
     if (forced && !remaining.releasing().isEmpty() && history.abortAmong(remaining).isEmpty()) {
       var unused =
           new HandoverControl(clients.get())

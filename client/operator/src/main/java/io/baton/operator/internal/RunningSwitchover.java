@@ -1,5 +1,6 @@
 package io.baton.operator.internal;
 
+import io.baton.operator.DiscardedLog;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Switchover;
 import io.baton.proto.v1.Event;
@@ -8,6 +9,9 @@ import io.baton.proto.v1.SwitchoverResponse;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -19,10 +23,24 @@ record RunningSwitchover(
     Supplier<ClusterClient> clients,
     SwitchoverRequest request,
     Deadline sentAt,
-    SwitchoverResponse begun)
+    SwitchoverResponse begun,
+    AtomicReference<Optional<DiscardedLog>> observedLoss)
     implements Switchover {
   /** With less time left than this, the group's deadline is looked up without delay. */
   private static final Duration URGENT = Duration.ofSeconds(5);
+
+  RunningSwitchover(
+      Supplier<ClusterClient> clients,
+      SwitchoverRequest request,
+      Deadline sentAt,
+      SwitchoverResponse begun) {
+    this(clients, request, sentAt, begun, new AtomicReference<>(Optional.empty()));
+  }
+
+  @Override
+  public Optional<DiscardedLog> discarded() {
+    return Objects.requireNonNull(observedLoss.get());
+  }
 
   @Override
   public Result await(Duration timeout, Consumer<Step> steps) {
@@ -51,6 +69,7 @@ record RunningSwitchover(
             request.getGroup(),
             deadline,
             event -> handleEvent(handover, event, steps));
+    observedLoss.set(handover.discarded());
     if (!ended) {
       Duration waited = extend ? sentAt.elapsed().truncatedTo(ChronoUnit.SECONDS) : timeout;
       throw timeoutFailure(handover.state(), waited);
@@ -137,6 +156,9 @@ record RunningSwitchover(
               + (slot == 0 ? "" : " in slot " + slot)
               + (to.isEmpty() ? " again" : ", not " + to)
               + detour(handover)
+              + discarded()
+                  .map(log -> "; its promotion discarded " + GrantEvents.amount(log))
+                  .orElse("")
               + "; for details, run: baton history "
               + group);
     }
@@ -154,8 +176,13 @@ record RunningSwitchover(
               : request.getTo() + " did not catch up")
           + " within catch-up-deadline";
     }
-    return returned && handover.forcedStop().isPresent()
-        ? outcome + ", which did not stop cleanly"
-        : outcome;
+    if (returned && handover.forcedStop().isPresent()) {
+      return outcome + ", which did not stop cleanly";
+    }
+    return outcome
+        + handover
+            .ruleAgainst(request.getTo())
+            .map(rule -> " (rule " + rule + " passed over " + request.getTo() + ")")
+            .orElse("");
   }
 }

@@ -437,6 +437,35 @@ tests:
           - {labels: '{alertname="BatonNoInSyncStandby", group="alone"}', value: 1}
           - {labels: '{alertname="BatonStandbyNotFollowing", group="stalled"}', value: 1}
 
+  - name: each lasting problem of replicated data fires one alert, and a rolling restart fires none
+    interval: 1m
+    input_series:
+      - *scraped
+      - *led
+      - {series: 'baton_group_active_slots{group="blocked"}', values: 1x70}
+      - {series: 'baton_group_synchronous{group="blocked"}', values: 1x70}
+      - {series: 'baton_group_in_sync_standbys{group="blocked"}', values: 0x70}
+      - {series: 'baton_group_replication_problems{group="blocked", kind="writes_blocked"}', values: 1x70}
+      - {series: 'baton_group_replication_problems{group="db", kind="writes_blocked"}', values: 0x70}
+      - {series: 'baton_group_replication_problems{group="db", kind="replay_stopped"}', values: 1x70}
+      - {series: 'baton_group_replication_problems{group="db", kind="service_warning"}', values: 2x70}
+      - {series: 'baton_group_replication_problems{group="db", kind="log_retained"}', values: 1x70}
+      - {series: 'baton_group_replication_problems{group="db", kind="restart_needed"}', values: 3x70}
+      - {series: 'baton_group_replication_problems{group="restarted", kind="restart_needed"}', values: 0x55 3 2 1 0x11}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="BatonWritesBlocked", group="blocked"}', value: 1}
+      - expr: *firing
+        eval_time: 61m
+        exp_samples:
+          - {labels: '{alertname="BatonWritesBlocked", group="blocked"}', value: 1}
+          - {labels: '{alertname="BatonReplayStopped", group="db"}', value: 1}
+          - {labels: '{alertname="BatonServiceWarning", group="db"}', value: 1}
+          - {labels: '{alertname="BatonLogRetained", group="db"}', value: 1}
+          - {labels: '{alertname="BatonRestartNeeded", group="db"}', value: 1}
+
   - name: a lasting wait to cross zones fires an alert, and a quick restart does not
     interval: 15s
     input_series:

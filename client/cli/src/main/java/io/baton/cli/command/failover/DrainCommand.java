@@ -13,6 +13,7 @@ import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Deadline;
 import io.baton.operator.internal.DrainProgress;
+import io.baton.operator.internal.GrantEvents;
 import io.baton.operator.internal.ReleaseDescriptions;
 import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.DrainRequest;
@@ -181,9 +182,11 @@ public final class DrainCommand extends ClusterSubcommand {
 
   private void report(Drain drain, List<ForcedStop> stops) {
     if (context.isMachineReadable()) {
-      ForcedStopJson.print(context, drain.response(), PlainJson.of(drain.response()), stops);
+      HandoverJson.print(
+          context, drain.response(), PlainJson.of(drain.response()), stops, drain.discarded());
     } else {
       context.printText(DrainText.drained(target.name(), stops));
+      drain.discarded().forEach(log -> context.printText(GrantEvents.describe(log)));
     }
   }
 

@@ -3,12 +3,16 @@ package io.baton.cli.command.failover;
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.text.ReplicationText;
+import io.baton.operator.DiscardedLog;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
+import io.baton.operator.internal.Deadline;
+import io.baton.operator.internal.GrantEvents;
 import io.baton.proto.v1.ExplainResponse;
 import io.baton.proto.v1.FailoverRequest;
 import io.baton.proto.v1.FailoverResponse;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -19,6 +23,10 @@ import picocli.CommandLine.Parameters;
     description = {
       "Fail over a slot that is waiting for an operator, or whose active member is unhealthy.",
       "To move the role away from a healthy member, use switchover."
+    },
+    footer = {
+      "",
+      "In a group with replication, the command waits up to --timeout for the grant, and says how much of the log the promotion discards. The history records that in any case."
     })
 public final class FailoverCommand extends ClusterSubcommand {
   @Parameters(paramLabel = "GROUP", description = "Group name.")
@@ -78,16 +86,27 @@ public final class FailoverCommand extends ClusterSubcommand {
             .setAcceptDataLoss(acceptDataLoss)
             .build();
     FailoverResponse response = context.operator(cluster).failovers().failover(request);
-    context.print(
-        response,
-        () ->
-            loss
-                + "Started the failover of "
-                + group
-                + ". To follow it: baton watch "
-                + group
-                + " --from-revision "
-                + response.getRevision());
+    if (!context.isMachineReadable()) {
+      context.printText(
+          loss
+              + "Started the failover of "
+              + group
+              + ". To follow it: baton watch "
+              + group
+              + " --from-revision "
+              + response.getRevision());
+    }
+    List<DiscardedLog> discarded =
+        FailoverGrant.await(
+                context.operator(cluster).failovers(), group, Deadline.in(context.timeout()))
+            .flatMap(GrantEvents::discarded)
+            .stream()
+            .toList();
+    if (context.isMachineReadable()) {
+      HandoverJson.print(context, response, discarded);
+    } else {
+      discarded.forEach(log -> context.printText(GrantEvents.describe(log)));
+    }
     return ExitCode.OK;
   }
 

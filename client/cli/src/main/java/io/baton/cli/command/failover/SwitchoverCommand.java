@@ -5,15 +5,19 @@ import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.InterruptNotice;
 import io.baton.cli.text.ExplanationText;
+import io.baton.health.ReplicationHealth;
 import io.baton.operator.ExitCode;
+import io.baton.operator.Operator;
 import io.baton.operator.Switchover;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Deadline;
+import io.baton.operator.internal.GrantEvents;
 import io.baton.operator.internal.HandoverTracker;
 import io.baton.operator.internal.ReleaseDescriptions;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.ExplainRequest;
+import io.baton.proto.v1.Group;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
 import java.time.Duration;
@@ -44,6 +48,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class SwitchoverCommand extends ClusterSubcommand {
   private static final Duration HANDOVER_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration ADMISSION_TIMEOUT = Duration.ofSeconds(30);
 
   @Parameters(paramLabel = "GROUP", description = "Group name.")
   String group = "";
@@ -71,7 +76,7 @@ public final class SwitchoverCommand extends ClusterSubcommand {
       paramLabel = "DURATION",
       description =
           "How long to wait for the --to member (or any member) to become a candidate before the"
-              + " switchover is canceled. Default: do not wait.")
+              + " switchover is canceled. Default: do not wait, or 30s for a standby that only max-in-sync keeps out of the in-sync set.")
   Duration deadline = Duration.ZERO;
 
   @Option(
@@ -106,21 +111,12 @@ public final class SwitchoverCommand extends ClusterSubcommand {
     if (!timeout.isZero()) {
       cluster.setOverallDeadline(Deadline.in(timeout));
     }
-    SwitchoverRequest request =
-        SwitchoverRequest.newBuilder()
-            .setActor(context.actor(reason))
-            .setGroup(group)
-            .setSlot(slot)
-            .setFrom(from)
-            .setTo(to)
-            .setWaitMillis(deadline.toMillis())
-            .setForce(force)
-            .build();
     if (abort) {
-      SwitchoverAbort.run(context, cluster, request);
+      SwitchoverAbort.run(context, cluster, request());
       return ExitCode.OK;
     }
-    Switchover switchover = context.operator(cluster).switchover(request);
+    Switchover switchover = start(context.operator(cluster));
+    SwitchoverRequest request = request();
     SwitchoverResponse begun = switchover.response();
     if (!wait) {
       context.print(begun, () -> announcement(request, begun));
@@ -136,12 +132,58 @@ public final class SwitchoverCommand extends ClusterSubcommand {
                     ? switchover.awaitWhileHolderFinishes(defaultTimeout(deadline), steps)
                     : switchover.await(timeout, steps));
     if (context.isMachineReadable()) {
-      ForcedStopJson.print(
-          context, begun, resultJson(begun, result), result.forcedStop().stream().toList());
+      HandoverJson.print(
+          context,
+          begun,
+          resultJson(begun, result),
+          result.forcedStop().stream().toList(),
+          switchover.discarded().stream().toList());
     } else {
       context.printText(HandoverTracker.summary(request, result));
+      if (!begun.getTo().isEmpty() && !begun.getTo().equals(result.active())) {
+        context.printText(
+            "The role went to %s, not to the intended %s. To see why: baton explain %s --at %d"
+                .formatted(result.active(), begun.getTo(), group, result.epoch()));
+      }
+      switchover.discarded().ifPresent(log -> context.printText(GrantEvents.describe(log)));
     }
     return ExitCode.OK;
+  }
+
+  private SwitchoverRequest request() {
+    return SwitchoverRequest.newBuilder()
+        .setActor(context.actor(reason))
+        .setGroup(group)
+        .setSlot(slot)
+        .setFrom(from)
+        .setTo(to)
+        .setWaitMillis(deadline.toMillis())
+        .setForce(force)
+        .build();
+  }
+
+  /** A standby that {@code max-in-sync} keeps out gets a place only for a waiting switchover. */
+  private Switchover start(Operator operator) {
+    try {
+      return operator.switchover(request());
+    } catch (CommandFailure refused) {
+      boolean targetRefused =
+          refused.code() == ExitCode.PRECONDITION
+              && refused.refusal().filter(refusal -> refusal.field().equals("to")).isPresent();
+      if (!targetRefused || to.isEmpty() || !deadline.isZero() || !lacksOnlyAPlace(operator)) {
+        throw refused;
+      }
+      deadline = ADMISSION_TIMEOUT;
+      return operator.switchover(request());
+    }
+  }
+
+  private boolean lacksOnlyAPlace(Operator operator) {
+    Group found = operator.groups().get(group);
+    return ReplicationHealth.isInSyncSetFull(found)
+        && ReplicationHealth.standbys(found.getReplication()).stream()
+            .filter(copy -> copy.getMember().equals(to) && copy.getReplayProblem().isEmpty())
+            .anyMatch(copy -> copy.getFollowing() && !copy.getInSync());
   }
 
   private static List<String> interruptNotice(SwitchoverRequest request, SwitchoverResponse begun) {

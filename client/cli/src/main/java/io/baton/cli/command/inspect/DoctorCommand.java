@@ -33,7 +33,7 @@ import picocli.CommandLine.Command;
           + " trips are measured from this machine, so run it where your services run. --timeout"
           + " applies to each request.",
       "",
-      "Exit codes: 0 OK or only notes, 10 WARNING, 11 DOWN (a group has no active member), 3 no"
+      "Exit codes: 0 OK or only notes, 10 WARNING, 11 DOWN (a group has no active member, or blocks writes), 3 no"
           + " coordinator reachable, 4 no leader or quorum, 8 permission denied."
     })
 public final class DoctorCommand implements Callable<Integer> {

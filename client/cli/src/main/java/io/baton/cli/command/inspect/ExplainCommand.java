@@ -4,10 +4,12 @@ import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
 import io.baton.cli.text.ExplanationText;
+import io.baton.cli.text.ReplicationText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.ExplainResponse;
+import io.baton.proto.v1.GetGroupRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,8 +53,18 @@ public final class ExplainCommand extends ClusterSubcommand {
             .setAtRevision(at)
             .build();
     ExplainResponse response = context.operator(cluster).failovers().explain(request);
-    context.print(response, display -> ExplanationText.of(group, slot, response, display));
+    context.print(
+        response,
+        display ->
+            ExplanationText.of(group, slot, response, display)
+                + (response.hasReplication() ? problems(cluster) : ""));
     context.warnIfStale(cluster, read);
     return ExitCode.OK;
+  }
+
+  private String problems(ClusterClient cluster) {
+    GetGroupRequest request =
+        GetGroupRequest.newBuilder().setLocal(read.local).setName(group).build();
+    return ReplicationText.problems(context.operator(cluster).groups().get(request).getGroup());
   }
 }

@@ -1,12 +1,15 @@
 package io.baton.cli.command.inspect;
 
 import io.baton.operator.EventHistory;
+import io.baton.operator.internal.GrantEvents;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,6 +24,8 @@ final class HistoryPages {
   private final HistoryFilter filter;
   private final int limit;
   private final List<Event> found = new ArrayList<>();
+  private final Map<Long, String> discardedByEpoch = new HashMap<>();
+  private long oldestRead = Long.MAX_VALUE;
   private final CommandMemberEvents commandMembers = new CommandMemberEvents();
 
   private HistoryPages(
@@ -38,7 +43,13 @@ final class HistoryPages {
    */
   static ListEventsResponse read(
       EventHistory history, ListEventsRequest query, HistoryFilter filter, int limit) {
-    return new HistoryPages(history, query, filter, limit).read();
+    HistoryPages pages = new HistoryPages(history, query, filter, limit);
+    ListEventsResponse found = pages.read();
+    if (!filter.handovers()) {
+      return found;
+    }
+    List<Event> handovers = found.getEventsList().stream().map(pages::withDiscarded).toList();
+    return found.toBuilder().clearEvents().addAllEvents(handovers).build();
   }
 
   /** Returns the first event of any group at or after the given revision. */
@@ -75,6 +86,23 @@ final class HistoryPages {
     return read(history, all.build(), HistoryFilter.ALL, Integer.MAX_VALUE);
   }
 
+  /** Adds what a handover's promotion discarded, which only the event of its grant records. */
+  private Event withDiscarded(Event started) {
+    if (started.getEpoch() < oldestRead) {
+      first(history, query.getLocal(), started.getEpoch()).ifPresent(this::noteDiscarded);
+    }
+    String amount = discardedByEpoch.get(started.getEpoch());
+    return amount == null
+        ? started
+        : started.toBuilder().putDetails(GrantEvents.DISCARDED, amount).build();
+  }
+
+  private void noteDiscarded(Event event) {
+    if (event.containsDetails(GrantEvents.DISCARDED)) {
+      discardedByEpoch.put(event.getEpoch(), event.getDetailsOrThrow(GrantEvents.DISCARDED));
+    }
+  }
+
   private ListEventsResponse read() {
     return readRemaining(page(query.getFromRevision()));
   }
@@ -102,6 +130,10 @@ final class HistoryPages {
    * if there is nothing more to read.
    */
   private long collect(ListEventsResponse page) {
+    for (Event event : page.getEventsList()) {
+      oldestRead = Math.min(oldestRead, event.getRevision());
+      noteDiscarded(event);
+    }
     if (filter.hidesRoutine()) {
       // The events of one invocation may span two pages.
       commandMembers.scan(page.getEventsList());

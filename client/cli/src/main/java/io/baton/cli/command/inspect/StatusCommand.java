@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Exit codes with --check: 0 OK, 10 WARNING (a member is active, but something needs"
-          + " attention), 11 DOWN (a group has no active member), 3 no coordinator reachable, 4 no"
+          + " attention), 11 DOWN (a group has no active member, or blocks writes), 3 no coordinator reachable, 4 no"
           + " quorum, 6 no such group."
     })
 public final class StatusCommand extends ClusterSubcommand {

@@ -50,7 +50,9 @@ record PassiveLags(ClusterClient cluster, String group) implements ProxyTarget.L
                 ? OptionalLong.empty()
                 : OptionalLong.of(Math.max(0, activePosition - position)));
       } else if (replica.getFollowing() && replica.hasLag()) {
-        lags.put(member.getId(), OptionalLong.of(replica.getLag()));
+        // A reader sees only what has been applied. Older coordinators report only the lag.
+        long lag = replica.hasAppliedLag() ? replica.getAppliedLag() : replica.getLag();
+        lags.put(member.getId(), OptionalLong.of(lag));
       }
     }
     return lags;

@@ -78,7 +78,7 @@ public final class ProxyCommand implements Callable<Integer> {
       paramLabel = "N",
       description =
           "With --to passives, skip members whose lag is unknown or above N, in the unit of the"
-              + " service's positions. Default: no limit.")
+              + " service's positions. A replica's lag includes what it has not applied. Default: no limit.")
   @Nullable Long maxLag;
 
   @Option(

@@ -28,6 +28,15 @@ final class PassiveLagsTest {
   }
 
   @Test
+  void aReplicaThatReceivesButDoesNotReplayHasTheLagThatAReaderSees() {
+    Replica.Builder stalled =
+        Replica.newBuilder().setFollowing(true).setLag(0).setAppliedLag(19_000_000);
+
+    assertThat(PassiveLags.of(true, List.of(member("b", 0).setReplica(stalled).build())))
+        .isEqualTo(Map.of("b", OptionalLong.of(19_000_000)));
+  }
+
+  @Test
   void withoutReplicationTheLagIsTheDistanceToTheActivePosition() {
     List<Member> members =
         List.of(
