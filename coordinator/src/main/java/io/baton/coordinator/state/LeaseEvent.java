@@ -7,6 +7,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.StopRecord;
+import io.baton.coordinator.state.spec.ReplicationMode;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -56,10 +57,13 @@ public sealed interface LeaseEvent extends Event {
      */
     private String discarded(ClusterState before) {
       ReplicatedData data = before.requireGroup(group).replication();
+      boolean synchronous =
+          ReplicationMode.of(before.requireGroup(group).info().spec())
+              == ReplicationMode.SYNCHRONOUS;
       if (data == null
           || !before.cluster().putsDataFirst()
           || data.lineages().lastServed().epoch() == 0
-          || data.isInSync(data.replica(member))) {
+          || (synchronous && data.isInSync(data.replica(member)))) {
         return "";
       }
       OptionalLong loss = data.loss(data.replica(member));

@@ -69,7 +69,11 @@ final class ReplicationChanges {
   }
 
   private static boolean changesAssignment(ReplicaRecord before, ReplicaRecord after) {
-    ReplicaDetails one = before.lastReport().details();
+    // A member that has joined again was assigned no details, whatever its earlier report had.
+    ReplicaDetails one =
+        before.joinRevision() == after.joinRevision()
+            ? before.lastReport().details()
+            : ReplicaDetails.NONE;
     ReplicaDetails other = after.lastReport().details();
     return one.detachedForEpoch() != other.detachedForEpoch()
         || one.detaches() != other.detaches()

@@ -8,6 +8,7 @@ import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.InSyncSet;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.ReplicaDetails;
 import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
@@ -15,6 +16,7 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** Tests replicated data through the agents' streams and the leader's timers. */
@@ -113,6 +115,30 @@ final class ReplicationMessagesTest {
     keepAlive(standby, 20, request);
     assertThat(cluster.holder()).isEqualTo("n");
     assertThat(view(primary).primary()).as("nobody follows before the start").isNull();
+  }
+
+  @Test
+  void aMemberThatJoinsAgainLearnsThatItsDetachmentIsCommitted() {
+    enableReplication();
+    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FOURTH, "0.4.0"));
+    reportDetachment(standby);
+    cluster.run(10_000, primary);
+    Agent returned = member("n");
+
+    reportDetachment(returned);
+
+    assertThat(cluster.history(HistoryEvent.Type.MEMBER_GONE)).hasSize(1);
+    assertThat(view(returned).details().detachedForEpoch()).isEqualTo(epoch);
+  }
+
+  private void reportDetachment(Agent agent) {
+    ReplicaDetails details =
+        new ReplicaDetails(OptionalLong.empty(), "", "", "", true, epoch, List.of(), 0, "");
+    ReplicaReport report =
+        new ReplicaReport(++sequence, agent.id, 5, 0, 0, 0, 0, Map.of(), false, details);
+    agent.connection.received(
+        new FromAgent.KeepAlive(++agent.keepalive, Map.of(), Map.of(Cluster.GROUP, report)));
+    cluster.commit();
   }
 
   @Test

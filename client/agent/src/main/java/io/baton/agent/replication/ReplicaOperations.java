@@ -31,7 +31,7 @@ public interface ReplicaOperations {
    * Makes a replica stop receiving the log, and returns once its offset can no longer grow. It is
    * called before {@code onActive}, and before the service follows another primary. The
    * coordinators then know exactly which writes each copy has, even if the new primary fails at
-   * once.
+   * once. The replica must not resume by itself, even after a restart, until it is told to follow.
    *
    * <p>A service that supports this may be told to follow a primary whose {@code onActive} has not
    * returned yet, as {@link ActiveMember#started} shows.

@@ -31,30 +31,13 @@ final class CopyEvidenceRules {
     return report.offset() < durable;
   }
 
-  /** Returns the record with the evidence of its last report, before a lost lineage is removed. */
-  static ReplicaRecord observe(ReplicaRecord copy, boolean replaced) {
-    CopyEvidence known = copy.evidence();
-    return !copy.lastReport().hasData()
-        ? copy
-        : copy.with(
-            new CopyEvidence(
-                replaced ? 0 : known.source(),
-                copy.lastReport().appliedOffset(),
-                Math.max(known.lostLineage(), replaced ? copy.lineage() : 0)));
-  }
-
-  /**
-   * Records the source of a copy that has detached for a new primary. If its log is a prefix of
-   * that primary's, it stays one. It then gets the lineage even if the primary fails, or its agent
-   * restarts, before it has confirmed that it follows.
-   */
-  static ReplicatedData noteSource(ReplicatedData data, String member) {
-    ReplicaRecord copy = data.replica(member);
-    long epoch = copy.lastReport().details().detachedForEpoch();
-    if (!copy.lastReport().hasData() || epoch == 0 || epoch == copy.evidence().source()) {
-      return data;
-    }
-    boolean isPrefix = data.lineages().sharedOffset(copy, epoch).orElse(-1) == copy.offset();
-    return data.with(copy.with(copy.evidence().withSource(isPrefix ? epoch : 0)));
+  /** Returns the new record of a copy with the evidence of its last report. */
+  static ReplicaRecord observe(ReplicaRecord before, ReplicaRecord after, boolean replaced) {
+    CopyEvidence known = after.evidence();
+    return after.with(
+        new CopyEvidence(
+            replaced ? 0 : known.source(),
+            after.lastReport().appliedOffset(),
+            Math.max(known.lostLineage(), replaced ? before.lineage() : 0)));
   }
 }

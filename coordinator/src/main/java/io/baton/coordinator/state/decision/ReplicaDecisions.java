@@ -79,17 +79,19 @@ final class ReplicaDecisions {
             .findFirst()
             .orElse(null);
     ReplicaRecord before = data.replica(member.id());
-    DataChange change = change(data, before, report);
-    if (dataFirst
-        && change == DataChange.NONE
-        && report.hasData()
-        && CopyEvidenceRules.hasLostWrites(data, before, member, report)) {
-      change = DataChange.RESTORED;
-    }
     ReplicaRecord after =
         before.withReport(member.joinRevision(), held == null ? report.withoutStandbys() : report);
-    if (dataFirst) {
-      after = CopyEvidenceRules.observe(after, change != DataChange.NONE);
+    boolean sameCopy = dataFirst && report.hasData() && report.dataId().equals(before.dataId());
+    if (sameCopy) {
+      // This precedes recording the offset, which would otherwise extend the wrong lineage.
+      after = new LineageAttribution(data.lineages()).attribute(before, after);
+    }
+    DataChange change =
+        sameCopy && CopyEvidenceRules.hasLostWrites(data, before, member, report)
+            ? DataChange.RESTORED
+            : change(data, before.withLineage(after.lineage()), report);
+    if (dataFirst && report.hasData()) {
+      after = CopyEvidenceRules.observe(before, after, change != DataChange.NONE);
     }
     ReplicatedData next = change == DataChange.NONE ? data.with(after) : replace(data, after);
     InSyncSet inSync =
@@ -102,9 +104,6 @@ final class ReplicaDecisions {
       }
     }
     next = advanceLineages(next);
-    if (dataFirst) {
-      next = advanceLineages(CopyEvidenceRules.noteSource(next, member.id()));
-    }
     boolean lost = held != null && data.isIntact(held) && !next.isIntact(held);
     if (dataFirst && held != null && !held.isRevoked() && !next.hasBegun(held)) {
       lost = change != DataChange.NONE || lacksConfirmedWrites(next, member);
@@ -164,22 +163,14 @@ final class ReplicaDecisions {
   /**
    * Moves each follower that has reached its source's start offset to that lineage. All are
    * checked, because the primary may report after them.
-   *
-   * <p>An abandoned lineage gains no followers. A database reconnects to its source's address by
-   * itself, so it may have reached the offset with a later primary's writes while its agent still
-   * reports the earlier epoch.
    */
   private static ReplicatedData advanceLineages(ReplicatedData data) {
     ReplicatedData next = data;
     for (ReplicaRecord replica : data.replicas().values()) {
-      Lineage source =
-          data.lineages()
-              .get(Math.max(replica.lastReport().sourceEpoch(), replica.evidence().source()));
+      Lineage source = data.lineages().get(replica.lastReport().sourceEpoch());
       if (replica.lastReport().hasData()
-          && source.epoch() > replica.lineage()
-          && !source.primary().equals(replica.member())
           && source.isReachedAt(replica.offset())
-          && !data.lineages().isAbandoned(source)) {
+          && data.lineages().mayGain(source, replica)) {
         next = next.with(replica.withLineage(source.epoch()));
       }
     }

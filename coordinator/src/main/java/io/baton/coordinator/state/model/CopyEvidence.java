@@ -3,8 +3,7 @@ package io.baton.coordinator.state.model;
 /**
  * What the coordinators remember about a copy from earlier reports, from feature level 4 on.
  *
- * @param source the epoch of which the copy is known to be a prefix, because it was one when it
- *     detached for that epoch, or 0
+ * @param source the latest epoch for which the copy has detached, or 0
  * @param durableOffset the offset that the copy must still have after a restart
  * @param lostLineage the latest lineage that the member's data has had and lost, or 0
  */

@@ -70,7 +70,7 @@ public record Lineage(
             dropped.parent == 0 ? forkOffset : Math.min(forkOffset, dropped.forkOffset),
             startOffset,
             highestOffset,
-            exact,
+            exact && forkOffset <= dropped.forkOffset,
             unstarted);
   }
 }

@@ -54,11 +54,24 @@ public record LineageHistory(List<Lineage> all) {
   }
 
   /** Returns whether a later holder was chosen without some of the log that a lineage inherited. */
-  public boolean isAbandoned(Lineage lineage) {
+  private boolean isAbandoned(Lineage lineage) {
     return all.stream()
         .filter(later -> later.epoch() > lineage.epoch())
         .map(later -> sharedOffset(lineage.epoch(), lineage.forkOffset(), later.epoch()))
         .anyMatch(shared -> shared.isEmpty() || shared.getAsLong() < lineage.forkOffset());
+  }
+
+  /**
+   * Returns whether a copy that follows the primary of a lineage may take that lineage.
+   *
+   * <p>An abandoned lineage gains no followers. A database reconnects to its source's address by
+   * itself, so it may have reached an offset with a later primary's writes while its agent still
+   * reports the earlier epoch.
+   */
+  public boolean mayGain(Lineage source, ReplicaRecord follower) {
+    return source.epoch() > follower.lineage()
+        && !source.primary().equals(follower.member())
+        && !isAbandoned(source);
   }
 
   /** Returns how much of the latest lineage a copy lacks, or empty if that is unknown. */

@@ -173,7 +173,7 @@ public record ReplicatedData(
       return OptionalLong.empty();
     }
     if (last != null
-        && last.lease().epoch() >= reference.epoch()
+        && last.lease().epoch() == reference.epoch()
         && last.isReachedBy(replica, lineages)) {
       return OptionalLong.of(0);
     }

@@ -61,10 +61,24 @@ final class SafeCopies extends ReplicaRules {
           data.replicas().values().stream().anyMatch(each -> each.lineage() != 0);
       return knownCopyExists ? FailoverRule.UNKNOWN_DATA : null;
     }
-    if (isFinalPositionRequired() && !hasReachedFinalPosition(member)) {
+    if (isFinalPositionRequired()
+        && !hasReachedFinalPosition(member)
+        && !outranksFormerHolder(member)) {
       return FailoverRule.BEHIND_FINAL_POSITION;
     }
     return exceedsMaxLag(member) ? FailoverRule.LAGS : null;
+  }
+
+  /**
+   * A holder that was stopped before it served may have less than a copy that has returned since.
+   * Its position counts only once it is ready, because until then it may still be a primary.
+   */
+  private boolean outranksFormerHolder(Member member) {
+    Member former = formerHolder();
+    return former != null
+        && former.readiness() == MemberReadiness.READY
+        && hasFreshPosition(former)
+        && byPosition().compare(member, former) > 0;
   }
 
   /**
@@ -93,10 +107,16 @@ final class SafeCopies extends ReplicaRules {
     return Comparator.comparing(this::copy, new CopyOrder(data));
   }
 
-  /** In a synchronous group, an operator may name any copy that has every acknowledged write. */
+  /**
+   * In a synchronous group, an operator may name any copy that has every acknowledged write. In an
+   * asynchronous one, the final position of a holder that never served may not be the best.
+   */
   @Override
   boolean needsNoComparison(Member target, boolean named) {
-    return data.isComplete(copy(target)) || (named && synchronous && data.isInSync(copy(target)));
+    ReplicaRecord copy = copy(target);
+    return synchronous
+        ? data.isComplete(copy) || (named && data.isInSync(copy))
+        : data.isComplete(copy) && data.reference().equals(data.lineages().latest());
   }
 
   /** Before the first lineage no write has been acknowledged, so no member is out of sync. */
