@@ -33,11 +33,15 @@ public final class RandomWalk {
   private long rounds;
   private int releaseWeight = 3;
 
-  /** Sets up a level 3 cluster with members. The walk then favours handovers. */
+  /**
+   * Sets up a cluster with members, at level 3 or, for every other replicated one, at level 4. The
+   * walk then favours handovers.
+   */
   void populate(long seed, boolean replicated, Invariant check) {
     releaseWeight = 25;
     List<Command> first = new ArrayList<>();
-    first.add(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
+    int level = replicated && seed % 2 == 0 ? FeatureLevel.FOURTH : FeatureLevel.THIRD;
+    first.add(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
     LikelyCommand.MEMBERS.forEach(id -> first.add(new AgentCommand.OpenSession(id)));
     check.check(step(first));
     check.check(step(new LikelyCommand(state, new SeededRandom(seed), 0).populate(replicated)));

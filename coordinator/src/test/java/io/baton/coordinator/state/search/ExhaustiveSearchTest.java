@@ -1,15 +1,17 @@
 package io.baton.coordinator.state.search;
 
-import static io.baton.coordinator.state.search.ReplicationModel.ASYNCHRONOUS;
-import static io.baton.coordinator.state.search.ReplicationModel.SYNCHRONOUS;
+import static io.baton.coordinator.state.search.ReplicationSetup.ASYNCHRONOUS;
+import static io.baton.coordinator.state.search.ReplicationSetup.SYNCHRONOUS;
+import static io.baton.coordinator.state.search.ReplicationSetup.TWO_COPIES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.Scenario;
-import io.baton.coordinator.state.search.ReplicationModel.Fault;
+import io.baton.coordinator.state.search.ReplicationSetup.Fault;
 import io.baton.coordinator.state.search.Search.Counterexample;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -38,6 +40,7 @@ final class ExhaustiveSearchTest {
           Violation.STALE_AFTER_PLANNED_MOVE,
           Violation.STALE_AFTER_SERVICE_FAILURE,
           Violation.STALE_UNSTARTED_HOLDER,
+          Violation.STALE_AFTER_UNCONFIRMED_FOLLOW,
           Violation.LAG_FROM_UNSTARTED_HOLDER,
           Violation.ROLLED_BACK_COPY_PROMOTED);
 
@@ -47,20 +50,21 @@ final class ExhaustiveSearchTest {
   private static final String FAILBACK_THAT_ABORTS =
       "failback=preferred priority.b=10 cool-down=0 set.ON_DEMOTE_DEADLINE=2";
   private static final String MAX_LAG = ASYNCHRONOUS + " max-lag=10";
-  private static final Set<Fault> ALL_FAULTS = EnumSet.allOf(Fault.class);
 
   private enum Subject {
     LEASES,
     HANDOVERS,
     LOCKS,
     JOBS,
-    REPLICATION
+    REPLICATION,
+    /** Needs feature level 4. */
+    REPLICATION_WITH_DETACH
   }
 
   @ParameterizedTest(name = "{0} at level {1}")
   @MethodSource("subjectsAndLevels")
   void withinSmallBoundsOnlyTheKnownViolationsOccur(Subject subject, int level) {
-    search(smallModels(subject), level, 50_000, knownViolations(subject, level));
+    search(smallModels(subject, level), level, 50_000, knownViolations(subject, level));
   }
 
   @Tag(Tier.SOAK)
@@ -76,19 +80,26 @@ final class ExhaustiveSearchTest {
         .flatMap(
             subject ->
                 Stream.of(FeatureLevel.THIRD, FeatureLevel.LATEST)
+                    .filter(
+                        level ->
+                            level > FeatureLevel.THIRD
+                                || subject != Subject.REPLICATION_WITH_DETACH)
                     .map(level -> Arguments.of(subject, level)));
   }
 
   private static Set<Violation> knownViolations(Subject subject, int level) {
     boolean third = level == FeatureLevel.THIRD;
     return switch (subject) {
-      case LEASES, LOCKS, JOBS -> Set.of();
+      case LEASES, LOCKS, JOBS, REPLICATION_WITH_DETACH -> Set.of();
       case HANDOVERS -> third ? Set.of(Violation.FAILS_OVER_AFTER_ABORT) : Set.of();
-      case REPLICATION -> third ? STALE_PROMOTIONS_AT_LEVEL_3 : Set.of();
+      // Without detach, an offset cannot show whether a copy has the old primary's writes or the
+      // new one's.
+      case REPLICATION ->
+          third ? STALE_PROMOTIONS_AT_LEVEL_3 : Set.of(Violation.STALE_AFTER_UNCONFIRMED_FOLLOW);
     };
   }
 
-  private static List<Model<?>> smallModels(Subject subject) {
+  private static List<Model<?>> smallModels(Subject subject, int level) {
     return switch (subject) {
       case LEASES ->
           List.of(
@@ -106,17 +117,8 @@ final class ExhaustiveSearchTest {
               new LockModel(List.of(1), 1_000, new Bounds(0, 1, 2)));
       case JOBS ->
           List.of(new JobModel(1, new Bounds(1, 1, 1)), new JobModel(2, new Bounds(0, 0, 2)));
-      case REPLICATION ->
-          List.of(
-              new ReplicationModel(ASYNCHRONOUS, Set.of(Fault.HOLDER_DOWN), 1, new Bounds(1, 1, 1)),
-              new ReplicationModel(
-                  ASYNCHRONOUS, Set.of(Fault.SERVICE_CRASH), 1, new Bounds(2, 0, 1)),
-              new ReplicationModel(ASYNCHRONOUS, ALL_FAULTS, 1, new Bounds(1, 0, 1)),
-              new ReplicationModel(MAX_LAG, Set.of(Fault.HOLDER_DOWN), 1, new Bounds(2, 0, 2)),
-              new ReplicationModel(SYNCHRONOUS, ALL_FAULTS, 1, new Bounds(1, 0, 1)),
-              new ReplicationModel(
-                  SYNCHRONOUS, Set.of(Fault.HOLDER_DOWN, Fault.OTHER_DOWN), 1, new Bounds(2, 0, 1)),
-              new ReplicationModel(SYNCHRONOUS, ALL_FAULTS, 1, new Bounds(0, 1, 1)));
+      case REPLICATION, REPLICATION_WITH_DETACH ->
+          smallReplicationModels(subject == Subject.REPLICATION_WITH_DETACH, level);
     };
   }
 
@@ -140,14 +142,58 @@ final class ExhaustiveSearchTest {
               new LockModel(List.of(1), 1_000, new Bounds(2, 1, 3)));
       case JOBS ->
           List.of(new JobModel(2, new Bounds(1, 1, 2)), new JobModel(1, new Bounds(1, 0, 3)));
-      case REPLICATION ->
-          List.of(
-              new ReplicationModel(ASYNCHRONOUS, ALL_FAULTS, 1, new Bounds(1, 1, 1)),
-              new ReplicationModel(ASYNCHRONOUS, ALL_FAULTS, 2, new Bounds(0, 2, 1)),
-              new ReplicationModel(MAX_LAG, ALL_FAULTS, 2, new Bounds(2, 0, 2)),
-              new ReplicationModel(SYNCHRONOUS, ALL_FAULTS, 2, new Bounds(1, 1, 1)),
-              new ReplicationModel(SYNCHRONOUS, ALL_FAULTS, 2, new Bounds(2, 0, 2)));
+      case REPLICATION, REPLICATION_WITH_DETACH ->
+          largeReplicationModels(subject == Subject.REPLICATION_WITH_DETACH);
     };
+  }
+
+  /** At level 4, a service that cannot detach gets most of its models only in the soak. */
+  private static List<Model<?>> smallReplicationModels(boolean detaches, int level) {
+    ReplicationSetup async = ReplicationSetup.of(ASYNCHRONOUS).withDetach(detaches);
+    ReplicationSetup maxLag = ReplicationSetup.of(MAX_LAG).withDetach(detaches);
+    ReplicationSetup sync =
+        ReplicationSetup.of(detaches ? TWO_COPIES : SYNCHRONOUS).withDetach(detaches);
+    List<Model<?>> models =
+        new ArrayList<>(
+            List.of(
+                new ReplicationModel(async, new Bounds(1, 0, 1)),
+                new ReplicationModel(
+                    async.only(Fault.HOLDER_DOWN).beginningAfterFailover(), new Bounds(1, 0, 2)),
+                new ReplicationModel(sync, new Bounds(1, 0, 1))));
+    if (detaches || level == FeatureLevel.THIRD) {
+      models.addAll(
+          List.of(
+              new ReplicationModel(async.only(Fault.HOLDER_DOWN), new Bounds(1, 1, 1)),
+              new ReplicationModel(async.only(Fault.SERVICE_CRASH), new Bounds(2, 0, 1)),
+              new ReplicationModel(maxLag.only(Fault.HOLDER_DOWN), new Bounds(2, 0, 2)),
+              new ReplicationModel(
+                  sync.only(Fault.HOLDER_DOWN, Fault.OTHER_DOWN), new Bounds(2, 0, 1)),
+              new ReplicationModel(sync, new Bounds(0, 1, 1))));
+    }
+    return models;
+  }
+
+  private static List<Model<?>> largeReplicationModels(boolean detaches) {
+    ReplicationSetup async = ReplicationSetup.of(ASYNCHRONOUS).withDetach(detaches);
+    ReplicationSetup maxLag = ReplicationSetup.of(MAX_LAG).withDetach(detaches);
+    ReplicationSetup sync =
+        ReplicationSetup.of(SYNCHRONOUS).withDetach(detaches).withTwoSuccessors();
+    List<Model<?>> models =
+        new ArrayList<>(
+            List.of(
+                new ReplicationModel(async, new Bounds(1, 1, 1)),
+                new ReplicationModel(async.withTwoSuccessors(), new Bounds(0, 2, 1)),
+                new ReplicationModel(
+                    async.only(Fault.HOLDER_DOWN).beginningAfterFailover(), new Bounds(1, 0, 3)),
+                new ReplicationModel(maxLag.withTwoSuccessors(), new Bounds(2, 0, 2)),
+                new ReplicationModel(sync, new Bounds(1, 1, 1)),
+                new ReplicationModel(sync, new Bounds(2, 0, 2))));
+    if (detaches) {
+      models.add(
+          new ReplicationModel(
+              ReplicationSetup.of(TWO_COPIES).withDetach(true), new Bounds(1, 1, 1)));
+    }
+    return models;
   }
 
   private static void search(

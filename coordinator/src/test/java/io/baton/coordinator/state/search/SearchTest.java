@@ -3,13 +3,10 @@ package io.baton.coordinator.state.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.baton.coordinator.state.search.ReplicationModel.Fault;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +24,8 @@ final class SearchTest {
   @Test
   void aCounterexampleIsAsShortAsPossible() {
     Model<?> model =
-        new ReplicationModel(ReplicationModel.ASYNCHRONOUS, Set.of(), 1, new Bounds(0, 1, 1));
+        new ReplicationModel(
+            ReplicationSetup.of(ReplicationSetup.ASYNCHRONOUS).only(), new Bounds(0, 1, 1));
 
     Search.Counterexample found =
         search(model, FeatureLevel.THIRD).run().violations().get(Violation.STALE_AFTER_REVOKE);
@@ -52,7 +50,8 @@ final class SearchTest {
     assertMergingHidesNoState(new LockModel(List.of(1), 1_000, bounds), 5);
     assertMergingHidesNoState(new JobModel(2, bounds), 6);
     assertMergingHidesNoState(
-        new ReplicationModel(ReplicationModel.ASYNCHRONOUS, EnumSet.allOf(Fault.class), 1, bounds),
+        new ReplicationModel(
+            ReplicationSetup.of(ReplicationSetup.ASYNCHRONOUS).withDetach(true), bounds),
         6);
   }
 

@@ -85,7 +85,9 @@ final class StateHasher {
       mix(flag ? 1 : 0);
     } else if (value instanceof PendingDelay delay) {
       boolean numberIsRevision =
-          delay.kind() == PendingDelay.Kind.FLAP || delay.kind() == PendingDelay.Kind.RETURN;
+          delay.kind() == PendingDelay.Kind.FLAP
+              || delay.kind() == PendingDelay.Kind.RETURN
+              || delay.kind() == PendingDelay.Kind.ABSENCE;
       addText(delay.group());
       addText(delay.kind().name());
       addNumber(delay.number(), numberIsRevision ? FieldKind.ORDERED : FieldKind.EXACT);

@@ -44,6 +44,8 @@ enum Violation {
   STALE_AFTER_PLANNED_MOVE("A copy beat the holder that a planned move had stopped."),
   STALE_AFTER_SERVICE_FAILURE("A copy beat one with more writes whose service had failed."),
   STALE_UNSTARTED_HOLDER("A former holder that never served beat a copy with more writes."),
+  STALE_AFTER_UNCONFIRMED_FOLLOW(
+      "A copy was misjudged because its agent had not confirmed its source."),
   LAG_FROM_UNSTARTED_HOLDER("After a holder that never served, a copy beyond max-lag won."),
   ROLLED_BACK_COPY_PROMOTED("A synchronous group promoted a copy that it saw go backwards.");
 
