@@ -28,14 +28,6 @@ public final class ReplicationHealth {
         .toList();
   }
 
-  /** Returns the copies of the absent members for which the primary still retains its log. */
-  public static List<Replica> retained(GroupReplication replication) {
-    return replication.getReplicasList().stream()
-        .filter(replica -> !replica.getPresent() && !replica.getExpired())
-        .filter(replica -> !replica.getMember().equals(replication.getPrimary()))
-        .toList();
-  }
-
   /** Returns the members of the in-sync set, including the primary and absent members. */
   public static List<String> inSync(GroupReplication replication) {
     return replication.getReplicasList().stream()

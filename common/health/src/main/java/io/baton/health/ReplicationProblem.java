@@ -1,12 +1,12 @@
 package io.baton.health;
 
+import io.baton.health.ReplicationFacts.Copy;
 import io.baton.proto.v1.Group;
-import io.baton.proto.v1.GroupReplication;
-import io.baton.proto.v1.Replica;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 
 /**
  * A problem of a group's replicated data. The CLI, the status page and the metrics all display the
@@ -41,80 +41,81 @@ public record ReplicationProblem(Kind kind, String text, String command) {
 
   /** Returns a group's problems, the most severe first. */
   public static List<ReplicationProblem> of(Group group) {
+    return of(ReplicationFacts.of(group));
+  }
+
+  /** Returns the problems that follow from the facts, the most severe first. */
+  public static List<ReplicationProblem> of(ReplicationFacts facts) {
     List<ReplicationProblem> problems = new ArrayList<>();
-    if (!GroupHealth.activeLeases(group).isEmpty()) {
-      addInSync(group, problems);
-      addStandbys(group, problems);
+    if (facts.active() && facts.synchronous()) {
+      addInSync(facts, problems);
     }
-    for (Replica copy : group.getReplication().getReplicasList()) {
-      addReported(group.getName(), copy, problems);
+    if (facts.active()) {
+      addStandbys(facts, problems);
     }
+    facts.copies().forEach(copy -> addReported(facts.group(), copy, problems));
     problems.sort(Comparator.comparing(ReplicationProblem::kind));
     return List.copyOf(problems);
   }
 
-  private static void addInSync(Group group, List<ReplicationProblem> problems) {
-    GroupReplication replication = group.getReplication();
-    if (!ReplicationHealth.isSynchronous(replication)) {
-      return;
-    }
-    List<Replica> inSync =
-        ReplicationHealth.standbys(replication).stream().filter(Replica::getInSync).toList();
+  private static void addInSync(ReplicationFacts facts, List<ReplicationProblem> problems) {
+    List<Copy> inSync = facts.standbys().stream().filter(Copy::inSync).toList();
     // The set never shrinks below the minimum, so a member may be in it and confirm nothing.
-    long confirming = 1 + inSync.stream().filter(Replica::getFollowing).count();
-    int required = ReplicationHealth.minInSync(group);
-    if (confirming < required) {
+    long confirming = 1 + inSync.stream().filter(Copy::following).count();
+    if (confirming < facts.minInSync()) {
       String text =
           "writes are blocked: min-in-sync is %d, but only %d %s in sync and connected"
-              .formatted(required, confirming, confirming == 1 ? "copy is" : "copies are");
-      problems.add(new ReplicationProblem(Kind.WRITES_BLOCKED, text, explain(group)));
+              .formatted(facts.minInSync(), confirming, confirming == 1 ? "copy is" : "copies are");
+      problems.add(new ReplicationProblem(Kind.WRITES_BLOCKED, text, explain(facts)));
     } else if (inSync.isEmpty()) {
-      String text =
-          "no standby is in sync, so new writes may exist only on " + replication.getPrimary();
-      problems.add(new ReplicationProblem(Kind.NO_STANDBY_IN_SYNC, text, explain(group)));
+      String text = "no standby is in sync, so new writes may exist only on " + facts.primary();
+      problems.add(new ReplicationProblem(Kind.NO_STANDBY_IN_SYNC, text, explain(facts)));
     }
   }
 
-  private static void addStandbys(Group group, List<ReplicationProblem> problems) {
-    String primary = group.getReplication().getPrimary();
-    for (Replica standby : ReplicationHealth.standbys(group.getReplication())) {
-      if (!standby.getFollowing()) {
-        String text = standby.getMember() + " does not replicate from " + primary;
-        problems.add(new ReplicationProblem(Kind.NOT_FOLLOWING, text, explain(group)));
+  private static void addStandbys(ReplicationFacts facts, List<ReplicationProblem> problems) {
+    for (Copy standby : facts.standbys()) {
+      if (!standby.following()) {
+        String text = standby.member() + " does not replicate from " + facts.primary();
+        problems.add(new ReplicationProblem(Kind.NOT_FOLLOWING, text, explain(facts)));
       }
     }
-    for (Replica absent : ReplicationHealth.retained(group.getReplication())) {
+    for (Copy absent : facts.retained()) {
       String text =
-          "%s is absent, and %s may retain its log for it (lag %s)"
-              .formatted(
-                  absent.getMember(), primary, absent.hasLag() ? absent.getLag() : "unknown");
+          "%s is absent, and %s may retain its log for it%s"
+              .formatted(absent.member(), facts.primary(), amount("lag", absent.lag()));
       // A member of the in-sync set cannot be forgotten.
-      String forget = "baton forget " + group.getName() + " " + absent.getMember();
-      problems.add(
-          new ReplicationProblem(
-              Kind.LOG_RETAINED, text, absent.getInSync() ? explain(group) : forget));
+      String command =
+          absent.inSync()
+              ? explain(facts)
+              : "baton forget " + facts.group() + " " + absent.member();
+      problems.add(new ReplicationProblem(Kind.LOG_RETAINED, text, command));
     }
   }
 
-  private static void addReported(String group, Replica copy, List<ReplicationProblem> problems) {
-    String member = copy.getMember();
-    if (!copy.getReplayProblem().isEmpty()) {
-      String lag = copy.hasAppliedLag() ? " (applied lag " + copy.getAppliedLag() + ")" : "";
-      String text = member + " does not apply its log" + lag + ": " + copy.getReplayProblem();
+  private static void addReported(String group, Copy copy, List<ReplicationProblem> problems) {
+    String member = copy.member();
+    if (!copy.replayProblem().isEmpty()) {
+      String lag = amount("applied lag", copy.appliedLag());
+      String text = member + " does not apply its log" + lag + ": " + copy.replayProblem();
       problems.add(new ReplicationProblem(Kind.REPLAY_STOPPED, text, ""));
     }
-    if (!copy.getWarning().isEmpty()) {
-      String text = member + " reports: " + copy.getWarning();
+    if (!copy.warning().isEmpty()) {
+      String text = member + " reports: " + copy.warning();
       problems.add(new ReplicationProblem(Kind.SERVICE_WARNING, text, ""));
     }
-    if (!copy.getRestartReason().isEmpty()) {
-      String text = member + " needs a restart: " + copy.getRestartReason();
+    if (!copy.restartReason().isEmpty()) {
+      String text = member + " needs a restart: " + copy.restartReason();
       problems.add(new ReplicationProblem(Kind.RESTART_NEEDED, text, "baton restart " + group));
     }
   }
 
-  private static String explain(Group group) {
-    return "baton explain " + group.getName();
+  private static String amount(String name, OptionalLong value) {
+    return value.isPresent() ? " (" + name + " " + value.getAsLong() + ")" : "";
+  }
+
+  private static String explain(ReplicationFacts facts) {
+    return "baton explain " + facts.group();
   }
 
   /** Returns whether the problem keeps the group from doing its work. */

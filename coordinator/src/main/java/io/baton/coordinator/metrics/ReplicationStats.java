@@ -1,83 +1,103 @@
 package io.baton.coordinator.metrics;
 
-import io.baton.coordinator.rpc.codec.ReplicationCodec;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.ReplicaRecord;
+import io.baton.coordinator.state.model.ReplicaReport;
+import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.policy.AbsentCopies;
 import io.baton.coordinator.state.spec.GroupSetting;
-import io.baton.health.ReplicationHealth;
+import io.baton.coordinator.state.spec.ReplicationMode;
+import io.baton.health.ReplicationFacts;
+import io.baton.health.ReplicationFacts.Copy;
 import io.baton.health.ReplicationProblem;
-import io.baton.proto.v1.GroupReplication;
-import io.baton.proto.v1.Replica;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 
-/**
- * A snapshot of a group's replicated data. A standby is a present member with a copy of the data,
- * other than the latest primary.
- */
-record ReplicationStats(GroupReplication replication, List<ReplicationProblem> problems) {
+/** A snapshot of a group's replicated data, and of its problems. */
+record ReplicationStats(ReplicationFacts facts, List<ReplicationProblem> problems) {
 
   /** Returns the statistics, or empty if the group has no replication. */
   static Optional<ReplicationStats> of(ClusterState state, Group group) {
-    return ReplicationCodec.encode(state, group)
-        .map(data -> new ReplicationStats(data, ReplicationProblem.of(assessed(group, data))));
+    ReplicatedData data = group.replication();
+    if (data == null) {
+      return Optional.empty();
+    }
+    ReplicationFacts facts =
+        new ReplicationFacts(
+            group.info().name(),
+            group.leases().anyMatch(Lease::started),
+            ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS,
+            (int) group.info().spec().setting(GroupSetting.MIN_IN_SYNC),
+            data.lineages().latest().primary(),
+            data.replicas().values().stream()
+                .filter(ReplicaRecord::hasData)
+                .map(replica -> copy(state, group, data, replica))
+                .toList());
+    return Optional.of(new ReplicationStats(facts, ReplicationProblem.of(facts)));
   }
 
-  /** Encodes only what the problems depend on, because a scrape reads every group. */
-  private static io.baton.proto.v1.Group assessed(Group group, GroupReplication replication) {
-    var wire =
-        io.baton.proto.v1.Group.newBuilder()
-            .setName(group.info().name())
-            .setReplication(replication);
-    wire.getSpecBuilder().setMinInSync(group.info().spec().setting(GroupSetting.MIN_IN_SYNC));
-    group.leases().forEach(lease -> wire.addLeasesBuilder().setStarted(lease.started()));
-    return wire.build();
+  private static Copy copy(
+      ClusterState state, Group group, ReplicatedData data, ReplicaRecord replica) {
+    Member member = group.member(replica.member());
+    Lease lease = group.lease(0);
+    ReplicaReport report = member == null ? ReplicaReport.NONE : replica.reportOf(member);
+    OptionalLong lag = data.lag(replica);
+    return new Copy(
+        replica.member(),
+        member != null,
+        AbsentCopies.isExpired(state, group, replica),
+        data.inSync().contains(replica.member()),
+        lease != null && report.following() && report.sourceEpoch() == lease.epoch(),
+        lag,
+        lag.stream().map(kept -> kept + report.offset() - report.appliedOffset()).findAny(),
+        report.details().replayProblem(),
+        report.details().warning(),
+        report.details().restartReason());
   }
 
   boolean synchronous() {
-    return ReplicationHealth.isSynchronous(replication);
+    return facts.synchronous();
   }
 
   long inSync() {
-    return countStandbys(Replica::getInSync);
+    return facts.standbys().stream().filter(Copy::inSync).count();
   }
 
   long notFollowing() {
-    return countStandbys(standby -> !standby.getFollowing());
+    return facts.standbys().stream().filter(standby -> !standby.following()).count();
   }
 
   /** Returns the lowest known lag of a standby, or infinity if there is none. */
   double minLag() {
-    return lags(standbys()).asDoubleStream().min().orElse(Double.POSITIVE_INFINITY);
+    return known(facts.standbys(), Copy::lag)
+        .asDoubleStream()
+        .min()
+        .orElse(Double.POSITIVE_INFINITY);
   }
 
   long maxLag() {
-    return lags(standbys()).max().orElse(0);
+    return known(facts.standbys(), Copy::lag).max().orElse(0);
   }
 
   long maxAppliedLag() {
-    return standbys().stream().mapToLong(Replica::getAppliedLag).max().orElse(0);
+    return known(facts.standbys(), Copy::appliedLag).max().orElse(0);
   }
 
   long maxRetainedLag() {
-    return lags(ReplicationHealth.retained(replication)).max().orElse(0);
+    return known(facts.retained(), Copy::lag).max().orElse(0);
   }
 
   long count(ReplicationProblem.Kind kind) {
     return problems.stream().filter(problem -> problem.kind() == kind).count();
   }
 
-  private List<Replica> standbys() {
-    return ReplicationHealth.standbys(replication);
-  }
-
-  private long countStandbys(Predicate<Replica> condition) {
-    return standbys().stream().filter(condition).count();
-  }
-
-  private static LongStream lags(List<Replica> copies) {
-    return copies.stream().filter(Replica::hasLag).mapToLong(Replica::getLag);
+  private static LongStream known(List<Copy> copies, Function<Copy, OptionalLong> lag) {
+    return copies.stream().map(lag).flatMapToLong(OptionalLong::stream);
   }
 }
