@@ -12,19 +12,38 @@ final class ReplicaReporting {
   private @Nullable ReplicaUpdate update;
   private long joinRevision;
 
+  /**
+   * Whether a new agent has yet to respond to the position request that it found when it joined. A
+   * position from before that request is withheld. It could remove the last lineage from the
+   * records without making this copy a candidate, so that a worse copy would be promoted at once.
+   */
+  private boolean owesFirstResponse = true;
+
   /** Handles an assignment of the current membership, and returns whether a report is due. */
   boolean onAssignment(InboundMessage.Assignment assignment) {
     boolean unreported = view == null || joinRevision != assignment.joinRevision();
     view = assignment.replication();
     joinRevision = assignment.joinRevision();
-    return unreported && current() != null;
+    return (endFirstResponse() || unreported) && current() != null;
   }
 
   /** Stores the update, and returns whether a report is due. */
   boolean onUpdate(ReplicaUpdate next) {
     ReplicaUpdate previous = update;
     update = next;
-    return view != null && next.isUrgentAfter(previous, view);
+    boolean due = endFirstResponse() || (view != null && next.isUrgentAfter(previous, view));
+    return due && current() != null;
+  }
+
+  /** Returns whether the first response has just become available, or unnecessary. */
+  private boolean endFirstResponse() {
+    if (!owesFirstResponse || view == null) {
+      return false;
+    }
+    long request = view.positionRequest();
+    owesFirstResponse =
+        request != 0 && (update == null || update.report().positionRequest() != request);
+    return !owesFirstResponse;
   }
 
   /** Returns whether a decision waits for the update, so that each keepalive must repeat it. */
@@ -36,6 +55,7 @@ final class ReplicaReporting {
 
   /** Returns what to send, or null unless both the service and the group use replication. */
   @Nullable ReplicaUpdate current() {
-    return view == null ? null : update;
+    boolean withheld = owesFirstResponse && update != null && !update.report().dataId().isEmpty();
+    return view == null || withheld ? null : update;
   }
 }
