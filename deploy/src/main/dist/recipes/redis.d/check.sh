@@ -1,28 +1,32 @@
-# shellcheck shell=bash disable=SC2154 # client.sh sets $reply.
-# The action "check". It reads the server's command line and configuration once, and tells the other actions how to connect.
+# shellcheck shell=bash disable=SC2154 # client.sh and settings.sh set $reply, $failure, $error and $server_command.
+# The action "check". It validates the server's configuration, and tells the other actions how to connect.
 
-declare -A config=([port]=6379 [tls-port]=0 [bind]='*' [dir]=$PWD [requirepass]='' [cluster-enabled]=no)
+declare -A config
 
 check() {
-  # Skip a wrapper such as numactl.
-  while (($# > 0)) && [[ ${1##*/} != @(redis|valkey)-server* ]]; do shift; done
-  (($# > 0)) || fail "the command must run redis-server or valkey-server"
-  find_programs "$1"
-  shift
-  read_arguments "$@"
-
-  [[ ${config[cluster-enabled],,} == no ]] || fail 'cluster mode has its own failover; set "cluster-enabled no"'
-  [[ -d ${config[dir]} && -w ${config[dir]} ]] ||
-    fail "the data directory ${config[dir]} is missing or not writable; run Baton as the user that owns it"
+  local argument
+  for argument in "${server_command[@]}"; do
+    [[ $argument != - ]] || fail "the configuration cannot come from standard input; use a file"
+    [[ $argument != --sentinel ]] || fail "Baton replaces Sentinel; remove --sentinel"
+  done
   [[ ${BATON_REDIS_KEEP_DATA:-yes} == @(yes|no) ]] ||
     fail "BATON_REDIS_KEEP_DATA must be yes or no, but is \"$BATON_REDIS_KEEP_DATA\""
-  [[ -z ${BATON_REDIS_USER:-} || -n ${REDISCLI_AUTH:-} ]] || fail "BATON_REDIS_USER requires a password in REDISCLI_AUTH"
+  [[ -z ${BATON_REDIS_USER:-} || $uses_requirepass == no ]] || fail "BATON_REDIS_USER requires a password in REDISCLI_AUTH"
+  find_programs "${server_command[0]}"
+  read_configuration
+  [[ -w ${config[dir]} ]] || fail "the data directory ${config[dir]} is not writable; run Baton as the user that owns it"
   find_endpoint
   require_free_port
+  rm -f "${config[dir]}/baton-password"
 
+  # "restart" is not offered. A restarted server cannot prove that it has kept its data, so a primary would lose its lease.
+  echo 'operations=detach reclone'
   printf 'env.%s\n' "BATON_REDIS_CLI=$BATON_REDIS_CLI" "BATON_REDIS_HOST=$BATON_REDIS_HOST" \
     "BATON_REDIS_PORT=$BATON_REDIS_PORT" "BATON_REDIS_DIR=${config[dir]}"
-  [[ -n ${REDISCLI_AUTH:-} || -z ${config[requirepass]} ]] || printf 'env.REDISCLI_AUTH=%s\n' "${config[requirepass]}"
+  # The first probe reads a password that this output cannot represent.
+  local LC_ALL=C
+  [[ $uses_requirepass == no || ${config[requirepass]} != +([[:print:]]) ]] ||
+    printf 'env.BATON_REDIS_REQUIREPASS=%s\n' "${config[requirepass]}"
 }
 
 find_programs() {
@@ -35,64 +39,32 @@ find_programs() {
   command -v timeout >/dev/null || fail 'cannot find the program "timeout"; install coreutils'
 }
 
-read_arguments() {
-  if (($# > 0)) && [[ $1 != -* ]]; then read_file "$1" 0; fi
-  while (($# > 0)); do
-    case $1 in
-      -) fail "the configuration cannot come from standard input; use a file" ;;
-      --sentinel) fail "Baton replaces Sentinel; remove --sentinel" ;;
-      --*' '*) read_line "${1#--}" 0 ;;
-      --?*) apply_setting "${1#--}" "${2:-}" 0 ;;
-    esac
-    shift
+read_configuration() {
+  local name without_ports=(--port 0)
+  start_scratch 14 "${WITHOUT_ADDRESSES[@]}" "${WITHOUT_DATA_FILES[@]}"
+  for name in INFO REPLICAOF CLIENT CONFIG BGSAVE SYNC; do
+    ask_scratch COMMAND INFO "$name" || fail "cannot look up the command $name: $reply"
+    [[ -n $reply ]] || fail "the recipe needs the command $name; restrict it with an ACL instead of rename-command"
   done
-}
-
-# read_file FILE INCLUDE_DEPTH
-read_file() {
-  local line lines
-  [[ -f $1 && -r $1 ]] || fail "cannot read the configuration file $1"
-  (($2 < 16)) || fail "the configuration file $1 includes itself"
-  mapfile -t lines <"$1"
-  for line in "${lines[@]}"; do
-    [[ -z $line || $line == '#'* ]] || read_line "$line" "$2"
+  for name in port tls-port dir requirepass; do
+    read_configured "$name"
+    config[$name]=$reply
   done
-}
+  stop_scratch
 
-# read_line LINE INCLUDE_DEPTH: applies a setting's first value, which may be quoted.
-read_line() {
-  local name value double_quoted='^"(([^"\]|\\.)*)"' single_quoted="^'(([^']|\\\\')*)'"
-  read -r name value <<<"${1%$'\r'}"
-  if [[ $value =~ $double_quoted ]]; then
-    printf -v value %b "${BASH_REMATCH[1]//'\"'/'"'}"
-  elif [[ $value =~ $single_quoted ]]; then
-    value=${BASH_REMATCH[1]//"\\'"/"'"}
-  else
-    value=${value%%[[:space:]]*}
-  fi
-  apply_setting "$name" "$value" "$2"
-}
-
-# apply_setting NAME VALUE INCLUDE_DEPTH
-apply_setting() {
-  local name=${1,,} path=$2 file
-  # The server changes its working directory as soon as it reads "dir".
-  [[ $path == /* ]] || path=${config[dir]}/$path
-  case $name in
-    include) while read -r file; do read_file "$file" $(($3 + 1)); done < <(compgen -G "$path" | sort) ;;
-    dir) config[dir]=$path ;;
-    port | tls-port | bind | requirepass | cluster-enabled) config[$name]=$2 ;;
-    rename-command)
-      [[ ${2^^} != @(INFO|REPLICAOF|CLIENT|CONFIG|BGSAVE|SYNC) ]] ||
-        fail "the recipe needs the command $2; restrict it with an ACL instead of rename-command"
-      ;;
-  esac
+  # A server that was built without TLS rejects the option.
+  [[ -z ${config[tls-port]} ]] || without_ports+=(--tls-port 0)
+  start_scratch 14 "${without_ports[@]}" "${WITHOUT_DATA_FILES[@]}"
+  read_configured bind
+  config[bind]=$reply
+  stop_scratch
 }
 
 # The member's address is not used here, because it can be that of a NAT or a proxy.
 find_endpoint() {
   local host=${config[bind]%% *} setting=port
   case ${host#-} in
+    '') fail 'the server needs a TCP address, but bind is ""' ;;
     '*' | 0.0.0.0) BATON_REDIS_HOST=127.0.0.1 ;;
     '::*' | ::) BATON_REDIS_HOST=::1 ;;
     *) BATON_REDIS_HOST=${host#-} ;;
@@ -105,8 +77,8 @@ find_endpoint() {
 
 # Otherwise, the other actions would control a server that Baton does not supervise.
 require_free_port() {
-  if try_request PING || [[ $reply == *@(NOAUTH|NOPERM|LOADING|MASTERDOWN|DENIED)* ]]; then
+  if try_request PING || [[ $failure == @(password|busy) || $reply == *@(NOPERM|MASTERDOWN|DENIED|max number)* ]]; then
     fail "another server listens on $BATON_REDIS_HOST:$BATON_REDIS_PORT; stop it, and disable its system service"
   fi
-  [[ $reply == *'Connection refused'* ]] || fail "cannot verify that the server's port is free: $error"
+  [[ $failure == stopped ]] || fail "cannot verify that the server's port is free: $error"
 }

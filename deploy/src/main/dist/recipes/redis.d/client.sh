@@ -3,7 +3,7 @@
 # BATON_REDIS_HOST and BATON_REDIS_PORT.
 
 readonly REQUEST_TIMEOUT_SECONDS=3
-readonly INFO=(INFO server persistence replication keyspace)
+readonly INFO=(INFO server persistence stats replication keyspace)
 
 declare -A info
 read -ra cli_options <<<"${BATON_REDIS_CLI_OPTIONS:-}"
@@ -14,27 +14,56 @@ fail() {
   exit 1
 }
 
-# try_request WORD...: sets $reply, and on failure also $error. By itself, redis-cli waits forever for a frozen server,
-# and without -e, it exits with 0 after an error reply.
+# try_request WORD...: sets $reply, and on failure also $failure and $error. By itself, redis-cli waits forever for a frozen
+# server, and without -e, it exits with 0 after an error reply.
 try_request() {
   local status=0
   reply=$(LC_ALL=C exec timeout --foreground "$REQUEST_TIMEOUT_SECONDS" "$BATON_REDIS_CLI" "${cli_options[@]}" \
     -h "$BATON_REDIS_HOST" -p "$BATON_REDIS_PORT" -e --raw "$@" 2>&1) || status=$?
   ((status != 0)) || return 0
   ((status != 124)) || reply="no response within $REQUEST_TIMEOUT_SECONDS s"
+  classify_failure "$status"
   [[ $1 != -x ]] || shift
   error="$1 failed on $BATON_REDIS_HOST:$BATON_REDIS_PORT: ${reply//$'\n'/ }"
   [[ $reply != *NOAUTH* ]] || error+=" Set REDISCLI_AUTH, and BATON_REDIS_USER for an ACL user."
   return 1
 }
 
+# classify_failure EXIT_STATUS: sets $failure. All values except "stopped" and "silent" show that the server is alive.
+# A server at maxclients closes the connection at once, so its error can be lost to a reset, a SIGPIPE or a TLS handshake.
+classify_failure() {
+  case $1:$reply in
+    1:*'Connection refused'*) failure=stopped ;;
+    1:*NOAUTH* | 1:*WRONGPASS*) failure=password ;;
+    1:*BUSY* | 1:*LOADING*) failure=busy ;;
+    1:*'max number of clients'* | 1:*'reset by peer'* | 1:*'closed the connection'*) failure=connection ;;
+    141:* | 1:*'Broken pipe'* | 1:*SSL* | 1:*TLS*) failure=connection ;;
+    1:*'Could not connect'*) failure=silent ;;
+    1:*) failure=rejected ;;
+    *) failure=silent ;;
+  esac
+}
+
+# Like try_request, but competes with the other clients for a free connection for about a second.
+retry_request() {
+  local attempts=0
+  until try_request "$@"; do
+    [[ $failure == connection ]] && ((++attempts < 20)) || return 1
+    sleep 0.05
+  done
+}
+
 request() {
-  try_request "$@" || fail "$error"
+  retry_request "$@" || fail "$error"
 }
 
 # read_setting NAME: sets $reply to the setting's current value.
 read_setting() {
   request CONFIG GET "$1"
+  parse_setting "$1"
+}
+
+parse_setting() {
   reply=${reply#*"$1"}
   reply=${reply#$'\n'}
 }
@@ -55,6 +84,18 @@ read_info() {
   request "${INFO[@]}"
   parse_info
 }
+
+# Like read_info, but first waits until the server has loaded its data.
+await_loaded() {
+  read_info
+  while is_loading; do
+    sleep 0.2
+    read_info
+  done
+}
+
+# Whether the last request has succeeded without the password. An ACL file, for example, makes a server ignore requirepass.
+needs_no_password() { [[ $reply == *'AUTH failed'* ]]; }
 
 is_primary() { [[ ${info[role]} == master ]]; }
 is_loading() { [[ ${info[loading]} == 1 || ${info[async_loading]:-} == 1 ]]; }

@@ -1,12 +1,16 @@
-# shellcheck shell=bash disable=SC2154 # client.sh sets $info.
+# shellcheck shell=bash disable=SC2154 # client.sh sets $info and $reply.
 # Derives the position of the server's data.
+#
+# Any restart can lose writes, so the data ID is that of the process. After all servers have restarted, the coordinators
+# compare the last primary that each copy was or followed (from feature level 4 on), and then the offsets.
 #
 # An RDB file stores the replication offset, but an append-only file does not. For data without an offset, the file
 # baton-origin in the data directory records where the data came from:
 #
 #   primary       This server wrote it.
-#   replica ID    It was received from the primary with that replication ID.
-#   saved         It has been saved aside, and is about to be replaced.
+#   demoted       This server wrote it, and was demoted while a replica was connected, which may have succeeded it.
+#   replica ID    The primary with that replication ID has it, or it has been saved aside.
+#   saved         It has been saved aside. Only release 0.3.0 writes this.
 
 # Sets $origin.
 read_origin() {
@@ -16,7 +20,7 @@ read_origin() {
 
 # The origin is only a hint, so a full disk does not fail the action.
 write_origin() {
-  echo "$1" >"$BATON_REDIS_DIR/baton-origin" || true
+  { echo "$1" >"$BATON_REDIS_DIR/baton-origin" && sync "$BATON_REDIS_DIR/baton-origin"; } || true
 }
 
 # Sets $offset to the replication offset, or to 0 if there is none. A replica's master_repl_offset would be wrong after a
@@ -26,17 +30,28 @@ read_offset() {
   ((offset > 1)) || offset=0
 }
 
-# Any restart can lose writes, so the data ID is that of the process. Copies without an offset are ranked by numbers that
-# are smaller than any replicated command: 0 if empty, 1 with data, and 2 with the data of a primary.
+# Data without an offset gets a rank instead, which is 0 if there is no data. An epoch cannot be that rank: a promotion
+# counts from 0 again, and the offset must not go back, so ranks must be smaller than any replicated command.
 print_position() {
   read_offset
   if ((offset == 0)); then
     read_origin
     if is_primary || has_backlog; then
-      offset=2
+      offset=3
     elif has_keys; then
-      if [[ $origin == primary ]]; then offset=2; else offset=1; fi
+      case $origin in
+        primary) offset=3 ;;
+        demoted) offset=2 ;;
+        *) offset=1 ;;
+      esac
     fi
   fi
   printf '%s\n' "data=${info[run_id]}" "offset=$offset"
+}
+
+# A copy ranks by its last primary, so it must not restart from a snapshot that is much older than that primary's term.
+# This starts a new snapshot if the server relies on them. A failure does not affect the role change.
+refresh_snapshot() {
+  [[ ${info[aof_enabled]} == 0 && ${info[rdb_changes_since_last_save]} != 0 ]] || return 0
+  if try_request CONFIG GET save && parse_setting save && [[ -n $reply ]]; then try_request BGSAVE SCHEDULE || true; fi
 }

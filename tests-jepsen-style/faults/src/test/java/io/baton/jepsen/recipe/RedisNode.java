@@ -24,16 +24,15 @@ import java.util.stream.Stream;
  * does.
  */
 final class RedisNode {
-  private static final Path RECIPE =
-      ClusterPlan.of(1)
-          .home()
-          .resolve(Redis.PROGRAM.endsWith("valkey-server") ? "recipes/valkey" : "recipes/redis");
+  static final String RECIPE_NAME = Redis.PROGRAM.endsWith("valkey-server") ? "valkey" : "redis";
+  private static final Path RECIPE = ClusterPlan.of(1).home().resolve("recipes/" + RECIPE_NAME);
 
   private record Result(int exitCode, String output, String errors) {}
 
   final Redis fixture;
   final Path directory;
   final Map<String, String> environment = new HashMap<>();
+  final List<String> options = new ArrayList<>();
   private final String port;
   private ChildProcess server;
 
@@ -50,13 +49,23 @@ final class RedisNode {
 
   /** Starts the server, without waiting for it. */
   void launch() throws Exception {
-    run("check").forEach((key, value) -> environment.put(key.replace("env.", ""), value));
+    run("check").entrySet().stream()
+        .filter(line -> line.getKey().startsWith("env."))
+        .forEach(line -> environment.put(line.getKey().substring(4), line.getValue()));
     server = ChildProcess.start("redis", recipe("start"));
   }
 
   RedisNode start() throws Exception {
     launch();
     eventually(() -> run("probe").containsKey("ready"));
+    return this;
+  }
+
+  /** Starts and promotes the server, and sets "key" to "value". */
+  RedisNode startAsPrimary() throws Exception {
+    start().run("promote");
+    awaitBackgroundSaves();
+    assertThat(request("SET key value")).isEqualTo("OK");
     return this;
   }
 
@@ -110,11 +119,21 @@ final class RedisNode {
       command.addAll(List.of("--user", environment.get("BATON_REDIS_USER")));
     }
     command.addAll(List.of(words.split(" ")));
-    return execute(process(command)).output().strip();
+    ProcessBuilder builder = process(command);
+    if (environment.containsKey("BATON_REDIS_REQUIREPASS")) {
+      builder.environment().put("REDISCLI_AUTH", environment.get("BATON_REDIS_REQUIREPASS"));
+    }
+    return execute(builder).output().strip();
   }
 
   void awaitValue(String key, String value) {
     eventually(() -> request("GET " + key).equals(value));
+  }
+
+  void awaitBackgroundSaves() {
+    eventually(
+        () ->
+            !request("INFO").matches("(?s).*(aof_rewrite|rdb_bgsave)_(in_progress|scheduled):1.*"));
   }
 
   List<Path> savedCopies() throws IOException {
@@ -125,7 +144,9 @@ final class RedisNode {
 
   private ProcessBuilder recipe(String action) {
     environment.put("BATON_SERVICE", server != null && server.isAlive() ? "running" : "stopped");
-    return process(List.of(RECIPE.toString(), action, Redis.PROGRAM, "redis.conf", "--port", port));
+    List<String> command =
+        List.of(RECIPE.toString(), action, Redis.PROGRAM, "redis.conf", "--port", port);
+    return process(Stream.concat(command.stream(), options.stream()).toList());
   }
 
   private ProcessBuilder process(List<String> command) {

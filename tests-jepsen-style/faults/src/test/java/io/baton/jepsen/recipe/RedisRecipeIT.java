@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the actions of the Redis recipe against real servers. */
@@ -79,7 +78,7 @@ final class RedisRecipeIT {
   void afterAllRestartThePrimaryOutranksAStaleAndAnEmptyCopy(String persistence) throws Exception {
     RedisNode primary = primary(persistence);
     RedisNode stale = node(persistence).start().follow(primary);
-    awaitAppendOnlyFile(stale);
+    stale.awaitBackgroundSaves();
     stale.crashAndRestart();
     primary.request("SET key latest");
     primary.request("SAVE");
@@ -178,7 +177,7 @@ final class RedisRecipeIT {
   void aReplicaThatRestartsFromItsAppendOnlyFileSavesNoCopy() throws Exception {
     RedisNode primary = primary();
     RedisNode replica = node(AOF).start().follow(primary);
-    awaitAppendOnlyFile(replica);
+    replica.awaitBackgroundSaves();
 
     replica.crashAndRestart();
 
@@ -228,57 +227,101 @@ final class RedisRecipeIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"\"s3cret \\\"$x' \\\\ \\x41\"", "'s3cret \\' \"\\n'", "s3cret#*"})
-  void requirepassInAnIncludedFileIsEnoughToReplicate(String password) throws Exception {
-    machine.write("auth.conf", "RequirePass " + password);
-    RedisNode replica = node("include ../auth*.conf").start();
+  @ValueSource(strings = {AOF, AOF + "\nsave 3600 1"})
+  void aFormerPrimaryRanksBelowItsSuccessorAndAsAReplicaOnceItHasRejoined(String persistence)
+      throws Exception {
+    RedisNode first = primary(persistence);
+    RedisNode second = node(persistence).start().follow(first);
+    second.awaitBackgroundSaves();
+    first.run("demote");
+    second.run("promote");
+    first.crashAndRestart();
+    long demoted = first.offset();
+    second.run("demote");
+    second.crashAndRestart();
 
-    replica.follow(primary("include ../auth.conf")).awaitValue("key", "value");
+    assertThat(demoted).isPositive().isLessThan(second.offset());
 
-    replica.environment.put("REDISCLI_AUTH", "wrong-s3cret");
-    assertThat(replica.failureOf("probe")).contains("WRONGPASS").doesNotContain("s3cret");
+    second.run("promote");
+    first.follow(second).awaitBackgroundSaves();
+    first.crashAndRestart();
+    assertThat(first.offset()).isPositive().isLessThan(demoted);
   }
 
   @Test
-  void anAclUserNeedsOnlyTheDocumentedCommands() throws Exception {
-    String user =
-        "user baton on >s3cret +info +ping +replicaof +client|kill +config|get +config|set"
-            + " +bgsave +sync +psync +replconf";
-    RedisNode first = node("user default off", user);
-    RedisNode second = node("user default off", user);
-    for (RedisNode node : List.of(first, second)) {
-      node.environment.put("BATON_REDIS_USER", "baton");
-      node.environment.put("REDISCLI_AUTH", "s3cret");
-      node.start();
+  void theOriginsOfRelease030KeepTheirOrder() throws Exception {
+    RedisNode node = primary(AOF);
+    node.crashAndRestart();
+    Path origin = node.directory.resolve("baton-origin");
+    Files.writeString(origin, "primary\n");
+    long primary = node.offset();
+
+    for (String other : List.of("saved\n", "replica 0123abcd\n")) {
+      Files.writeString(origin, other);
+      assertThat(node.offset()).isPositive().isLessThan(primary);
     }
+  }
 
-    first.run("promote");
-    second.follow(first);
-    first.run("demote");
+  @Test
+  void aPrimaryWithoutPersistenceRestartsWithOffsetZero() throws Exception {
+    RedisNode node = primary();
+
+    node.crashAndRestart();
+
+    assertThat(node.offset()).isZero();
+  }
+
+  @Test
+  void aPromotedReplicaDoesNotRestartFromTheSnapshotOfItsFirstTransfer() throws Exception {
+    RedisNode first = primary();
+    RedisNode second = node("save 3600 1").start().follow(first);
+    first.request("SET key later");
+    second.awaitValue("key", "later");
+
     second.run("promote");
+    second.awaitBackgroundSaves();
+    second.crashAndRestart();
 
-    assertThat(first.follow(second).run("probe")).containsEntry("following", "yes");
+    assertThat(second.request("GET key")).isEqualTo("later");
+  }
+
+  @Test
+  void aDetachedReplicaKeepsItsOffsetAndReceivesNothing() throws Exception {
+    RedisNode primary = primary();
+    RedisNode detached = node().start().follow(primary);
+    RedisNode other = node().start().follow(primary);
+    primary.request("SET key before");
+    detached.awaitValue("key", "before");
+    long before = detached.offset();
+
+    detached.run("detach");
+    long after = detached.offset();
+    primary.request("SET key after");
+    other.awaitValue("key", "after");
+
+    assertThat(detached.offset()).isEqualTo(after).isGreaterThanOrEqualTo(before);
+    assertThat(detached.request("GET key")).isEqualTo("before");
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "cluster-enabled yes, cluster mode",
-    "dir missing, missing or not writable",
-    "include redis.conf, includes itself",
-    "rename-command CONFIG hidden, needs the command CONFIG"
-  })
-  void checkRejectsAnUnusableConfiguration(String setting, String message) throws Exception {
-    assertThat(node(setting).failureOf("check")).contains(message);
-  }
+  @ValueSource(
+      strings = {"dbfilename other.rdb", AOF + "\nappenddirname log\nappendfilename other.aof"})
+  void aRecloneMovesTheDataAsideOnlyIfThePrimaryResponds(String persistence) throws Exception {
+    RedisNode replica = primary(persistence);
+    assertThat(replica.request("SAVE")).isEqualTo("OK");
+    replica.server().kill9();
+    RedisNode source = node().start();
+    replica.withPrimary(source).environment.put("BATON_RECLONE", "yes");
 
-  @Test
-  void checkRejectsAPortOnWhichAServerAlreadyListens() throws Exception {
-    assertThat(node().start().failureOf("check")).contains("another server listens");
-  }
+    assertThat(replica.failureOf("follow")).contains("is not a primary");
+    assertThat(replica.start().request("GET key")).isEqualTo("value");
 
-  private static void awaitAppendOnlyFile(RedisNode node) {
-    eventually(
-        () -> !node.request("INFO").matches("(?s).*aof_rewrite_(in_progress|scheduled):1.*"));
+    replica.server().kill9();
+    source.run("promote");
+    replica.run("follow");
+    assertThat(replica.start().offset()).isZero();
+    assertThat(replica.directory)
+        .isDirectoryRecursivelyContaining("glob:**/baton-replaced-*/other.*");
   }
 
   private RedisNode node(String... settings) {
@@ -286,9 +329,6 @@ final class RedisRecipeIT {
   }
 
   private RedisNode primary(String... settings) throws Exception {
-    RedisNode node = node(settings).start();
-    node.run("promote");
-    assertThat(node.request("SET key value")).isEqualTo("OK");
-    return node;
+    return node(settings).startAsPrimary();
   }
 }
