@@ -243,5 +243,8 @@ final class CommandRoleListener implements RoleListener {
     } catch (ForcedStopException e) {
       status.log("forced stop: " + e.getMessage());
     }
+    if (service != null) {
+      service.close();
+    }
   }
 }

@@ -158,7 +158,7 @@ final class RecipeMode implements CommandMode {
     }
     boolean restart = !command.isRunning(before.instance());
     if (restart) {
-      restartWithSameData(before.status(), reason);
+      restartWithSameData(before.result().condition(), reason);
     }
     promotionLock.lockInterruptibly();
     try {
@@ -180,15 +180,26 @@ final class RecipeMode implements CommandMode {
     status.log("promoted the service to primary");
   }
 
-  private void restartWithSameData(ReplicaStatus before, Recipe.Start reason)
+  private void restartWithSameData(ReplicaCondition reported, Recipe.Start reason)
       throws IOException, InterruptedException {
-    if (!process.ensureStarted(reason)) {
-      throw new IOException("the service has lost its data");
-    }
-    ReplicaStatus after =
-        process.awaitStatus(
-            current -> current.ready() || hasOtherData(before, current),
-            MonotonicDeadline.after(startTimeout));
+    ReplicaStatus before = reported.status();
+    MonotonicDeadline deadline = MonotonicDeadline.after(startTimeout);
+    ReplicaStatus after;
+    do {
+      if (!process.ensureStarted(reason)) {
+        throw new IOException("the service has lost its data");
+      }
+      after =
+          process
+              .awaitCondition(
+                  current ->
+                      current.status().ready()
+                          || hasOtherData(before, current.status())
+                          || isUnpromotable(current),
+                  deadline)
+              .status();
+      // The command fails if another program has started the service a moment earlier.
+    } while (!command.isRunning() && !deadline.hasPassed() && process.stopForeignService());
     if (!command.isRunning()) {
       throw new IOException(command.awaitExit().describe("the command"));
     }
@@ -202,13 +213,23 @@ final class RecipeMode implements CommandMode {
     if (!after.ready()) {
       throw notReadyInTime(after);
     }
-    if (after.offset() < before.offset()) {
+    // The end of a crashed primary's log may be an incomplete record, which a restart drops.
+    long durable =
+        before.role() == ServiceRole.PRIMARY
+            ? reported.applied().orElse(before.offset())
+            : before.offset();
+    if (after.offset() < durable) {
       throw new IOException(
           "the service has lost writes: its offset went back from "
-              + before.offset()
+              + durable
               + " to "
               + after.offset());
     }
+  }
+
+  /** Returns whether a replica has finished its recovery, and says why it cannot be promoted. */
+  private static boolean isUnpromotable(ReplicaCondition replica) {
+    return !replica.status().dataId().isEmpty() && !replica.replayProblem().isEmpty();
   }
 
   private static boolean hasOtherData(ReplicaStatus before, ReplicaStatus after) {
@@ -217,7 +238,9 @@ final class RecipeMode implements CommandMode {
 
   private static IOException notReadyInTime(ReplicaStatus last) {
     return new IOException(
-        "the service was not ready within --start-timeout"
+        (last.dataId().isEmpty()
+                ? "the service was not ready within --start-timeout"
+                : "the service is not ready")
             + (last.detail().isEmpty() ? "" : ": " + last.detail()));
   }
 
@@ -231,7 +254,7 @@ final class RecipeMode implements CommandMode {
     try {
       demote(deadline);
     } finally {
-      process.stopForeignService();
+      boolean unused = process.stopForeignService();
     }
     finalProbe = new CountDownLatch(1);
   }

@@ -51,6 +51,7 @@ final class RecipeProcess {
   private final ReentrantLock probeLock = new ReentrantLock(true);
 
   private volatile boolean repairing;
+  private volatile boolean stoppedForeignService;
   private volatile long respondingInstance = SupervisedCommand.NOT_RUNNING;
 
   RecipeProcess(
@@ -102,6 +103,7 @@ final class RecipeProcess {
       log.accept("warning: another program has started the service; stopping it");
       try {
         recipe.demoteForeign(FOREIGN_STOP_TIMEOUT);
+        stoppedForeignService = true;
       } catch (IOException e) {
         log.accept(String.valueOf(e.getMessage()));
       }
@@ -117,8 +119,11 @@ final class RecipeProcess {
     return result.busy() || result.status().role() != ServiceRole.STOPPED;
   }
 
-  /** Stops a service that another program has started, if there is one. */
-  void stopForeignService() {
+  /**
+   * Stops a service that another program has started. Returns whether there has been one since the
+   * last start of the command.
+   */
+  boolean stopForeignService() {
     try {
       if (!command.isRunning()) {
         var unused = probe();
@@ -128,6 +133,7 @@ final class RecipeProcess {
     } catch (InterruptedException handoverWasForced) {
       Thread.currentThread().interrupt();
     }
+    return stoppedForeignService;
   }
 
   /** Stops the command gracefully, or kills it after the grace period. */
@@ -148,6 +154,7 @@ final class RecipeProcess {
   void start(Recipe.Start reason) throws IOException, InterruptedException {
     probeLock.lockInterruptibly();
     try {
+      stoppedForeignService = false;
       command.start(recipe.startProgram(reason));
     } finally {
       probeLock.unlock();
@@ -192,12 +199,19 @@ final class RecipeProcess {
    */
   ReplicaStatus awaitStatus(Predicate<ReplicaStatus> condition, MonotonicDeadline deadline)
       throws InterruptedException {
-    ReplicaStatus status = ReplicaStatus.unavailable("the command is not running");
+    return awaitCondition(current -> condition.test(current.status()), deadline).status();
+  }
+
+  /** Like {@link #awaitStatus}, with the details of the probe. */
+  ReplicaCondition awaitCondition(Predicate<ReplicaCondition> condition, MonotonicDeadline deadline)
+      throws InterruptedException {
+    ReplicaCondition status =
+        ReplicaCondition.of(ReplicaStatus.unavailable("the command is not running"));
     for (int attempt = 1; command.isRunning(); attempt++) {
       try {
-        status = probe().status();
+        status = probe().result().condition();
       } catch (IOException e) {
-        status = ReplicaStatus.unavailable(String.valueOf(e.getMessage()));
+        status = ReplicaCondition.of(ReplicaStatus.unavailable(String.valueOf(e.getMessage())));
       }
       if (condition.test(status) || deadline.hasPassed()) {
         break;

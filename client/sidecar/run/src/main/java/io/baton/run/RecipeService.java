@@ -3,6 +3,7 @@ package io.baton.run;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.replication.ReplicaCondition;
 import io.baton.agent.replication.ReplicaOperations;
+import io.baton.agent.replication.ReplicaOperations.Kind;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicatedService;
 import io.baton.run.recipe.Recipe;
@@ -45,6 +46,11 @@ final class RecipeService implements ReplicatedService, ReplicaOperations {
     mode = new RecipeMode(recipe, process, command, status, startTimeout);
     follower = new RecipeFollower(recipe, process, command, status, metrics);
     keeper = new CommandKeeper(settings, mode, command, status, metrics);
+  }
+
+  /** Call this after the command has stopped. */
+  void close() {
+    recipe.close();
   }
 
   CommandMode mode() {

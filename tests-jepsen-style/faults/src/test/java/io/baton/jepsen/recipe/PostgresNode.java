@@ -50,6 +50,7 @@ final class PostgresNode {
     command.add("--fsync=off");
     environment.putAll(fixture.credentials());
     environment.put("PATH", Postgres.programs() + ":" + System.getenv("PATH"));
+    environment.put("BATON_JAVA_HOME", System.getProperty("java.home"));
     environment.put("BATON_MEMBER", member);
     environment.put("BATON_ADDRESS", "127.0.0.1:" + port);
   }
@@ -58,6 +59,7 @@ final class PostgresNode {
     await()
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(200))
         .atMost(Duration.ofSeconds(90))
         .until(condition);
   }

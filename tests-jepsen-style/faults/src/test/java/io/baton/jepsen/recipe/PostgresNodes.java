@@ -1,7 +1,7 @@
 package io.baton.jepsen.recipe;
 
-import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.machine.Machine;
+import io.baton.jepsen.testbed.OrdinaryUser;
 import io.baton.jepsen.testbed.Testbed;
 import java.util.List;
 
@@ -11,8 +11,8 @@ final class PostgresNodes {
 
   PostgresNodes(Testbed testbed) {
     machine = testbed.machine("databases");
-    machine.run(List.of("cp", "-r", ClusterPlan.of(1).home().resolve("recipes").toString(), "."));
-    machine.run("chown -R nobody .");
+    machine.run(List.of("ln", "-s", OrdinaryUser.distribution().resolve("recipes").toString()));
+    machine.run("chown -hR nobody .");
   }
 
   PostgresNode empty(String member) {

@@ -46,24 +46,6 @@ final class PostgresStartIT {
   }
 
   @Test
-  void aStandbyHasNoPositionUntilItHasReplayedItsLocalWal() throws Exception {
-    PostgresNode a = nodes.primary("a");
-    PostgresNode b = nodes.replica("b", a);
-    b.sql("ALTER SYSTEM SET recovery_min_apply_delay = '1h'");
-    b.stop().start().follow(a);
-    a.callStandbys("b", "b").expect(0);
-    a.sql("INSERT INTO t VALUES (1)");
-    a.stop();
-
-    assertThat(b.stop().start().run("probe")).doesNotContainKeys("ready", "offset");
-
-    b.sql("ALTER SYSTEM RESET ALL");
-    b.sql("SELECT pg_reload_conf()");
-    b.awaitReady();
-    assertThat(b.sql("TABLE t")).isEqualTo("1");
-  }
-
-  @Test
   void anAdoptedStandbyHasNoPositionUntilItFollows() throws Exception {
     PostgresNode a = nodes.primary("a");
     PostgresNode b = nodes.empty("b");

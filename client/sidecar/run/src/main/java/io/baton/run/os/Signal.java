@@ -56,6 +56,14 @@ public record Signal(int number) {
     return mask;
   }
 
+  /** Sends this signal to a process, if it exists. The caller must know that the PID is current. */
+  public void sendTo(int pid) {
+    if (pid <= 0) {
+      throw new IllegalArgumentException("not the PID of one process: " + pid);
+    }
+    Libc.kill(pid, number);
+  }
+
   /** Returns whether the mask contains this signal. */
   public boolean isIn(long mask) {
     return (mask & mask(this)) != 0;

@@ -5,34 +5,32 @@ import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** Runs a recipe's executable under the guard, and turns failures into exceptions. Thread-safe. */
+/** Runs a recipe's actions, and turns failures into exceptions. Thread-safe. */
 final class ActionRunner {
-  private final GuardClient guard;
-  private final Path executable;
-  private final List<String> command;
+  private final String name;
+  private final Actions actions;
 
   /** By action, the messages of its previous run, if the next run is likely to repeat them. */
   private final Map<String, List<String>> mutedLines = new ConcurrentHashMap<>();
 
-  ActionRunner(GuardClient guard, Path executable, List<String> command) {
-    this.guard = guard;
-    this.executable = executable;
-    this.command = command;
+  ActionRunner(String name, Actions actions) {
+    this.name = name;
+    this.actions = actions;
   }
 
-  Program program(String action, Map<String, String> variables) {
-    List<String> arguments = new ArrayList<>(List.of(executable.toString(), action));
-    arguments.addAll(command);
-    return new Program(arguments, variables);
+  Program start(Map<String, String> variables) throws IOException, InterruptedException {
+    return actions.start(variables);
+  }
+
+  void close() {
+    actions.close();
   }
 
   /** Runs an action; see {@link GuardClient#runAction}. */
@@ -45,12 +43,8 @@ final class ActionRunner {
     ActionResult result;
     try {
       result =
-          guard.runAction(
-              program(action, variables),
-              label(action) + ": ",
-              mutedLines.getOrDefault(action, List.of()),
-              timeout,
-              commandExit);
+          actions.run(
+              action, variables, mutedLines.getOrDefault(action, List.of()), timeout, commandExit);
     } catch (IOException e) {
       throw new IOException(label(action) + " failed: " + e.getMessage(), e);
     }
@@ -88,6 +82,6 @@ final class ActionRunner {
   }
 
   private String label(String action) {
-    return executable.getFileName() + " " + action;
+    return name + " " + action;
   }
 }

@@ -6,6 +6,7 @@ import io.baton.run.guard.ActionResult;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
 import io.baton.run.os.Signal;
+import io.baton.run.postgres.PostgresRecipe;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -66,7 +67,14 @@ public final class Recipe {
       String address,
       Map<String, String> variables)
       throws IOException, InterruptedException {
-    ActionRunner runner = new ActionRunner(guard, executable, command);
+    String name = String.valueOf(executable.getFileName());
+    ActionRunner runner =
+        new ActionRunner(
+            name,
+            executable.equals(RecipeLocator.shipped().resolve("postgres"))
+                ? new BuiltInActions(
+                    guard, name, (programs, log) -> new PostgresRecipe(command, programs, log))
+                : new ExecutableActions(guard, executable, command));
     Map<String, String> all = new HashMap<>(variables);
     all.put("BATON_ADDRESS", address);
     all.put("BATON_SERVICE", "stopped");
@@ -89,12 +97,12 @@ public final class Recipe {
   }
 
   /** Returns the {@code start} action, which becomes the supervised process. */
-  public Program startProgram(Start reason) {
+  public Program startProgram(Start reason) throws IOException, InterruptedException {
     Map<String, String> variables = variables(false);
     if (reason != Start.NORMAL) {
       variables.put("BATON_RESTART", reason == Start.RESTART_PRIMARY ? "primary" : "replica");
     }
-    return runner.program("start", variables);
+    return runner.start(variables);
   }
 
   /** Observes the service. */
@@ -164,6 +172,11 @@ public final class Recipe {
   /** Demotes or stops a service that another program has started. */
   public void demoteForeign(Duration timeout) throws IOException, InterruptedException {
     run("demote", variables(false), timeout, new CompletableFuture<>());
+  }
+
+  /** Ends the background work of a built-in recipe. */
+  public void close() {
+    runner.close();
   }
 
   private void run(

@@ -17,9 +17,13 @@ public final class RecipeLocator {
    * @throws IllegalArgumentException if there is no such executable
    */
   public static Path locate(String nameOrPath) throws IOException {
+    return locate(nameOrPath, shipped());
+  }
+
+  /** Returns the directory of the shipped recipes. */
+  static Path shipped() {
     // This class is in a jar in the distribution's lib directory.
-    Path shipped = ClassLocation.of(RecipeLocator.class).resolveSibling("../recipes").normalize();
-    return locate(nameOrPath, shipped);
+    return ClassLocation.of(RecipeLocator.class).resolveSibling("../recipes").normalize();
   }
 
   static Path locate(String nameOrPath, Path shipped) throws IOException {

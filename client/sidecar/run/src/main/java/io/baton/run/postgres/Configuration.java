@@ -1,0 +1,146 @@
+package io.baton.run.postgres;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.baton.run.postgres.decision.ControlData;
+import io.baton.run.postgres.decision.ServerSettings;
+import io.baton.run.postgres.decision.SlotNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Writes the files of {@link ServerSettings}, and reads the user's own settings. Thread-safe. */
+final class Configuration {
+  private final DataDirectory data;
+  private final Programs programs;
+  private final List<String> command;
+  private final Path userFile;
+  private volatile int version;
+
+  /**
+   * Creates the configuration.
+   *
+   * @param command the user's command
+   */
+  Configuration(DataDirectory data, Programs programs, List<String> command, Path userFile) {
+    this.data = data;
+    this.programs = programs;
+    this.command = command;
+    this.userFile = userFile;
+  }
+
+  Path userFile() {
+    return userFile;
+  }
+
+  /** Returns the major version of the server program. */
+  int version() throws IOException, InterruptedException {
+    if (version == 0) {
+      String output = programs.query(programs.command("postgres", "--version"));
+      Matcher number = Pattern.compile("\\) ([0-9]+)").matcher(output);
+      version = number.find() ? Integer.parseInt(number.group(1)) : 0;
+      if (version < 14) {
+        version = 0;
+        throw new IOException(
+            "the postgres recipe requires PostgreSQL 14 or later, but found " + output);
+      }
+    }
+    return version;
+  }
+
+  /** Returns the value that a setting would have without Baton. */
+  String userSetting(String name) throws IOException, InterruptedException {
+    List<String> words = programs.command("postgres", "-C", name);
+    words.addAll(command.subList(1, command.size()));
+    words.addAll(List.of("-c", "log_min_messages=fatal"));
+    return programs.query(words);
+  }
+
+  Map<String, Long> userLimits(Collection<String> names) throws IOException, InterruptedException {
+    Map<String, Long> limits = new TreeMap<>();
+    for (String name : names) {
+      limits.put(name, Long.parseLong(userSetting(name)));
+    }
+    return limits;
+  }
+
+  ControlData control() throws IOException, InterruptedException {
+    return ControlData.parse(
+        programs.query(programs.command("pg_controldata", "-D", data.toString())));
+  }
+
+  /** Returns the user's arguments, followed by the recipe's. */
+  List<String> arguments(Map<String, Long> raisedLimits) throws IOException, InterruptedException {
+    List<String> arguments = new ArrayList<>(command.subList(1, command.size()));
+    arguments.addAll(
+        ServerSettings.options(
+            version(),
+            data.state("postgresql.conf").toString(),
+            PromotionGate.COMMAND,
+            raisedLimits));
+    return arguments;
+  }
+
+  /** Configures a standby that follows nobody, and for which no standby could confirm a commit. */
+  void writeInitial() throws IOException {
+    StateFiles.write(data.state("postgresql.conf"), ServerSettings.mainFile(userFile.toString()));
+    writeUpstream("", "");
+    writeStandbys(SlotNames.PREFIX, "");
+  }
+
+  synchronized void writeUpstream(String conninfo, String slot) throws IOException {
+    boolean unused = removeOverrides();
+    StateFiles.write(
+        data.state("upstream.conf"),
+        ServerSettings.line("primary_conninfo", conninfo)
+            + ServerSettings.line("primary_slot_name", slot));
+  }
+
+  /** Returns the connection string of the primary that is being followed, or an empty string. */
+  String upstream() throws IOException {
+    String line = StateFiles.read(data.state("upstream.conf")).lines().findFirst().orElse("");
+    return line.replaceFirst("^primary_conninfo = '(.*)'$", "$1").replaceAll("(['\\\\])\\1", "$1");
+  }
+
+  /**
+   * Writes the synchronous standbys.
+   *
+   * @param slots the slots that must have a change before a logical subscriber gets it
+   */
+  synchronized void writeStandbys(String names, String slots) throws IOException {
+    boolean unused = removeOverrides();
+    StateFiles.write(data.state("standbys-in-effect"), "\n");
+    StateFiles.write(
+        data.state("standbys.conf"),
+        ServerSettings.line("synchronous_standby_names", names)
+            + (slots.isEmpty() ? "" : ServerSettings.line("synchronized_standby_slots", slots)));
+  }
+
+  /**
+   * Removes managed settings from the file of {@code ALTER SYSTEM} and {@code pg_basebackup -R}.
+   * Returns whether there were any.
+   */
+  synchronized boolean removeOverrides() throws IOException {
+    Path file = data.resolve("postgresql.auto.conf");
+    // This charset keeps every byte, whatever the file's encoding.
+    String text = Files.exists(file) ? Files.readString(file, ISO_8859_1) : "";
+    String cleaned = ServerSettings.withoutOverrides(text);
+    if (cleaned.equals(text)) {
+      return false;
+    }
+    Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
+    StateFiles.write(file, cleaned.getBytes(ISO_8859_1));
+    Files.setPosixFilePermissions(file, permissions);
+    StateFiles.sync(file, data.path());
+    return true;
+  }
+}

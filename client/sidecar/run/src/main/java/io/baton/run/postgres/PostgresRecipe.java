@@ -1,0 +1,153 @@
+package io.baton.run.postgres;
+
+import io.baton.run.guard.Program;
+import io.baton.run.recipe.BuiltInRecipe;
+import io.baton.run.recipe.ProgramRunner;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The actions of the PostgreSQL recipe. {@code baton run} calls them in its own process, and {@link
+ * PostgresMain} offers them as an executable.
+ */
+public final class PostgresRecipe implements BuiltInRecipe {
+  private static final int NEEDS_STOP = 10;
+
+  /** What lives as long as the recipe. It needs the paths that the check action prints. */
+  private record Parts(Node node, ArchiveHandover handover, ProbeAction probe, Upkeep upkeep) {}
+
+  private final List<String> command;
+  private final ProgramRunner runner;
+  private final Consumer<String> upkeepLog;
+  private @Nullable Parts parts;
+
+  /**
+   * Creates the recipe.
+   *
+   * @param command the user's command
+   * @param upkeepLog receives the messages of the work between the actions
+   */
+  public PostgresRecipe(List<String> command, ProgramRunner runner, Consumer<String> upkeepLog) {
+    this.command = List.copyOf(command);
+    this.runner = runner;
+    this.upkeepLog = upkeepLog;
+  }
+
+  private synchronized Parts parts(Request request) throws IOException {
+    if (parts == null) {
+      if (request.get("BATON_POSTGRES_DATA").isEmpty()) {
+        throw new IOException("this action needs the variables that the check action prints");
+      }
+      Node node =
+          new Node(
+              Path.of(request.get("BATON_POSTGRES_BIN")).toAbsolutePath(),
+              Path.of(request.get("BATON_POSTGRES_DATA")),
+              Path.of(request.get("BATON_POSTGRES_CONFIG")),
+              command,
+              request,
+              runner);
+      ArchiveHandover handover = new ArchiveHandover(node);
+      parts =
+          new Parts(node, handover, new ProbeAction(node), new Upkeep(node, handover, upkeepLog));
+    }
+    return parts;
+  }
+
+  @Override
+  public Outcome run(String action, Map<String, String> environment, Consumer<String> log)
+      throws InterruptedException {
+    try {
+      return dispatch(action, new Request(environment, log));
+    } catch (IOException | RuntimeException e) {
+      log.accept(describe(e));
+      return new Outcome(1, "");
+    }
+  }
+
+  private Outcome dispatch(String action, Request request)
+      throws IOException, InterruptedException {
+    if (action.equals("check")) {
+      return new Outcome(0, new CheckAction(command, request, runner).run());
+    }
+    Parts current = parts(request);
+    Node node = current.node();
+    switch (action) {
+      case "probe" -> {
+        return new Outcome(0, current.probe().run(request).toString());
+      }
+      case "follow" -> {
+        return new Outcome(follow(current, request) ? 0 : NEEDS_STOP, "");
+      }
+      case "detach" -> new Replay(node).detach();
+      case "standbys" -> new StandbysAction(node, request).run();
+      case "promote" -> new PromoteAction(node, current.handover(), request).run();
+      case "demote" -> {
+        if (request.isRunning()) {
+          new Shutdown(node, request).demote();
+        } else {
+          new Shutdown(node, request).stopForeignServer();
+        }
+      }
+      default -> throw new IOException("unknown action " + action);
+    }
+    return new Outcome(0, "");
+  }
+
+  private static boolean follow(Parts parts, Request request)
+      throws IOException, InterruptedException {
+    try (PrimaryServer primary = PrimaryServer.of(parts.node(), request)) {
+      if (request.isRunning()) {
+        return new FollowAction(parts.node(), parts.handover(), primary, request).run();
+      }
+      new RepairAction(parts.node(), primary, request).run();
+      return true;
+    }
+  }
+
+  @Override
+  public Program prepareStart(Map<String, String> environment, Consumer<String> log)
+      throws IOException, InterruptedException {
+    Request request = new Request(environment, log);
+    try {
+      Parts current = parts(request);
+      current.upkeep().start();
+      return new StartAction(current.node(), request).run(command.get(0));
+    } catch (IOException | RuntimeException e) {
+      throw new IOException(describe(e), e);
+    }
+  }
+
+  /**
+   * Does the work between the actions on the calling thread, until the server process has exited.
+   */
+  void keepUp(Map<String, String> environment, ProcessHandle server)
+      throws IOException, InterruptedException {
+    Parts current = parts(new Request(environment, upkeepLog));
+    if (!current.node().configuration.userSetting("archive_mode").equals("off")) {
+      current.upkeep().run(server::isAlive);
+    }
+  }
+
+  /**
+   * Returns the message of an exception, with its type unless the recipe has written the message.
+   */
+  static String describe(Exception e) {
+    boolean plain =
+        (e instanceof IOException && !(e instanceof FileSystemException))
+            || e.getClass() == IllegalArgumentException.class;
+    return plain && e.getMessage() != null ? e.getMessage() : e.toString();
+  }
+
+  @Override
+  public synchronized void close() {
+    if (parts != null) {
+      parts.upkeep().close();
+      parts.node().server.close();
+    }
+  }
+}

@@ -1,0 +1,209 @@
+package io.baton.run.postgres;
+
+import io.baton.run.postgres.decision.ArchiveMark;
+import io.baton.run.postgres.decision.PrimaryArchive;
+import io.baton.run.postgres.decision.PrimaryState;
+import io.baton.run.postgres.decision.Promotions;
+import io.baton.run.postgres.decision.SlotNames;
+import io.baton.run.postgres.decision.TimelineHistory;
+import io.baton.run.postgres.decision.Wal;
+import io.baton.run.recipe.ProgramRunner;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A replica's connection to its primary, for the duration of one action. */
+final class PrimaryServer implements AutoCloseable {
+  private static final long TIMEOUT_SECONDS = 10;
+  private static final long CHECKPOINT_TIMEOUT_SECONDS = 3_600;
+
+  private static final String STATE =
+      """
+      SELECT (pg_control_system()).system_identifier, segment, (pg_control_checkpoint()).timeline_id,
+        (pg_control_init()).bytes_per_wal_segment,
+        (SELECT min(substr(name, 9) COLLATE "C") FROM pg_ls_dir('pg_wal', true, false) AS name
+          WHERE name ~ '^[0-9A-F]{24}$'),
+        (SELECT CASE WHEN flush_lsn IS NOT NULL THEN 'STREAMING' WHEN active THEN 'ACTIVE'
+                     WHEN restart_lsn IS NOT NULL AND wal_status <> 'lost' THEN 'IDLE' END
+          FROM pg_replication_slots LEFT JOIN pg_stat_replication ON pid = active_pid
+          WHERE slot_name = '%s'),
+        %s, %s
+      FROM pg_walfile_name(pg_current_wal_lsn() + 1) AS segment WHERE NOT pg_is_in_recovery()""";
+
+  /** The files are listed before the spool, in the direction in which a file moves. */
+  private static final String ARCHIVE =
+      """
+      SELECT segment, (pg_control_init()).bytes_per_wal_segment, %s, %s, %s,
+        (SELECT string_agg(left(name, -6), ' ') FROM pg_ls_dir('pg_wal/archive_status', true, false) AS name
+          WHERE name LIKE '%%.ready'),
+        (SELECT string_agg(name, ' ') FROM unnest('{%s,pg_wal}'::text[]) AS parent,
+          pg_ls_dir(parent || '/%s', true, false) AS name)
+      FROM pg_walfile_name(pg_current_wal_lsn() + 1) AS segment WHERE NOT pg_is_in_recovery()""";
+
+  private static final String HISTORY = readFile("'pg_wal/' || left(segment, 8) || '.history'");
+
+  /** Describes the primary in messages. */
+  final String name;
+
+  final String conninfo;
+
+  /** The name of this member's slot. */
+  final String slot;
+
+  private final Node node;
+  private @Nullable Psql session;
+
+  PrimaryServer(Node node, String name, String conninfo, String slot) {
+    this.node = node;
+    this.name = name;
+    this.conninfo = conninfo;
+    this.slot = slot;
+  }
+
+  /** Returns the primary of a follow action. Does not connect yet. */
+  static PrimaryServer of(Node node, Request request) throws IOException {
+    String name =
+        "the primary %s at %s"
+            .formatted(request.get("BATON_PRIMARY_MEMBER"), request.get("BATON_PRIMARY_ADDRESS"));
+    String host = request.get("BATON_PRIMARY_HOST").replaceAll("[\\[\\]]", "");
+    String port = request.get("BATON_PRIMARY_PORT");
+    if (!host.matches("[\\w.:%-]+") || !port.matches("[0-9]+")) {
+      throw new IOException("cannot follow " + name + ": its --address must be HOST:PORT");
+    }
+    return new PrimaryServer(
+        node, name, node.role.conninfo(host, port), SlotNames.of(request.get("BATON_MEMBER")));
+  }
+
+  private static String readFile(String path) {
+    return "encode(pg_read_binary_file(" + path + ", 0, 10000000, true), 'escape')";
+  }
+
+  private static String readState(String name) {
+    return readFile("'" + DataDirectory.STATE + "/" + name + "'");
+  }
+
+  /** Waits for a promotion that is still running. */
+  void awaitPromotion() throws IOException, InterruptedException {
+    Deadline start = Deadline.now();
+    while (query("SELECT pg_is_in_recovery()").get(0).flag(0) && start.millisSince() < 3_000) {
+      start.pause();
+    }
+  }
+
+  /** Fails if the server is not a primary. */
+  PrimaryState inspect() throws IOException, InterruptedException {
+    Psql.Row row = rowOfPrimary(STATE.formatted(slot, readState("promotions"), HISTORY));
+    Wal wal = new Wal(row.number(3));
+    return new PrimaryState(
+        row.number(0),
+        TimelineHistory.parse(Wal.timelineOf(row.text(1)), row.text(7)),
+        Promotions.parse(row.text(6)),
+        row.number(2),
+        wal,
+        wal.segmentOf("00000000" + row.text(4)),
+        row.text(5).isEmpty()
+            ? PrimaryState.Slot.UNUSABLE
+            : PrimaryState.Slot.valueOf(row.text(5)));
+  }
+
+  PrimaryArchive inspectArchive() throws IOException, InterruptedException {
+    Psql.Row row =
+        rowOfPrimary(
+            ARCHIVE.formatted(
+                HISTORY,
+                readState(ArchiveHandover.PENDING),
+                readState(ArchiveHandover.RESPONSIBLE),
+                DataDirectory.STATE,
+                WalSpool.NAME));
+    Wal wal = new Wal(row.number(1));
+    List<String> waiting = Stream.concat(row.words(5).stream(), row.words(6).stream()).toList();
+    ArchiveMark own = ArchiveMark.firstPending(waiting, row.text(0), wal);
+    // The mark of a former standby remains until it has taken over its predecessor's files.
+    return new PrimaryArchive(
+        TimelineHistory.parse(Wal.timelineOf(row.text(0)), row.text(2)),
+        wal,
+        ArchiveMark.parse(row.text(3)).map(own::min).orElse(own),
+        ArchiveMark.parse(row.text(4)).or(() -> ArchiveMark.parse(row.text(3))));
+  }
+
+  private Psql.Row rowOfPrimary(String sql) throws IOException, InterruptedException {
+    List<Psql.Row> rows = query(sql);
+    if (rows.isEmpty()) {
+      throw new IOException("cannot follow " + name + ": it is in recovery");
+    }
+    return rows.get(0);
+  }
+
+  /** Refuses a primary that comes from another {@code initdb}. */
+  void requireSameSystem(PrimaryState state) throws IOException {
+    long own = node.data.controlHeader().system();
+    if (own != state.system()) {
+      throw new IOException(
+          ("refusing to follow %s: its system identifier is %d, but %s has %d. Run initdb on one"
+                  + " member only. To replace this member's data, use baton reclone")
+              .formatted(name, state.system(), node.data, own));
+    }
+  }
+
+  /**
+   * Makes this member's slot usable. A connection that the primary has not found dead can hold it.
+   */
+  void prepareSlot(PrimaryState state) throws IOException, InterruptedException {
+    if (state.slot() != PrimaryState.Slot.IDLE) {
+      var unused =
+          query(
+              """
+              SELECT pg_terminate_backend(active_pid, 2000) %1$s \\;
+              SELECT pg_drop_replication_slot(slot_name) %1$s AND (restart_lsn IS NULL OR wal_status = 'lost') \\;
+              SELECT pg_create_physical_replication_slot('%2$s', true) WHERE NOT EXISTS (SELECT %1$s)"""
+                  .formatted("FROM pg_replication_slots WHERE slot_name = '" + slot + "'", slot));
+    }
+  }
+
+  void checkpoint(int version) throws IOException, InterruptedException {
+    String sql = version < 15 ? "SELECT pg_start_backup('baton', true, false)" : "CHECKPOINT";
+    var unused = query(sql, CHECKPOINT_TIMEOUT_SECONDS);
+    close(); // This ends the backup.
+  }
+
+  /** Fails with the reason if the primary does not accept a replication connection. */
+  void requireReplication() throws IOException, InterruptedException {
+    List<String> command =
+        node.programs.command(
+            "psql", "-Xw", "-d", conninfo + " replication=true", "-c", "IDENTIFY_SYSTEM");
+    ProgramRunner.Result result =
+        node.programs.run(
+            command, node.role.clientVariables(), Duration.ofSeconds(TIMEOUT_SECONDS));
+    if (!result.isSuccess()) {
+      throw new IOException("cannot query " + name + ": " + result.summary());
+    }
+  }
+
+  List<Psql.Row> query(String sql) throws IOException, InterruptedException {
+    return query(sql, TIMEOUT_SECONDS);
+  }
+
+  private List<Psql.Row> query(String sql, long timeoutSeconds)
+      throws IOException, InterruptedException {
+    try {
+      Psql current = session;
+      if (current == null || current.isClosed()) {
+        current = Psql.connect(node.programs, conninfo, node.role.clientVariables());
+        session = current;
+      }
+      return current.query(sql, Deadline.inSeconds(timeoutSeconds));
+    } catch (IOException e) {
+      throw new IOException("cannot query " + name + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Closes the connection. The next query opens another. */
+  @Override
+  public void close() {
+    if (session != null) {
+      session.close();
+    }
+  }
+}

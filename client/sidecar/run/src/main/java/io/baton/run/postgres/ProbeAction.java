@@ -1,0 +1,145 @@
+package io.baton.run.postgres;
+
+import io.baton.run.postgres.decision.ClusterState;
+import io.baton.run.postgres.decision.ProbeReport;
+import io.baton.run.postgres.decision.ServerState;
+import io.baton.run.postgres.decision.SlotNames;
+import io.baton.run.postgres.decision.StandbyConfirmations;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The probe action. One instance serves all probes of a process, one at a time. */
+final class ProbeAction {
+  /** The commits that wait are sampled before the offset, and the standbys after it. */
+  private static final String WAITERS =
+      "SELECT string_agg(backend_xid::text, ' ') FROM pg_stat_get_activity(NULL) WHERE wait_event = 'SyncRep'";
+
+  private static final String STANDBYS =
+      """
+      SELECT slot_name, flush_lsn - '0/0', replay_lsn - '0/0'
+      FROM pg_replication_slots JOIN pg_stat_replication ON pid = active_pid
+      WHERE state = 'streaming' AND application_name = slot_name AND flush_lsn IS NOT NULL""";
+
+  private final Node node;
+  private final ServerHealth health;
+  private StandbyConfirmations confirmations = new StandbyConfirmations();
+  private String startedAt = "";
+  private Deadline nextPing = Deadline.now();
+
+  ProbeAction(Node node) {
+    this.node = node;
+    health = new ServerHealth(node);
+  }
+
+  ProbeReport run(Request request) throws IOException, InterruptedException {
+    if (request.isRunning() && node.server.acceptsConnections()) {
+      try {
+        return probeRunning(request);
+      } catch (IOException e) {
+        if (node.server.acceptsConnections() && e instanceof LocalServer.RefusedException) {
+          return ProbeReport.notReady("busy", String.valueOf(e.getMessage()));
+        } else if (node.server.acceptsConnections()) {
+          throw e;
+        }
+      }
+    }
+    Optional<ServerProcesses.Postmaster> postmaster = node.processes.postmaster();
+    if (postmaster.isPresent()) {
+      return request.isRunning()
+          ? ProbeReport.notReady("stopped", "PostgreSQL is " + postmaster.get().lockFile().status())
+          : ProbeReport.notReady("busy", "another program has started PostgreSQL");
+    } else if (!node.files.hasDatabase()) {
+      return ProbeReport.notReady(
+          request.isRunning() ? "stopped" : "empty",
+          node.data + " has no database yet; waiting for a primary to clone");
+    }
+    DataDirectory.ControlHeader control = node.data.controlHeader();
+    return control.state() == ClusterState.SHUT_DOWN && node.identity.isOwn()
+        ? ProbeReport.shutDown(node.identity.read(), control.checkpoint())
+        : ProbeReport.notReady("stopped", "PostgreSQL is not running");
+  }
+
+  private ProbeReport probeRunning(Request request) throws IOException, InterruptedException {
+    if (nextPing.hasPassed()) {
+      PostmasterPing.requireResponse(node.processes.lockFile());
+      nextPing = Deadline.inMillis(900);
+    }
+    boolean overridden = node.configuration.removeOverrides();
+    if (overridden) {
+      request.log("Removed a setting that Baton manages from postgresql.auto.conf");
+      node.server.reload();
+    }
+    Set<String> waiters = Set.copyOf(node.server.row(WAITERS).words(0));
+    ServerState state = node.server.state();
+    if (!state.startedAt().equals(startedAt)) {
+      startedAt = state.startedAt();
+      confirmations = new StandbyConfirmations();
+    }
+    health.refresh(state);
+    // Commits may have been acknowledged without the standbys, which must then join the in-sync set
+    // anew.
+    ProbeReport report =
+        state.inRecovery()
+            ? probeReplica(state, request)
+            : ProbeReport.primary(
+                state,
+                node.identity.read(),
+                node.data.controlHeader().checkpoint(),
+                overridden ? Map.of() : standbyOffsets(state, waiters, request));
+    return report
+        .withWarnings(health.warnings(state, request))
+        .withPendingSettings(health.pendingSettings(state));
+  }
+
+  private Map<String, Long> standbyOffsets(ServerState state, Set<String> waiters, Request request)
+      throws IOException, InterruptedException {
+    Map<String, StandbyConfirmations.Confirmed> standbys = new HashMap<>();
+    for (Psql.Row row : node.server.rows(STANDBYS)) {
+      for (String member : request.words("BATON_STANDBYS")) {
+        if (SlotNames.of(member).equals(row.text(0))) {
+          standbys.put(member, new StandbyConfirmations.Confirmed(row.number(1), row.number(2)));
+        }
+      }
+    }
+    return confirmations.onSample(
+        standbys,
+        request.words("BATON_SYNC_STANDBYS"),
+        waiters,
+        state.flushed(),
+        health.waitsForApply());
+  }
+
+  private ProbeReport probeReplica(ServerState state, Request request)
+      throws IOException, InterruptedException {
+    String obstacle = "";
+    if (state.startup() == ServerState.Startup.PAUSED) {
+      obstacle = new Replay(node).restartIfLimitsAreTooLow();
+    }
+    if (!obstacle.isEmpty()) {
+      request.log(obstacle);
+    } else if (health.isDiskFull()) {
+      obstacle = "the disk is full";
+    }
+    return ProbeReport.replica(
+        state, node.identity.read(), hasReplayedLocalWal(node.data, state), obstacle);
+  }
+
+  /** Remembers the end of the local WAL, because the evidence disappears during each retry. */
+  static boolean hasReplayedLocalWal(DataDirectory data, ServerState state) throws IOException {
+    Path file = data.state("replayed");
+    if (!state.showsEndOfLocalWal()) {
+      return StateFiles.readLine(file).equals(state.startedAt());
+    } else if (state.received() == 0) {
+      try {
+        StateFiles.write(file, state.startedAt() + "\n");
+      } catch (IOException diskIsFull) {
+        // The next sample most likely has the evidence again.
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,161 @@
+package io.baton.run.postgres;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A connection through a {@code psql} process, so that the user, the password and the TLS settings
+ * are those of libpq, as in the WAL receiver. Not thread-safe, except for {@link #close}.
+ */
+final class Psql implements AutoCloseable {
+  private static final String FIELD_SEPARATOR = "\037";
+  private static final String ROW_SEPARATOR = "\036";
+  private static final String END_OF_RESULT = "\035baton ";
+  private static final String END_OF_OUTPUT = "\035end";
+
+  /** The connection was not established, or has been closed by the server. */
+  static final class DisconnectedException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    DisconnectedException(String message) {
+      super(message);
+    }
+  }
+
+  /** A row of a result. A null is an empty string, 0 or false. */
+  record Row(List<String> fields) {
+    String text(int column) {
+      return fields.get(column);
+    }
+
+    long number(int column) {
+      return text(column).isEmpty() ? 0 : Long.parseLong(text(column));
+    }
+
+    boolean flag(int column) {
+      return text(column).equals("t");
+    }
+
+    List<String> words(int column) {
+      return text(column).isEmpty() ? List.of() : List.of(text(column).split(" ", -1));
+    }
+  }
+
+  private final Process process;
+
+  /** Holds at most one result, because the next query is sent only after that has been taken. */
+  private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+
+  private volatile boolean closed;
+
+  private Psql(Process process) {
+    this.process = process;
+    Thread reader = new Thread(this::readOutput, "baton-psql");
+    reader.setDaemon(true);
+    reader.start();
+  }
+
+  /** Connects. Commits of this session never wait for a standby. */
+  static Psql connect(Programs programs, String conninfo, Map<String, String> variables)
+      throws IOException, InterruptedException {
+    List<String> command =
+        programs.command(
+            "psql", "-XwqAt", "-F", FIELD_SEPARATOR, "-R", ROW_SEPARATOR, "-d", conninfo);
+    Psql session = new Psql(programs.start(command, variables));
+    try {
+      var unused = session.query("SET synchronous_commit = local", Deadline.inSeconds(10));
+      return session;
+    } catch (IOException e) {
+      session.close();
+      throw e;
+    }
+  }
+
+  /** Quotes a string for SQL. */
+  static String literal(String text) {
+    return "'" + text.replace("'", "''") + "'";
+  }
+
+  /** Quotes a value for a connection string, if it needs that. */
+  static String conninfoValue(String text) {
+    return text.matches("[\\w.:%/-]+")
+        ? text
+        : "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'";
+  }
+
+  private void readOutput() {
+    try (BufferedReader output = process.inputReader(UTF_8)) {
+      for (String line = output.readLine(); line != null; line = output.readLine()) {
+        lines.add(line);
+      }
+    } catch (IOException processWasKilled) {
+      // The output ends here.
+    }
+    lines.add(END_OF_OUTPUT);
+  }
+
+  /**
+   * Runs one statement. A timeout or an interrupt closes the connection, because a frozen server
+   * cannot enforce a timeout.
+   */
+  List<Row> query(String sql, Deadline deadline) throws IOException, InterruptedException {
+    send(sql + ";\n\\echo '" + END_OF_RESULT + "':ERROR\n");
+    List<String> output = new ArrayList<>();
+    String line = null;
+    try {
+      line = lines.poll(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
+      while (line != null && !line.equals(END_OF_OUTPUT) && !line.startsWith(END_OF_RESULT)) {
+        output.add(line);
+        line = lines.poll(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
+      }
+    } finally {
+      if (line == null || !line.startsWith(END_OF_RESULT)) {
+        close();
+      }
+    }
+    if (line == null) {
+      throw new IOException("timed out");
+    } else if (line.equals(END_OF_OUTPUT)) {
+      throw new DisconnectedException(oneLine(output));
+    } else if (!line.equals(END_OF_RESULT + "false")) {
+      throw new IOException(oneLine(output));
+    }
+    return output.isEmpty()
+        ? List.of()
+        : Arrays.stream(String.join("\n", output).split(ROW_SEPARATOR, -1))
+            .map(row -> new Row(List.of(row.split(FIELD_SEPARATOR, -1))))
+            .toList();
+  }
+
+  private static String oneLine(List<String> output) {
+    return String.join(" ", output).replaceAll("\\s+", " ");
+  }
+
+  private void send(String text) {
+    try {
+      process.getOutputStream().write(text.getBytes(UTF_8));
+      process.getOutputStream().flush();
+    } catch (IOException processHasExited) {
+      // Its output has the reason.
+    }
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    process.destroyForcibly();
+  }
+}

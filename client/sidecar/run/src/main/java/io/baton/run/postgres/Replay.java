@@ -1,0 +1,103 @@
+package io.baton.run.postgres;
+
+import io.baton.run.os.Signal;
+import io.baton.run.postgres.decision.ServerSettings;
+import io.baton.run.postgres.decision.ServerState;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Controls what a running standby receives and replays. */
+final class Replay {
+  private final Node node;
+
+  Replay(Node node) {
+    this.node = node;
+  }
+
+  /** Tells the standby to leave its primary, and does not wait. */
+  void beginDetach() throws IOException {
+    node.configuration.writeUpstream("", "");
+    node.server.reload();
+  }
+
+  /**
+   * Returns once the standby receives nothing, and its offset is the one that a promotion keeps.
+   */
+  ServerState detach() throws IOException, InterruptedException {
+    beginDetach();
+    Deadline start = Deadline.now();
+    // The startup process may request one more WAL receiver before it reloads the configuration.
+    for (int samples = 0; ; start.pause()) {
+      boolean reloaded = node.server.row("SHOW primary_conninfo").text(0).isEmpty();
+      ServerState state = node.server.state();
+      if (!state.inRecovery()) {
+        throw new IOException("cannot detach PostgreSQL: it is a primary");
+      } else if (!reloaded && start.millisSince() > 8_000) {
+        throw new IOException(
+            "PostgreSQL did not reload its configuration; look for errors in "
+                + node.configuration.userFile());
+      }
+      samples = reloaded && state.isDetached() ? samples + 1 : 0;
+      if (samples == 2) {
+        return state;
+      }
+      endReceiver(state);
+      unblock(state);
+    }
+  }
+
+  /** Ends the WAL receiver, even if it is frozen or is connecting to a frozen host. */
+  void endReceiver(ServerState state) throws IOException {
+    node.processes
+        .find(state.receiverPid())
+        .ifPresent(pid -> ServerProcesses.signal(pid, Signal.TERM));
+  }
+
+  /** Like {@link #endReceiver}, without a connection. Returns whether there was a WAL receiver. */
+  boolean endAnyReceiver() throws IOException {
+    List<Integer> receivers = node.processes.ofType("walreceiver");
+    receivers.forEach(pid -> ServerProcesses.signal(pid, Signal.TERM));
+    return !receivers.isEmpty();
+  }
+
+  /** Ends a pause, or the transactions for which the replay may be waiting. */
+  void unblock(ServerState state) throws IOException, InterruptedException {
+    if (state.startup() == ServerState.Startup.CONFLICT) {
+      node.server.execute(
+          """
+          SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+          WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()
+            AND (xact_start IS NOT NULL OR backend_xmin IS NOT NULL)""");
+    } else if (state.startup() == ServerState.Startup.PAUSED) {
+      String problem = restartIfLimitsAreTooLow();
+      if (!problem.isEmpty()) {
+        throw new IOException(problem);
+      }
+      node.server.execute("SELECT pg_wal_replay_resume()");
+    }
+  }
+
+  /**
+   * Stops a paused standby whose limits are below its primary's, because it can neither replay nor
+   * be promoted. Its next start raises them. Returns the reason, or an empty string.
+   */
+  String restartIfLimitsAreTooLow() throws IOException, InterruptedException {
+    Map<String, Long> required = node.configuration.control().limits();
+    Map<String, Long> running = new HashMap<>();
+    for (String name : required.keySet()) {
+      running.put(name, node.server.row("SHOW " + name).number(0));
+    }
+    Map<String, Long> missing = ServerSettings.exceeding(required, running);
+    if (missing.isEmpty()) {
+      return "";
+    }
+    node.processes
+        .postmaster()
+        .ifPresent(postmaster -> ServerProcesses.signal(postmaster.pid(), Signal.INT));
+    return "replay has stopped, because the primary has higher limits "
+        + missing
+        + "; restarting with those";
+  }
+}

@@ -1,0 +1,98 @@
+package io.baton.run.postgres;
+
+import io.baton.run.postgres.decision.PrimaryState;
+import io.baton.run.postgres.decision.Wal;
+import io.baton.run.recipe.ProgramRunner;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Runs {@code pg_rewind} on the stopped server's files. */
+final class Rewind {
+  private final Node node;
+  private final PrimaryServer primary;
+  private final Request request;
+
+  Rewind(Node node, PrimaryServer primary, Request request) {
+    this.node = node;
+    this.primary = primary;
+    this.request = request;
+  }
+
+  /**
+   * {@code pg_rewind} takes each side's timeline from its last checkpoint, and requires a clean
+   * shutdown. Its own crash recovery would remove the WAL that it needs afterwards.
+   */
+  void prepare(PrimaryState state) throws IOException, InterruptedException {
+    if (state.checkpointTimeline() != state.history().newest()) {
+      primary.checkpoint(node.configuration.version());
+    }
+    if (!node.data.controlHeader().state().isShutDown()
+        || node.configuration.control().checkpointTimeline()
+            != node.data.timelines().walTimeline()) {
+      node.identity.forget();
+      ProgramRunner.Result result = node.writeShutdownCheckpoint();
+      if (!result.isSuccess()) {
+        request.log("Crash recovery of " + node.data + " failed: " + result.summary());
+      }
+    }
+  }
+
+  /** Returns whether a rewind is possible. Fetches the local WAL that it needs and that is gone. */
+  boolean rehearse(Wal wal) throws IOException, InterruptedException {
+    while (true) {
+      ProgramRunner.Result result = runOn(node.data.path(), "--dry-run");
+      Matcher name = Pattern.compile("pg_wal/(" + Wal.SEGMENT_NAME + ")").matcher(result.output());
+      if (result.isSuccess()
+          || !name.find()
+          || Files.exists(node.data.wal().resolve(name.group(1)))
+          || !node.archive.fetch(name.group(1), wal)) {
+        return hasRewound(result);
+      }
+    }
+  }
+
+  /**
+   * Rewinds the files that were taken out, and returns whether they can replay the primary's WAL.
+   */
+  boolean run() throws IOException, InterruptedException {
+    if (!hasRewound(runOn(node.files.outgoing))) {
+      return false;
+    }
+    // The replay begins at the last common checkpoint. The follow action fetches what the primary
+    // lacks.
+    Optional<DataDirectory.BackupStart> start =
+        new DataDirectory(node.files.outgoing).backupStart();
+    return start.isPresent()
+        && (!primary.inspect().lacksWal(start.get().offset()) || node.archive.canRestore());
+  }
+
+  private ProgramRunner.Result runOn(Path directory, String... options)
+      throws IOException, InterruptedException {
+    List<String> command =
+        node.programs.command(
+            "pg_rewind",
+            "--no-ensure-shutdown",
+            "--source-server",
+            primary.conninfo,
+            "-D",
+            directory.toString());
+    command.addAll(List.of(options));
+    // The connection would be idle for long, and the primary or a firewall might close it.
+    primary.close();
+    return node.programs.run(command, node.role.clientVariables());
+  }
+
+  /** {@code pg_rewind} also succeeds if it does not see the divergence. */
+  private boolean hasRewound(ProgramRunner.Result result) {
+    if (result.isSuccess() && !result.output().contains("no rewind required")) {
+      return true;
+    }
+    request.log(result.summary());
+    return false;
+  }
+}

@@ -1,0 +1,196 @@
+package io.baton.run.postgres;
+
+import io.baton.run.postgres.decision.ControlData;
+import io.baton.run.postgres.decision.LogicalSlot;
+import io.baton.run.postgres.decision.ServerState;
+import io.baton.run.postgres.decision.SlotNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Finds what an operator should know about a running server. Used by one probe at a time. */
+final class ServerHealth {
+  /**
+   * How long a slot may stay unused without belonging to a known member. A new member creates its
+   * slot before the coordinators know its copy.
+   */
+  private static final long STRAY_SLOT_SECONDS = 600;
+
+  private final Node node;
+  private final Map<String, Deadline> straySlots = new HashMap<>();
+
+  /** The rows of {@code pg_settings} that matter here, by name, as of {@link #configuredAt}. */
+  private Map<String, Setting> settings = Map.of();
+
+  /** The user's values of the limits that are on the command line. */
+  private Map<String, Long> wantedLimits = Map.of();
+
+  private String configuredAt = "";
+
+  private record Setting(String value, boolean pendingRestart, boolean onCommandLine) {}
+
+  ServerHealth(Node node) {
+    this.node = node;
+  }
+
+  /** Reads the settings if the server has reloaded them. */
+  void refresh(ServerState state) throws IOException, InterruptedException {
+    if (state.configuredAt().equals(configuredAt)) {
+      return;
+    }
+    Map<String, Setting> current = new HashMap<>();
+    for (Psql.Row row :
+        node.server.rows(
+            """
+            SELECT name, reset_val, pending_restart, source = 'command line' FROM pg_settings
+            WHERE pending_restart OR source = 'command line' OR name IN ('synchronous_commit', 'archive_mode',
+              'wal_segment_size', 'sync_replication_slots', 'hot_standby_feedback', 'shared_preload_libraries')""")) {
+      current.put(row.text(0), new Setting(row.text(1), row.flag(2), row.flag(3)));
+    }
+    settings = current;
+    try {
+      wantedLimits =
+          node.configuration.userLimits(
+              current.entrySet().stream()
+                  .filter(
+                      entry ->
+                          entry.getValue().onCommandLine() && ControlData.isLimit(entry.getKey()))
+                  .map(Map.Entry::getKey)
+                  .toList());
+    } catch (IOException invalidConfiguration) {
+      wantedLimits = Map.of();
+    }
+    configuredAt = state.configuredAt();
+  }
+
+  private String value(String name) {
+    Setting setting = settings.get(name);
+    return setting == null ? "" : setting.value();
+  }
+
+  boolean waitsForApply() {
+    return value("synchronous_commit").equals("remote_apply");
+  }
+
+  /** A promotion needs room for a new segment. */
+  boolean isDiskFull() {
+    return node.data.hasLessSpaceThan(Long.parseLong(value("wal_segment_size")));
+  }
+
+  /** Returns the settings that a restart would change. */
+  Set<String> pendingSettings(ServerState state) throws IOException, InterruptedException {
+    Set<String> names = new TreeSet<>();
+    settings.forEach(
+        (name, setting) -> {
+          Long wanted = wantedLimits.get(name);
+          if (wanted == null
+              ? setting.pendingRestart() && !setting.onCommandLine()
+              : wanted != Long.parseLong(setting.value())) {
+            names.add(name);
+          }
+        });
+    if (state.inRecovery() && names.stream().anyMatch(ControlData::isLimit)) {
+      // A restart cannot take a standby below its primary's limits.
+      Map<String, Long> required = node.configuration.control().limits();
+      for (Map.Entry<String, Long> limit : required.entrySet()) {
+        String name = limit.getKey();
+        if (names.contains(name)
+            && value(name).equals(limit.getValue().toString())
+            && wanted(name) < limit.getValue()) {
+          names.remove(name);
+        }
+      }
+    }
+    return names;
+  }
+
+  private long wanted(String limit) throws InterruptedException {
+    Long known = wantedLimits.get(limit);
+    try {
+      return known != null ? known : Long.parseLong(node.configuration.userSetting(limit));
+    } catch (IOException invalidConfiguration) {
+      return Long.MAX_VALUE;
+    }
+  }
+
+  List<String> warnings(ServerState state, Request request)
+      throws IOException, InterruptedException {
+    List<String> warnings = new ArrayList<>();
+    if (!state.inRecovery()) {
+      warnings.add(isDiskFull() ? "the disk is full" : "");
+      warnings.add(maintainPrimary(request));
+      warnings.add(value("archive_mode").equals("off") ? "" : archiverWarning());
+    }
+    List<String> spooled = node.spool.names();
+    if (!spooled.isEmpty()) {
+      warnings.add(
+          "%d WAL files of an earlier timeline are not archived yet, from %s on; see %s"
+              .formatted(spooled.size(), spooled.get(0), node.spool.directory()));
+    }
+    warnings.add(logicalSlotWarning(state));
+    warnings.removeIf(String::isEmpty);
+    return warnings;
+  }
+
+  /** A failure here must not fail the probe of a working primary. */
+  private String maintainPrimary(Request request) throws InterruptedException {
+    try {
+      dropStraySlots(request.words("BATON_STANDBYS"));
+      return node.role.grant(node.server, node.configuration.version());
+    } catch (IOException e) {
+      return PostgresRecipe.describe(e);
+    }
+  }
+
+  private void dropStraySlots(List<String> members) throws IOException, InterruptedException {
+    String unused = StandbysAction.MEMBER_SLOTS + " AND NOT active AND slot_name";
+    List<String> names =
+        node.server
+            .row(
+                "SELECT string_agg(slot_name, ' ') FROM %s <> ALL ('{%s}')"
+                    .formatted(unused, SlotNames.join(members)))
+            .words(0);
+    straySlots.keySet().retainAll(names);
+    for (String name : names) {
+      if (straySlots
+          .computeIfAbsent(name, key -> Deadline.inSeconds(STRAY_SLOT_SECONDS))
+          .hasPassed()) {
+        node.server.execute(
+            "SELECT pg_drop_replication_slot(slot_name) FROM " + unused + " = '" + name + "'");
+      }
+    }
+  }
+
+  private String archiverWarning() throws IOException, InterruptedException {
+    String failed = node.server.row("SELECT last_failed_wal FROM pg_stat_archiver").text(0);
+    return !failed.isEmpty() && Files.exists(node.data.archiveStatus(failed, "ready"))
+        ? "archiving fails for " + failed + "; the server's log has the reason"
+        : "";
+  }
+
+  private String logicalSlotWarning(ServerState state) throws IOException, InterruptedException {
+    if (value("shared_preload_libraries").contains("pg_failover_slots")) {
+      return "";
+    }
+    int version = node.configuration.version();
+    boolean synchronizes =
+        value("sync_replication_slots").equals("on") && value("hot_standby_feedback").equals("on");
+    String query =
+        version < 17
+            ? "SELECT slot_name, false, false, true FROM pg_replication_slots WHERE slot_type = 'logical' AND NOT temporary"
+            : """
+              SELECT slot_name, failover, synced, NOT temporary AND invalidation_reason IS NULL
+              FROM pg_replication_slots WHERE slot_type = 'logical' AND (synced OR NOT temporary)""";
+    return node.server.rows(query + " ORDER BY 1").stream()
+        .map(row -> new LogicalSlot(row.text(0), row.flag(1), row.flag(2), row.flag(3)))
+        .map(slot -> slot.warning(version, state.inRecovery(), synchronizes))
+        .filter(warning -> !warning.isEmpty())
+        .findFirst()
+        .orElse("");
+  }
+}

@@ -1,0 +1,151 @@
+package io.baton.run.postgres;
+
+import io.baton.run.os.Signal;
+import io.baton.run.postgres.decision.SlotNames;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The standbys action: maintains the replication slots and {@code synchronous_standby_names}.
+ *
+ * <p>Each server process reloads the configuration in its own time. Until the checkpointer has,
+ * commits may not wait at all. Until a WAL sender has, it releases commits by the old list. So the
+ * action waits for evidence from each.
+ */
+final class StandbysAction {
+  /** Selects the members' slots. */
+  static final String MEMBER_SLOTS =
+      "pg_replication_slots WHERE slot_type = 'physical' AND starts_with(slot_name, '%s') AND slot_name <> '%s'"
+          .formatted(SlotNames.PREFIX, SlotNames.ARCHIVE);
+
+  private final Node node;
+  private final Request request;
+  private final Path inEffect;
+
+  StandbysAction(Node node, Request request) {
+    this.node = node;
+    this.request = request;
+    inEffect = node.data.state("standbys-in-effect");
+  }
+
+  void run() throws IOException, InterruptedException {
+    if (!node.server.acceptsConnections()) {
+      throw new IOException("cannot set the standbys: PostgreSQL does not accept connections");
+    }
+    try {
+      keepSlots();
+    } catch (IOException e) {
+      // A lack of slots must not prevent a promotion. The affected standby reports it when it
+      // follows.
+      request.log("Cannot update the replication slots: " + e.getMessage());
+    }
+    applySynchronous();
+  }
+
+  /** Creates the members' slots, and drops Baton's other slots unless they are in use. */
+  private void keepSlots() throws IOException, InterruptedException {
+    node.server.execute(
+        """
+        SELECT pg_drop_replication_slot(slot_name) FROM %s AND NOT active AND slot_name <> ALL ('{%s}') \\;
+        SELECT pg_create_physical_replication_slot(name, true) FROM unnest('{%2$s}'::name[]) AS name
+          WHERE name NOT IN (SELECT slot_name FROM pg_replication_slots)"""
+            .formatted(MEMBER_SLOTS, SlotNames.join(request.words("BATON_STANDBYS"))));
+  }
+
+  void applySynchronous() throws IOException, InterruptedException {
+    List<String> members = request.words("BATON_SYNC_STANDBYS");
+    String previous = StateFiles.readLine(inEffect);
+    String next = "(" + String.join(" ", members) + ")";
+    if (previous.equals(next)) {
+      return;
+    }
+    String slots = SlotNames.join(members);
+    String names = members.isEmpty() ? "" : chooseNames(slots);
+    String value = members.isEmpty() ? "" : "FIRST " + members.size() + " (" + names + ")";
+    node.configuration.writeStandbys(
+        value, node.configuration.version() < 17 ? "" : existing(slots));
+    node.server.reload();
+    // The checkpointer only publishes whether the list is empty. If it still says no, commits are
+    // merely delayed.
+    boolean checkpointerMatters =
+        !members.isEmpty() && (previous.isEmpty() || previous.equals("()"));
+    awaitReload(value, names, checkpointerMatters);
+    StateFiles.write(inEffect, next + "\n");
+  }
+
+  private String existing(String slots) throws IOException, InterruptedException {
+    return node.server
+        .row(
+            "SELECT string_agg(slot_name, ',') FROM pg_replication_slots WHERE slot_name = ANY ('{"
+                + slots
+                + "}')")
+        .text(0);
+  }
+
+  /**
+   * The only visible effect of a reload on a WAL sender is its priority, which is its position in
+   * the list. Unused names at the front make every position differ from the current one.
+   */
+  private String chooseNames(String slots) throws IOException, InterruptedException {
+    return node.server
+        .row(
+            """
+            SELECT repeat('%s,', min(shift)) || '%s' FROM generate_series(0, 100) AS shift WHERE NOT EXISTS (
+              SELECT FROM pg_stat_replication WHERE sync_priority = shift + array_position('{%2$s}', application_name))"""
+                .formatted(SlotNames.PREFIX, slots))
+        .text(0);
+  }
+
+  private void awaitReload(String value, String names, boolean checkpointerMatters)
+      throws IOException, InterruptedException {
+    int serverPid =
+        (int)
+            node.server
+                .row("SELECT max(pid) FROM pg_stat_activity WHERE backend_type = 'checkpointer'")
+                .number(0);
+    int checkpointer =
+        node.processes
+            .find(serverPid)
+            .orElseThrow(
+                () ->
+                    new IOException(
+                        "cannot set the standbys: PostgreSQL has no checkpointer process"));
+    Signal.HUP.sendTo(checkpointer);
+    // The transaction ID causes a commit record. The standbys' replies release commits that waited
+    // for a removed one.
+    String query =
+        """
+        SELECT current_setting('synchronous_standby_names') = '%s',
+          (SELECT wait_event IN ('CheckpointerMain', 'CheckpointWriteDelay') FROM pg_stat_get_activity(%d)),
+          (SELECT string_agg(pid::text, ' ') FROM pg_stat_replication
+            WHERE NOT pg_is_in_recovery() AND flush_lsn IS NOT NULL
+              AND sync_priority <> coalesce(array_position('{%s}', application_name), 0)),
+          CASE WHEN NOT pg_is_in_recovery() THEN pg_current_xact_id() END"""
+            .formatted(value, serverPid, names);
+    for (Deadline start = Deadline.now(); ; start.pause()) {
+      boolean wasAsleep = ServerProcesses.isAsleep(checkpointer);
+      Psql.Row row = node.server.row(query);
+      boolean loaded = row.flag(0);
+      List<String> senders = row.words(2);
+      // The checkpointer always reloads before it becomes idle.
+      boolean published = wasAsleep && row.flag(1) && ServerProcesses.isAsleep(checkpointer);
+      if (loaded && senders.isEmpty() && (published || !checkpointerMatters)) {
+        return;
+      } else if (start.millisSince() > 8_000) {
+        throw new IOException(
+            loaded
+                ? "synchronous_standby_names is not in effect yet: process %s has not reloaded it"
+                    .formatted(senders.isEmpty() ? serverPid : row.text(2))
+                : "PostgreSQL did not reload its configuration; look for errors in "
+                    + node.configuration.userFile());
+      } else if (loaded && start.millisSince() > 1_000) {
+        for (String sender : senders) {
+          node.processes
+              .find(Integer.parseInt(sender))
+              .ifPresent(pid -> ServerProcesses.signal(pid, Signal.TERM));
+        }
+      }
+    }
+  }
+}

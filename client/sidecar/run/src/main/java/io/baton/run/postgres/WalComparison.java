@@ -1,0 +1,122 @@
+package io.baton.run.postgres;
+
+import io.baton.run.postgres.decision.ClusterState;
+import io.baton.run.postgres.decision.ControlData;
+import io.baton.run.postgres.decision.PrimaryState;
+import io.baton.run.postgres.decision.Repair;
+import io.baton.run.postgres.decision.ServerState;
+import io.baton.run.postgres.decision.Wal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Optional;
+
+/**
+ * Compares a running standby's WAL with its primary's, and fetches from the archive what the
+ * primary has removed. The server itself never reads the archive, so its offset grows only while it
+ * follows.
+ */
+final class WalComparison {
+  /** How many segments are fetched before the server gets to replay them. */
+  private static final int BATCH = 8;
+
+  private final Node node;
+  private final Request request;
+  private long lastFetchedSegment = -1;
+
+  WalComparison(Node node, Request request) {
+    this.node = node;
+    this.request = request;
+  }
+
+  long lastFetchedSegment() {
+    return lastFetchedSegment;
+  }
+
+  /**
+   * Returns true if the standby can continue with the primary's WAL, and false if that is not known
+   * yet.
+   *
+   * @param standby empty if the server does not accept connections yet
+   */
+  boolean canStream(Optional<ServerState> standby, PrimaryState primary)
+      throws IOException, InterruptedException, RepairNeededException {
+    if (standby.isEmpty()) {
+      return canStreamWhileInconsistent(primary);
+    }
+    ServerState own = standby.get();
+    requireNotDiverged(own.replayed(), primary);
+    if (own.isOutOfWal()) {
+      fetchFrom(primary.wal().segmentAt(own.replayed()), primary);
+      return true;
+    }
+    return ProbeAction.hasReplayedLocalWal(node.data, own)
+        && !node.data.timelines().hasDiverged(own.keptOffset(), primary);
+  }
+
+  /** A rewound or restored copy can need WAL from the primary before it accepts connections. */
+  private boolean canStreamWhileInconsistent(PrimaryState primary)
+      throws IOException, InterruptedException, RepairNeededException {
+    Wal wal = primary.wal();
+    Optional<DataDirectory.BackupStart> label = node.data.backupStart();
+    if (label.isPresent()) {
+      // The server removes the label once it has read the checkpoint, which may need the primary.
+      requireNotDiverged(label.get().offset(), primary);
+      fetchFrom(firstMissing(wal.segmentAt(label.get().offset()), primary), primary);
+      return true;
+    } else if (node.data.controlHeader().state() != ClusterState.IN_ARCHIVE_RECOVERY) {
+      return false;
+    }
+    ControlData control = node.configuration.control();
+    requireNotDiverged(control.offset(), primary);
+    long reached = wal.segmentAt(control.offset());
+    if (control.isRestoringBackup()) {
+      fetchFrom(firstMissing(wal.segmentAt(control.redo()), primary), primary);
+    } else if (StateFiles.list(node.data.wal()).stream()
+        .noneMatch(name -> Wal.isSegment(name) && wal.segmentOf(name) == reached)) {
+      fetchFrom(reached, primary);
+    }
+    return true;
+  }
+
+  private void requireNotDiverged(long offset, PrimaryState primary)
+      throws IOException, RepairNeededException {
+    if (node.data.timelines().hasDiverged(offset, primary)) {
+      throw new RepairNeededException(Repair.REWIND, "this copy has WAL that the primary lacks");
+    }
+  }
+
+  private boolean hasLocally(long segment, PrimaryState primary) {
+    return Files.exists(node.data.wal().resolve(primary.history().fileOf(segment, primary.wal())));
+  }
+
+  private long firstMissing(long from, PrimaryState primary) {
+    long segment = from;
+    while (hasLocally(segment, primary)) {
+      segment++;
+    }
+    return segment;
+  }
+
+  /** Fetches the next segments that the primary has removed, if there are any. */
+  private void fetchFrom(long needed, PrimaryState primary)
+      throws IOException, InterruptedException, RepairNeededException {
+    if (lastFetchedSegment >= needed + BATCH) {
+      return;
+    }
+    long first = Math.max(needed, lastFetchedSegment + 1);
+    for (long segment = first;
+        segment < Math.min(first + BATCH, primary.oldestSegment());
+        segment++) {
+      String name = primary.history().fileOf(segment, primary.wal());
+      if (!node.archive.fetch(name, primary.wal())) {
+        throw new RepairNeededException(
+            Repair.CLONE,
+            "the primary has removed WAL that this copy needs, and no archive has " + name);
+      } else if (lastFetchedSegment < 0) {
+        request.log(
+            "Restoring WAL that the primary has removed from the archive, from " + name + " on");
+      }
+      lastFetchedSegment = segment;
+    }
+  }
+}
