@@ -47,7 +47,9 @@ import io.baton.simulation.invariant.StoppingWorkIsNotInterrupted;
 import io.baton.simulation.invariant.ValidLeaseIsCovered;
 import io.baton.simulation.invariant.WatchesMatchHistory;
 import io.baton.simulation.invariant.replication.BestCopyIsPromoted;
+import io.baton.simulation.invariant.replication.DiscardedWritesAreReported;
 import io.baton.simulation.invariant.replication.HandoversLoseNoWrites;
+import io.baton.simulation.invariant.replication.InSyncLimitsHold;
 import io.baton.simulation.invariant.replication.InSyncMembersHaveEveryWrite;
 import io.baton.simulation.invariant.replication.LineagesAreComplete;
 import io.baton.simulation.invariant.replication.OnePrimaryAcknowledges;
@@ -273,10 +275,19 @@ public enum CoverageCase {
   NO_FINAL_OFFSET(HandoversLoseNoWrites.class, "planned move ended without a final offset"),
   REPLICA_REWOUND(LineagesAreComplete.class, "diverged copy rewound"),
   REPLICA_CLONED(LineagesAreComplete.class, "copy replaced by a clone"),
+  FOLLOWED_EARLY(OnlyTheHolderLeads.class, "replica followed a holder before its promotion"),
   FOLLOW_INTERRUPTED(OnlyTheHolderLeads.class, "follow call interrupted"),
   CHOSEN_EARLY(PositionsAreFresh.class, "member chosen before the end of position-wait"),
   LINEAGE_DECIDED(BestCopyIsPromoted.class, "later lineage outranked a higher offset"),
   ASYNCHRONOUS_LOSS(BestCopyIsPromoted.class, "writes lost in an asynchronous failover"),
+  PROMOTED_AT_LEVEL_4(BestCopyIsPromoted.class, "copy promoted at feature level 4"),
+  PROMOTED_DETACHED(BestCopyIsPromoted.class, "copy promoted after it had detached"),
+  COPIES_COMPARED(BestCopyIsPromoted.class, "copy with fewer writes passed over at level 4"),
+  UNSEEN_WRITES_LOST(BestCopyIsPromoted.class, "better copy passed over because of unseen writes"),
+  DISCARD_REPORTED(DiscardedWritesAreReported.class, "grant discarded reported writes"),
+  WAITED_FOR_COPIES(InSyncLimitsHold.class, "write acknowledged with min-in-sync above 1"),
+  SET_WAS_FULL(InSyncLimitsHold.class, "max-in-sync kept a member out of the set"),
+  ROLLED_BACK(WipedDataIsNotPromoted.class, "copy rolled back under its data ID"),
   WIPED_PASSED_OVER(WipedDataIsNotPromoted.class, "wiped copy passed over"),
   GRANT_CROSSED_WIPE(
       WipedDataIsNotPromoted.class, "chosen copy wiped before its agent got the grant"),

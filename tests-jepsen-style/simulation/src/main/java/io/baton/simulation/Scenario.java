@@ -91,7 +91,7 @@ public record Scenario(String option, Setup setup, Set<Feature> features, int ro
   public static final Scenario JOBS =
       named("--jobs", Setup.of(4, 1, 5_000), MODES, Feature.LOCKS, Feature.JOBS);
   public static final Scenario REPLICATION =
-      named("--replication", Setup.of(5, 2, 3_000), Feature.REPLICATION);
+      named("--replication", Setup.of(5, 2, 3_000), Feature.REPLICATION, UPGRADES);
   public static final Scenario ZONES =
       named("--zones", Setup.of(7, 2, 5_000), MODES, Feature.ZONES);
   public static final Scenario REPLICATED_ZONES =

@@ -52,7 +52,10 @@ public final class RollingUpgrades {
           GroupSetting.REPLICATION,
           GroupSetting.POSITION_WAIT,
           GroupSetting.CATCH_UP_DEADLINE,
-          GroupSetting.SYNC_TIMEOUT);
+          GroupSetting.SYNC_TIMEOUT,
+          GroupSetting.MIN_IN_SYNC,
+          GroupSetting.MAX_IN_SYNC,
+          GroupSetting.RETAIN_ABSENT);
 
   /** The initial feature level of the cluster, and whether it changes. */
   private enum UpgradePlan {

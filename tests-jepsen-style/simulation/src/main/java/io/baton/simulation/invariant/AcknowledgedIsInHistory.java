@@ -78,6 +78,10 @@ public final class AcknowledgedIsInHistory extends Invariant {
     } else if (command instanceof OperatorCommand.DrainZone drain) {
       return Set.of(
           drain.drained() ? HistoryEvent.Type.ZONE_DRAINED : HistoryEvent.Type.ZONE_UNDRAINED);
+    } else if (command instanceof OperatorCommand.StartReplicaTask) {
+      return Set.of(HistoryEvent.Type.REPLICA_TASK_REQUESTED);
+    } else if (command instanceof OperatorCommand.ForgetReplica) {
+      return Set.of(HistoryEvent.Type.REPLICA_FORGOTTEN);
     } else if (command instanceof OperatorCommand.Pause) {
       return Set.of(HistoryEvent.Type.GROUP_PAUSED, HistoryEvent.Type.CLUSTER_PAUSED);
     } else if (command instanceof OperatorCommand.Resume) {

@@ -295,7 +295,8 @@ public final class CausesAreTrue extends Invariant {
     }
     // With replication, a planned move also returns if no successor catches up.
     if (cause == ChangeCause.HANDOVER_ABORTED
-        || (LeaseMoveClassifier.isPlanned(cause) && cluster.isReplicated(event.group()))) {
+        || ((LeaseMoveClassifier.isPlanned(cause) || epochsWithAbort.contains(event.epoch()))
+            && cluster.isReplicated(event.group()))) {
       returning.computeIfAbsent(slot, first -> new HashSet<>()).add(event.member());
     }
   }

@@ -19,13 +19,14 @@ public abstract class Invariant {
   }
 
   /**
-   * Records a violation, or only counts it if it is known at the cluster's feature level.
+   * Records a violation, or only counts it if it is known at the feature level.
    *
    * @param known the known violation of which this is an instance, or null if there is none
+   * @param level the feature level at which the decision was made
    */
   protected final void recordViolation(
-      String description, @Nullable KnownViolation known, SimulatedCluster cluster) {
-    if (known == null || !known.isToleratedAt(cluster.upgrades().clusterLevel())) {
+      String description, @Nullable KnownViolation known, int level, SimulatedCluster cluster) {
+    if (known == null || !known.isToleratedAt(level)) {
       recordViolation(description);
       return;
     }

@@ -11,10 +11,9 @@ public enum KnownViolation {
   /**
    * A copy is promoted although an available one has more acknowledged writes, because the policy
    * is applied before the positions are compared, or because a lineage misrepresents the data.
-   * {@link Vacancy#explain} lists the circumstances. The decisions of level 3 are frozen, so a fix
-   * lowers the level here to {@code THIRD}.
+   * {@link Vacancy#explain} lists the circumstances. The decisions of level 3 are frozen.
    */
-  STALE_PROMOTION(FeatureLevel.FOURTH);
+  STALE_PROMOTION(FeatureLevel.THIRD);
 
   private final int lastLevel;
 

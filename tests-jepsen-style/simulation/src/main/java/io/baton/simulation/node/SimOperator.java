@@ -179,7 +179,8 @@ public final class SimOperator {
     update(group);
   }
 
-  private void update(String group) {
+  /** Sends the group's current spec. */
+  public void update(String group) {
     sendWithRetries(new GroupCommand.UpdateGroup(group, spec(group), 0));
   }
 

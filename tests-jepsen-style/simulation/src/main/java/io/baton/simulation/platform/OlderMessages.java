@@ -35,16 +35,16 @@ final class OlderMessages {
 
   /** Returns the message as seen by a release that supports feature levels up to {@code level}. */
   static CoordinatorMessage downgrade(int level, CoordinatorMessage message) {
-    if (level >= FeatureLevel.THIRD) {
+    if (level >= FeatureLevel.FOURTH) {
       return message;
     }
     boolean first = level == FeatureLevel.FIRST;
     if (message.hasAssignment()) {
-      return message.toBuilder().setAssignment(withoutRequests(message.getAssignment())).build();
+      return message.toBuilder().setAssignment(downgrade(level, message.getAssignment())).build();
     } else if (message.hasCompleteSet()) {
       CompleteSet.Builder set = message.getCompleteSet().toBuilder();
       for (int i = 0; i < set.getAssignmentsCount(); i++) {
-        set.setAssignments(i, withoutRequests(set.getAssignments(i)));
+        set.setAssignments(i, downgrade(level, set.getAssignments(i)));
       }
       return message.toBuilder().setCompleteSet(first ? set.clearClaims() : set).build();
     } else if (message.hasAck() && first) {
@@ -72,6 +72,26 @@ final class OlderMessages {
       older.setLapsed(i, older.getLapsed(i).toBuilder().clearServiceFailed());
     }
     return (level == FeatureLevel.FIRST ? older.clearReturns() : older).build();
+  }
+
+  /** An agent that gets no details sends none, so its reports need no filter. */
+  private static Assignment downgrade(int level, Assignment assignment) {
+    if (level < FeatureLevel.THIRD) {
+      return withoutRequests(assignment);
+    }
+    Assignment.Builder older = assignment.toBuilder();
+    if (assignment.hasReplication()) {
+      older.setReplication(
+          assignment.getReplication().toBuilder()
+              .clearAcceptsDetails()
+              .clearLineage()
+              .clearDetachedForEpoch()
+              .clearMinInSync()
+              .clearMaxInSync()
+              .clearSyncRanks()
+              .clearTask());
+    }
+    return older.build();
   }
 
   private static Assignment withoutRequests(Assignment assignment) {

@@ -4,8 +4,11 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.Candidate;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.ReplicaRecord;
+import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.simulation.platform.SimScheduler;
+import java.util.Objects;
 
 /**
  * A grant in a group with replication.
@@ -14,6 +17,7 @@ import io.baton.simulation.platform.SimScheduler;
  * @param record the holder's record after that round
  * @param synchronous whether the group was synchronous both before and after that round
  * @param lossAccepted whether an operator has overridden the replication rules for the holder
+ * @param level the feature level before that round
  * @param freeNanos for how long the slot had been free
  */
 public record DataGrant(
@@ -23,13 +27,27 @@ public record DataGrant(
     ReplicaRecord record,
     boolean synchronous,
     boolean lossAccepted,
+    int level,
     long freeNanos) {
   /** The tolerance for clocks, which run up to 0.5% fast. */
   private static final double CLOCK_TOLERANCE = 0.99;
 
   /** Returns whether the holder still has the data with which it was chosen. */
   boolean isIntact() {
-    return record.lineage() == event.epoch() && record.dataId().equals(holder.dataId());
+    boolean hasBegun = records().lineages().latest().epoch() >= event.epoch();
+    return record.lineage() == (hasBegun ? event.epoch() : chosen().lineage())
+        && record.dataId().equals(holder.dataId())
+        && !holder.isRollbackUnreported();
+  }
+
+  /** Returns the coordinators' records after the grant's round. */
+  public ReplicatedData records() {
+    return Objects.requireNonNull(group.replication());
+  }
+
+  /** Returns whether the rules of feature level 4 apply. */
+  public boolean putsDataFirst() {
+    return level >= FeatureLevel.FOURTH;
   }
 
   /** Returns the holder's entry among the candidates. */

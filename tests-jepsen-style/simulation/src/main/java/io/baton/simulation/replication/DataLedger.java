@@ -4,9 +4,12 @@ import io.baton.coordinator.state.model.ReplicaRecord;
 import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.ReplicationMode;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What has really happened to one group's data, beside what the coordinators have committed. */
 public final class DataLedger {
@@ -14,6 +17,15 @@ public final class DataLedger {
   private final Map<Long, WriteLog> acknowledgedByEpoch = new HashMap<>();
   private final Map<Long, WriteLog> promotions = new HashMap<>();
   private final Map<Long, String> chosenData = new HashMap<>();
+  private final Set<Long> served = new HashSet<>();
+
+  /** The latest epoch that had been granted when a member's copy was last rolled back. */
+  private final Map<String, Long> rolledBackUnder = new HashMap<>();
+
+  private final UnseenWrites unseen = new UnseenWrites();
+  private WriteLog written = WriteLog.EMPTY;
+  private WriteLog reported = WriteLog.EMPTY;
+  private long grantedEpoch;
   private WriteLog acknowledged = WriteLog.EMPTY;
 
   /** The last grant that was allowed to lose writes. Earlier primaries no longer count. */
@@ -58,17 +70,31 @@ public final class DataLedger {
     return acknowledgedByEpoch.getOrDefault(epoch, WriteLog.EMPTY);
   }
 
-  /** Returns the latest epoch whose holder was promoted, or was chosen at an operator's risk. */
+  /** Returns the latest epoch whose holder has started, or has accepted a write. */
   public long servingEpoch() {
     return servingEpoch;
   }
 
   /**
    * Returns the acknowledged writes that no promotion has discarded. Unlike {@link #acknowledged},
-   * they are not reduced by a grant whose holder is never promoted.
+   * they are not reduced by a grant whose holder never serves.
    */
   public WriteLog served() {
     return acknowledgedBy(servingEpoch);
+  }
+
+  /** Returns the part of {@link #served} that its primary has reported to the coordinators. */
+  public WriteLog reported() {
+    return reported;
+  }
+
+  /** Returns the whole log of the last primary that served, with its unacknowledged writes. */
+  public WriteLog written() {
+    return written;
+  }
+
+  public UnseenWrites unseen() {
+    return unseen;
   }
 
   /** Returns the log with which an epoch's holder was promoted. It is empty until then. */
@@ -76,9 +102,15 @@ public final class DataLedger {
     return promotions.getOrDefault(epoch, WriteLog.EMPTY);
   }
 
-  /** Returns whether the database of an epoch's holder has really become a primary. */
-  public boolean wasPromoted(long epoch) {
-    return promotions.containsKey(epoch);
+  /** Returns whether an epoch's holder has started, or has accepted a write. */
+  public boolean hasServed(long epoch) {
+    return served.contains(epoch);
+  }
+
+  /** Returns whether a database still has the copy with which it was chosen for an epoch. */
+  public boolean hasChosenData(SimDatabase database, long epoch) {
+    return database.dataId().equals(chosenData(epoch))
+        && rolledBackUnder.getOrDefault(database.member(), 0L) < epoch;
   }
 
   /** Returns the data ID with which an epoch's holder was chosen. */
@@ -90,19 +122,44 @@ public final class DataLedger {
    * Returns the lineage that is recorded for the database's present data, or 0 if there is none.
    */
   public long lineageOf(SimDatabase database) {
-    ReplicaRecord record = records.replica(database.member());
-    return record.dataId().equals(database.dataId()) ? record.lineage() : 0;
+    return isRecorded(database) ? records.replica(database.member()).lineage() : 0;
   }
 
   /** Returns whether the member is in the in-sync set, and its data is the recorded copy. */
   public boolean isInSync(SimDatabase database) {
-    return records.inSync().contains(database.member())
-        && records.replica(database.member()).dataId().equals(database.dataId());
+    return records.inSync().contains(database.member()) && isRecorded(database);
+  }
+
+  private boolean isRecorded(SimDatabase database) {
+    return records.replica(database.member()).dataId().equals(database.dataId())
+        && !database.isRollbackUnreported();
   }
 
   void onCommitted(GroupSpec nextSpec, ReplicatedData nextRecords) {
     spec = nextSpec;
     records = nextRecords;
+    for (SimDatabase each : databases) {
+      ReplicaRecord record = records.replica(each.member());
+      if (record.lastReport().hasData() && record.offset() <= each.log().length()) {
+        each.onRollbackReported();
+      }
+    }
+    long begun = records.lineages().latest().epoch();
+    if (isSynchronous() && begun > servingEpoch && begun <= lastLossyEpoch) {
+      // An operator has made this copy the only one in sync, by accepting loss or by changing the
+      // mode.
+      servingEpoch = begun;
+      written = served();
+      reported = reported.commonPrefix(written);
+    }
+    ReplicaRecord primary = records.replica(records.lineages().get(servingEpoch).primary());
+    if (records.succession().unverified()) {
+      reported = WriteLog.EMPTY;
+    } else if (primary.lineage() == servingEpoch
+        && primary.lastReport().sourceEpoch() == servingEpoch) {
+      reported = served().prefix(primary.offset());
+    }
+    unseen.onCommitted(this);
   }
 
   void onGranted(DataGrant grant) {
@@ -113,12 +170,35 @@ public final class DataLedger {
       acknowledged = acknowledged.commonPrefix(grant.holder().log());
     }
     acknowledgedByEpoch.put(epoch, acknowledged);
-    servingEpoch = grant.lossAccepted() ? epoch : servingEpoch;
+    grantedEpoch = epoch;
   }
 
   void onPromoted(SimDatabase primary) {
     promotions.put(primary.primaryEpoch(), primary.log());
-    servingEpoch = Math.max(servingEpoch, primary.primaryEpoch());
+    acknowledgedByEpoch.put(
+        primary.primaryEpoch(),
+        acknowledgedByEpoch.values().stream()
+            .map(primary.log()::commonPrefix)
+            .max(Comparator.comparingLong(WriteLog::length))
+            .orElse(WriteLog.EMPTY));
+  }
+
+  /**
+   * Records that a holder has started or accepted a write, which gives up the writes that it lacks.
+   */
+  void onServed(long epoch, WriteLog log) {
+    served.add(epoch);
+    if (epoch > servingEpoch) {
+      servingEpoch = epoch;
+      reported = reported.commonPrefix(log);
+      written = log;
+    } else if (epoch == servingEpoch && log.contains(written)) {
+      written = log;
+    }
+  }
+
+  void onRolledBack(SimDatabase database) {
+    rolledBackUnder.put(database.member(), grantedEpoch);
   }
 
   /**

@@ -3,15 +3,22 @@ package io.baton.simulation.replication;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.FinalPosition;
 import io.baton.coordinator.state.model.Lineage;
+import io.baton.coordinator.state.model.ReplicaTask;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.Preference;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.SimScheduler;
 import java.util.List;
+import java.util.random.RandomGenerator;
 
 /**
  * Simulates an operator who accepts data loss. During the faults, the operator is sometimes
  * impatient. Afterwards, the operator acts only after a restore, or if wipes have destroyed every
  * copy that may be promoted, so that any other group without a primary fails the run.
+ *
+ * <p>From feature level 4 on, the operator also restarts, clones and forgets copies during the
+ * faults, and gives up {@code min-in-sync} if it excludes old agents from a free slot.
  */
 final class DatabaseOperator {
   private static final long REVIEW_INTERVAL_NANOS = 5 * SimScheduler.SECOND;
@@ -37,7 +44,13 @@ final class DatabaseOperator {
 
   private void review() {
     if (ledger.records().succession().positionRequest() == 0) {
+      maintain();
       return;
+    }
+    if (excludesOldAgents()
+        && (cluster.isSettling() || cluster.replication().random().nextInt(4) == 0)) {
+      cluster.replication().settingsOf(ledger.records().group()).giveUpMinimum();
+      cluster.operator().update(ledger.records().group());
     }
     List<SimDatabase> copies =
         ledger.databases().stream().filter(each -> !each.dataId().isEmpty()).toList();
@@ -59,6 +72,32 @@ final class DatabaseOperator {
     }
   }
 
+  private void maintain() {
+    if (cluster.isSettling() || cluster.upgrades().clusterLevel() < FeatureLevel.FOURTH) {
+      return;
+    }
+    RandomGenerator random = cluster.replication().random();
+    String group = ledger.records().group();
+    for (SimDatabase each : ledger.databases()) {
+      if (random.nextInt(each.agent().process().alive() ? 40 : 3) == 0) {
+        cluster.operator().sendWithRetries(new OperatorCommand.ForgetReplica(group, each.member()));
+      } else if (random.nextInt(20) == 0) {
+        ReplicaTask.Kind kind =
+            random.nextBoolean() ? ReplicaTask.Kind.RESTART : ReplicaTask.Kind.RECLONE;
+        cluster
+            .operator()
+            .sendWithRetries(new OperatorCommand.StartReplicaTask(group, each.member(), kind));
+      }
+    }
+  }
+
+  private boolean excludesOldAgents() {
+    return ledger.spec().setting(GroupSetting.MIN_IN_SYNC) > 1
+        && ledger.databases().stream()
+            .anyMatch(
+                each -> cluster.upgrades().supportedLevel(each.member()) < FeatureLevel.FOURTH);
+  }
+
   /**
    * Returns whether an asynchronous handover waits for a former holder that has no data at all. The
    * coordinators cannot tell that from a database that is slow to start.
@@ -73,12 +112,24 @@ final class DatabaseOperator {
 
   private boolean mayBePromoted(SimDatabase copy) {
     Lineage latest = ledger.records().lineages().latest();
+    boolean isLatestPrimary =
+        copy.member().equals(latest.primary()) && ledger.lineageOf(copy) == latest.epoch();
+    // From level 4 on, max-lag counts from the last primary that is known to have served.
     if (latest.epoch() == 0
-        || (copy.member().equals(latest.primary()) && ledger.lineageOf(copy) == latest.epoch())) {
+        || (isLatestPrimary && !latest.unstarted())
+        || (!ledger.isSynchronous() && ledger.lineageOf(copy) != 0 && hasEveryWrite(copy))) {
       return true;
     }
     return ledger.isSynchronous()
         ? ledger.isInSync(copy)
         : ledger.lineageOf(copy) != 0 && ledger.spec().preference().maxLag() == Preference.ANY_LAG;
+  }
+
+  private boolean hasEveryWrite(SimDatabase copy) {
+    Lineage serving = ledger.records().lineages().get(ledger.servingEpoch());
+    return serving.exact()
+        && !serving.unstarted()
+        && ledger.lineageOf(copy) >= serving.epoch()
+        && copy.log().contains(ledger.written());
   }
 }

@@ -5,13 +5,16 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.ReplicationMode;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.invariant.replication.BestCopyIsPromoted;
+import io.baton.simulation.invariant.replication.DiscardedWritesAreReported;
 import io.baton.simulation.invariant.replication.HandoversLoseNoWrites;
+import io.baton.simulation.invariant.replication.InSyncLimitsHold;
 import io.baton.simulation.invariant.replication.InSyncMembersHaveEveryWrite;
 import io.baton.simulation.invariant.replication.LineagesAreComplete;
 import io.baton.simulation.invariant.replication.OnePrimaryAcknowledges;
@@ -41,11 +44,14 @@ public final class ReplicationTracker {
   private final WipedDataIsNotPromoted wipes = new WipedDataIsNotPromoted();
   private final StandbysDoNotBlockWrites blocking = new StandbysDoNotBlockWrites();
   private final OnlyTheHolderLeads authority = new OnlyTheHolderLeads();
+  private final InSyncLimitsHold limits = new InSyncLimitsHold();
+  private final DiscardedWritesAreReported discards = new DiscardedWritesAreReported();
   private final SuccessionFaults faults;
   private final Map<String, DataLedger> ledgers = new TreeMap<>();
   private final Map<String, Vacancy> vacancies = new HashMap<>();
   private final Map<String, String> lossAcceptedFor = new HashMap<>();
   private final Map<String, Long> freeSince = new HashMap<>();
+  private int level;
 
   ReplicationTracker(SimulatedCluster cluster) {
     this.cluster = cluster;
@@ -63,7 +69,9 @@ public final class ReplicationTracker {
         wipes,
         ranking,
         blocking,
-        authority);
+        authority,
+        limits,
+        discards);
   }
 
   void addGroup(String group, List<SimDatabase> databases) {
@@ -90,7 +98,11 @@ public final class ReplicationTracker {
     authority.onEvent(event);
     handovers.onEvent(event, ledger(event.group()), cluster);
     switch (event.type()) {
-      case LEASE_GRANTED -> onGranted(event, group, records);
+      case LEASE_GRANTED -> onGranted(event, group, records, state.cluster().featureLevel());
+      case LEASE_STARTED ->
+          ledger(event.group())
+              .onServed(event.epoch(), ledger(event.group()).promotedWith(event.epoch()));
+      case REPLICA_FORGOTTEN -> lineages.onForgotten(event.member());
       case LEASE_ENDED -> freeSince.put(event.group(), cluster.scheduler().now());
       case DATA_LOSS_ACCEPTED -> lossAcceptedFor.put(event.group(), event.member());
       case CATCH_UP_TIMED_OUT -> cluster.recordCase(CoverageCase.CATCH_UP_TIMED_OUT);
@@ -105,7 +117,7 @@ public final class ReplicationTracker {
     vacancy(event.group()).onEvent(event, ledger(event.group()));
   }
 
-  private void onGranted(HistoryEvent event, Group group, ReplicatedData records) {
+  private void onGranted(HistoryEvent event, Group group, ReplicatedData records, int nextLevel) {
     DataLedger ledger = ledger(event.group());
     DataGrant grant =
         new DataGrant(
@@ -116,6 +128,7 @@ public final class ReplicationTracker {
             ledger.isSynchronous()
                 && ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS,
             event.member().equals(lossAcceptedFor.remove(event.group())),
+            Math.min(level, nextLevel),
             cluster.scheduler().now() - freeSince.getOrDefault(event.group(), 0L));
     boolean judged = grant.isIntact() && !grant.lossAccepted();
     handovers.onGranted(grant, judged, ledger, cluster);
@@ -125,7 +138,12 @@ public final class ReplicationTracker {
       freshness.onGranted(grant, vacancy(event.group()), ledger, cluster);
       ranking.onGranted(grant, vacancy(event.group()), ledger, cluster);
     }
+    if (grant.isIntact() && grant.putsDataFirst()) {
+      discards.onGranted(grant, ledger, cluster);
+    }
     recordCases(grant, ledger);
+    limits.onGranted(grant, ledger);
+    ledger.unseen().onGranted(grant);
     ledger.onGranted(grant);
   }
 
@@ -148,11 +166,13 @@ public final class ReplicationTracker {
 
   /** Handles a round that has been applied for the first time, after its events. */
   public void onStateChanged(ClusterState state) {
+    level = state.cluster().featureLevel();
     ledgers.forEach(
         (name, ledger) -> {
           Group group = state.group(name);
           if (group != null) {
             ledger.onCommitted(group.info().spec(), Objects.requireNonNull(group.replication()));
+            limits.onCommitted(ledger, cluster);
             checkCopies(ledger);
           }
         });
@@ -178,6 +198,7 @@ public final class ReplicationTracker {
     if (ledger.isBinding(primary)) {
       onePrimary.onAcknowledged(primary, writes, ledger);
     }
+    limits.onAcknowledged(primary, writes, ledger, cluster);
     ledger.onAcknowledged(primary, writes);
     inSync.check(ledger);
   }
@@ -185,6 +206,9 @@ public final class ReplicationTracker {
   void onPromoted(SimDatabase primary, String initialDataId) {
     DataLedger ledger = ledger(primary.agent().group());
     ledger.onPromoted(primary);
+    cluster.recordCase(CoverageCase.PROMOTED_AT_LEVEL_4, level >= FeatureLevel.FOURTH);
+    cluster.recordCase(
+        CoverageCase.PROMOTED_DETACHED, primary.isDetachedFor(primary.primaryEpoch()));
     wipes.onPromoted(primary, initialDataId, ledger);
     cluster.recordCase(
         CoverageCase.TWO_PRIMARIES,
@@ -192,8 +216,35 @@ public final class ReplicationTracker {
             && ledger.databases().stream().filter(SimDatabase::isPrimary).count() > 1);
   }
 
-  void onFollow(SimDatabase replica, long epoch) {
-    authority.onFollow(replica, epoch);
+  void onWritten(SimDatabase primary) {
+    ledger(primary.agent().group()).onServed(primary.primaryEpoch(), primary.log());
+  }
+
+  void onReceived(SimDatabase replica) {
+    DataLedger ledger = ledger(replica.agent().group());
+    ledger.unseen().onReceived(replica, ledger);
+  }
+
+  void onDetached(SimDatabase database, long epoch) {
+    authority.onDetached(database, epoch);
+  }
+
+  void onFollow(SimDatabase replica, long epoch, boolean detaches) {
+    authority.onFollow(replica, epoch, detaches);
+  }
+
+  void onFollowed(SimDatabase replica, SimDatabase primary, boolean couldDetach) {
+    if (!couldDetach) {
+      ledger(replica.agent().group()).unseen().add(replica);
+    }
+    faults.onFollowed(replica, primary);
+  }
+
+  void onAgentEnded(SimDatabase database) {
+    DataLedger ledger = ledger(database.agent().group());
+    if (database.rewoundFor() > ledger.lineageOf(database)) {
+      ledger.unseen().add(database);
+    }
   }
 
   void onRewound(SimDatabase replica) {

@@ -1,17 +1,20 @@
 package io.baton.simulation.replication;
 
+import io.baton.agent.replication.ReplicaOperations;
+import io.baton.coordinator.state.model.ReplicaRecord;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
-import io.baton.coordinator.state.spec.ReplicationMode;
-import io.baton.proto.v1.Replication;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.invariant.InvariantFailure;
 import io.baton.simulation.platform.SimScheduler;
-import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -25,16 +28,20 @@ public final class ReplicationWorkload {
   private static final int MEAN_BUSY_TICKS = 400;
   private static final int MEAN_IDLE_TICKS = 60;
   private static final int MEAN_TICKS_BETWEEN_STALLS = 50;
+  private static final long LEVEL_4_STREAM = 0x6c6576656c34L;
 
   private final SimulatedCluster cluster;
   private final ReplicationTracker tracker;
   private final Map<String, SimDatabase> databases = new TreeMap<>();
-  private final Map<String, Map<GroupSetting, Long>> settings = new HashMap<>();
+  private final Map<String, ReplicationSettings> settings = new HashMap<>();
+  private final Set<String> withoutOperations = new HashSet<>();
+  private final RandomGenerator level4Random;
   private final Map<String, WriteLog> acknowledgedWhenSettled = new TreeMap<>();
   private boolean idle;
 
   public ReplicationWorkload(SimulatedCluster cluster) {
     this.cluster = cluster;
+    this.level4Random = new SplittableRandom(cluster.seed() ^ LEVEL_4_STREAM);
     this.tracker = new ReplicationTracker(cluster);
   }
 
@@ -51,6 +58,19 @@ public final class ReplicationWorkload {
     return Objects.requireNonNull(databases.get(member));
   }
 
+  /**
+   * Returns the generator for what feature level 4 adds. It is separate, so that those draws do not
+   * change a run at level 3.
+   */
+  RandomGenerator random() {
+    return level4Random;
+  }
+
+  /** Returns the optional operations that a member's database supports. */
+  Set<ReplicaOperations.Kind> operations(String member) {
+    return withoutOperations.contains(member) ? Set.of() : Set.of(ReplicaOperations.Kind.values());
+  }
+
   public void begin() {
     for (String group : groups()) {
       List<SimDatabase> members =
@@ -59,6 +79,11 @@ public final class ReplicationWorkload {
               .map(agent -> new SimDatabase(cluster, agent))
               .toList();
       members.forEach(each -> databases.put(each.member(), each));
+      // Most groups have one kind of database, and most kinds have the optional operations.
+      boolean supported = level4Random.nextInt(4) != 0;
+      members.stream()
+          .filter(each -> supported == (level4Random.nextInt(10) == 0))
+          .forEach(each -> withoutOperations.add(each.member()));
       tracker.addGroup(group, members);
       new DatabaseOperator(cluster, tracker.ledger(group)).begin();
     }
@@ -82,45 +107,18 @@ public final class ReplicationWorkload {
         .after((1 + random.nextInt(MAX_TICK_MILLIS)) * SimScheduler.MILLI, this::tick);
   }
 
-  /** Adds the group's replication settings to a spec. Only the mode changes during a run. */
+  /** Adds the group's replication settings to a spec. */
   public GroupSpec withSettings(String group, GroupSpec spec) {
-    if (!cluster.isReplicated(group)) {
-      return spec;
-    }
-    Map<GroupSetting, Long> all = new EnumMap<>(settingsOf(group));
-    spec.settings().forEach(all::putIfAbsent);
-    return spec.withSettings(all);
+    return cluster.isReplicated(group) ? settingsOf(group).addTo(spec) : spec;
   }
 
   /** Switches between asynchronous and synchronous replication in the group's next spec. */
   public void switchMode(String group) {
-    Map<GroupSetting, Long> chosen = settingsOf(group);
-    boolean synchronous =
-        ReplicationMode.of(GroupSpec.DEFAULT.withSettings(chosen)) == ReplicationMode.SYNCHRONOUS;
-    chosen.put(GroupSetting.REPLICATION, modeSetting(!synchronous));
+    settingsOf(group).switchMode();
   }
 
-  private Map<GroupSetting, Long> settingsOf(String group) {
-    RandomGenerator random = cluster.random();
-    return settings.computeIfAbsent(
-        group,
-        unused ->
-            new EnumMap<>(
-                Map.of(
-                    GroupSetting.REPLICATION,
-                    modeSetting(random.nextBoolean()),
-                    GroupSetting.POSITION_WAIT,
-                    random.nextLong(200, 3_000),
-                    GroupSetting.CATCH_UP_DEADLINE,
-                    random.nextLong(500, 5_000),
-                    GroupSetting.SYNC_TIMEOUT,
-                    random.nextLong(500, 3_000))));
-  }
-
-  private static long modeSetting(boolean synchronous) {
-    return synchronous
-        ? Replication.REPLICATION_SYNCHRONOUS_VALUE
-        : Replication.REPLICATION_ASYNCHRONOUS_VALUE;
+  ReplicationSettings settingsOf(String group) {
+    return settings.computeIfAbsent(group, unused -> new ReplicationSettings(cluster, group));
   }
 
   /** Notes the acknowledged writes, some time before {@link #checkAtEnd}. */
@@ -147,12 +145,29 @@ public final class ReplicationWorkload {
                 ledger.lineageOf(each) == ledger.records().lineages().latest().epoch(),
                 each + " does not have the latest lineage",
                 ledger);
+            ReplicaRecord record = ledger.records().replica(each.member());
             require(
-                ledger.isInSync(each) || !ledger.isSynchronous(),
-                each + " is not in the in-sync set",
+                record.task() == null
+                    || record.task().revision() == record.lastReport().details().endedTask(),
+                each + " has not ended its task",
                 ledger);
           }
+          checkInSyncSet(ledger);
         });
+  }
+
+  /** An agent of release 0.3.0 does not know {@code max-in-sync}, and adds every standby. */
+  private void checkInSyncSet(DataLedger ledger) {
+    String primary = ledger.records().lineages().latest().primary();
+    long limit =
+        cluster.upgrades().supportedLevel(primary) >= FeatureLevel.FOURTH
+            ? ledger.spec().setting(GroupSetting.MAX_IN_SYNC)
+            : Long.MAX_VALUE;
+    long inSync = ledger.databases().stream().filter(ledger::isInSync).count();
+    require(
+        !ledger.isSynchronous() || inSync == Math.min(limit, ledger.databases().size()),
+        "the in-sync set is " + ledger.records().inSync(),
+        ledger);
   }
 
   private void require(boolean condition, String problem, DataLedger ledger) {

@@ -1,5 +1,6 @@
 package io.baton.simulation.replication;
 
+import io.baton.agent.replication.ReplicaCondition;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
@@ -34,11 +35,22 @@ public final class SimDatabase {
 
   private @Nullable ReplicationStream upstream;
   private long stalledUntil;
+  private final SimReplay replay;
+
+  /** The epoch for which the database has stopped receiving, until it follows a primary again. */
+  private long detachedFor;
+
+  /** The epoch of the primary that the database was last told to follow, or was itself. */
+  private long sourceEpoch;
+
+  /** Whether the log was rolled back, and the coordinators have yet to get a report of it. */
+  private boolean rollbackUnreported;
 
   SimDatabase(SimulatedCluster cluster, SimAgent agent) {
     this.cluster = cluster;
     this.agent = agent;
     this.dataId = agent.member() + "-0";
+    this.replay = new SimReplay(cluster);
   }
 
   public String member() {
@@ -63,7 +75,9 @@ public final class SimDatabase {
     return primaryEpoch;
   }
 
-  /** Returns whether the data was wiped, and has not replicated from a primary since. */
+  /**
+   * Returns whether the data was wiped or rolled back, and has not replicated from a primary since.
+   */
   public boolean isWiped() {
     return wiped;
   }
@@ -79,6 +93,27 @@ public final class SimDatabase {
     synchronousStandbys.forEach(each -> blocking.put(each, confirmed.getOrDefault(each, 0L)));
     blocking.values().removeIf(offset -> !isPrimary() || offset >= log.length());
     return blocking;
+  }
+
+  /** Returns whether a standby is connected to this database, and receives its log. */
+  public boolean isServing(SimDatabase standby) {
+    return confirmed.containsKey(standby.member()) && !standby.isStalled();
+  }
+
+  boolean isRollbackUnreported() {
+    return rollbackUnreported;
+  }
+
+  boolean isDetachedFor(long epoch) {
+    return detachedFor == epoch;
+  }
+
+  long sourceEpoch() {
+    return sourceEpoch;
+  }
+
+  private boolean isStalled() {
+    return cluster.scheduler().now() < stalledUntil || rollbackUnreported;
   }
 
   boolean isRunning() {
@@ -97,7 +132,11 @@ public final class SimDatabase {
 
   // ------------------------------------------------------------------ the agent's calls
 
-  ReplicaStatus probe() {
+  ReplicaCondition probe() {
+    return replay.describe(status());
+  }
+
+  private ReplicaStatus status() {
     if (!isRunning()) {
       return ReplicaStatus.unavailable("simulated");
     }
@@ -115,6 +154,7 @@ public final class SimDatabase {
   void promote(long epoch) {
     stopFollowing();
     primaryEpoch = epoch;
+    sourceEpoch = epoch;
     answered = log.length();
     confirmed.clear();
     trace("is promoted");
@@ -125,20 +165,42 @@ public final class SimDatabase {
     trace("is demoted");
   }
 
-  /** Starts replicating, after a rewind or a clone if necessary. Returns whether that succeeded. */
-  boolean follow(SimDatabase primary) {
-    if (primaryEpoch != 0 || !primary.isPrimary() || !canReach(primary)) {
+  /** Stops receiving the log. Returns whether that succeeded. */
+  boolean detach(long epoch) {
+    if (!isRunning() || isPrimary()) {
       return false;
     }
     stopFollowing();
+    detachedFor = epoch;
+    cluster.replication().tracker().onDetached(this, epoch);
+    trace("detaches for epoch " + epoch);
+    return true;
+  }
+
+  /**
+   * Starts replicating, after a rewind or a clone if necessary. Returns whether that succeeded.
+   * Some calls for a holder that has detached succeed before its promotion.
+   */
+  boolean follow(SimDatabase primary, long epoch, boolean reclones) {
+    boolean early =
+        !primary.isPrimary()
+            && primary.isDetachedFor(epoch)
+            && cluster.replication().random().nextBoolean();
+    if (primaryEpoch != 0 || !(primary.isPrimary() || early) || !canReach(primary)) {
+      return false;
+    }
+    cluster.recordCase(CoverageCase.FOLLOWED_EARLY, early);
+    detachedFor = 0;
+    sourceEpoch = epoch;
+    stopFollowing();
     boolean diverged = !primary.log.contains(log);
-    if (dataId.isEmpty() || (diverged && cluster.random().nextInt(4) == 0)) {
+    if (dataId.isEmpty() || reclones || (diverged && cluster.random().nextInt(4) == 0)) {
       cluster.recordCase(CoverageCase.REPLICA_CLONED);
       replaceData(primary.log.prefix(primary.log.length() - cluster.random().nextInt(20)));
     } else if (diverged) {
       cluster.recordCase(CoverageCase.REPLICA_REWOUND);
       log = log.commonPrefix(primary.log);
-      rewoundFor = primary.primaryEpoch;
+      rewoundFor = early ? epoch : primary.primaryEpoch;
       cluster.replication().tracker().onRewound(this);
     }
     wiped = false;
@@ -160,19 +222,22 @@ public final class SimDatabase {
   void write(int writes) {
     if (isPrimary()) {
       log = log.append(primaryEpoch, writes);
+      cluster.replication().tracker().onWritten(this);
       acknowledge();
     }
   }
 
   void replicate() {
+    replay.advance(log.length());
     if (upstream != null) {
-      upstream.poll(cluster.scheduler().now() < stalledUntil);
+      upstream.poll(isStalled());
     }
   }
 
   void onReceived(WriteLog received) {
-    if (received.contains(log)) {
+    if (received.contains(log) && received.length() > log.length()) {
       log = received;
+      cluster.replication().tracker().onReceived(this);
     }
   }
 
@@ -231,6 +296,20 @@ public final class SimDatabase {
     trace("is wiped");
   }
 
+  /** Kills the database, and takes its log back to an earlier offset under the same data ID. */
+  void rollBack(long offset, long nanos) {
+    crash(nanos, false);
+    log = offset > 0 ? log.prefix(offset) : WriteLog.EMPTY;
+    wiped = true;
+    rollbackUnreported = true;
+    detachedFor = 0;
+    trace("is rolled back");
+  }
+
+  void onRollbackReported() {
+    rollbackUnreported = false;
+  }
+
   /** Creates a new, empty log. */
   void initialize() {
     replaceData(WriteLog.EMPTY);
@@ -239,6 +318,8 @@ public final class SimDatabase {
   private void replaceData(WriteLog replacement) {
     log = replacement.length() > 0 ? replacement : WriteLog.EMPTY;
     dataId = member() + "-" + ++copies;
+    detachedFor = 0;
+    rollbackUnreported = false;
   }
 
   private void trace(String action) {

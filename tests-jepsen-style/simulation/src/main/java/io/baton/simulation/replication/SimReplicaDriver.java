@@ -1,6 +1,5 @@
 package io.baton.simulation.replication;
 
-import io.baton.agent.ActiveMember;
 import io.baton.agent.Readiness;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.health.ReadinessEvaluator;
@@ -9,7 +8,8 @@ import io.baton.agent.internal.replication.FollowCall;
 import io.baton.agent.internal.replication.ReplicaStep;
 import io.baton.agent.internal.replication.ReplicaTracker;
 import io.baton.agent.replication.ReplicaCondition;
-import io.baton.agent.replication.ReplicaStatus;
+import io.baton.agent.replication.ReplicaOperations;
+import io.baton.agent.replication.ReplicaStatus.ServiceRole;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.CallbackSteps;
@@ -18,7 +18,6 @@ import io.baton.simulation.platform.Alarm;
 import io.baton.simulation.platform.DriftingClock;
 import io.baton.simulation.platform.SimProcess;
 import io.baton.simulation.platform.SimScheduler;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +31,7 @@ public final class SimReplicaDriver {
   // The longest delays of calls. Most are much shorter.
   private static final int CALL_MILLIS = 600;
   private static final int FOLLOW_MILLIS = 9_000;
+  private static final long RESTART_NANOS = 1_500 * SimScheduler.MILLI;
 
   private final SimulatedCluster cluster;
   private final SimAgent agent;
@@ -46,6 +46,16 @@ public final class SimReplicaDriver {
   private boolean followInterrupted;
   private boolean closed;
 
+  /** Whether the agent can detach the database, and whether its last probe showed a replica. */
+  private boolean detaches;
+
+  private boolean sawReplica;
+
+  /** The epoch of a detachment that no probe has followed yet, and that of the last failed one. */
+  private long unprobedDetachment;
+
+  private long failedDetachment;
+
   public SimReplicaDriver(SimulatedCluster cluster, SimAgent agent, DriftingClock clock) {
     this.cluster = cluster;
     this.agent = agent;
@@ -54,7 +64,11 @@ public final class SimReplicaDriver {
     this.database = cluster.replication().database(agent.member());
     this.tracker =
         new ReplicaTracker(
-            agent.member(), true, Set.of(), SimScheduler.SECOND, 30 * SimScheduler.SECOND);
+            agent.member(),
+            true,
+            cluster.replication().operations(agent.member()),
+            SimScheduler.SECOND,
+            30 * SimScheduler.SECOND);
     this.alarm = new Alarm(cluster.scheduler(), () -> run(() -> {}));
     this.roleChanges = new SimRoleChanges(cluster, database, tracker, alarm);
     alarm.set(0);
@@ -65,6 +79,13 @@ public final class SimReplicaDriver {
   }
 
   public void onView(@Nullable ReplicationView view) {
+    detaches =
+        view != null
+            && view.details().accepted()
+            && cluster
+                .replication()
+                .operations(agent.member())
+                .contains(ReplicaOperations.Kind.DETACH);
     tracker.onView(view, clock.nanos());
     alarm.set(0);
   }
@@ -77,6 +98,7 @@ public final class SimReplicaDriver {
   /** Handles the end of the agent. The database either dies with it, or keeps its role. */
   public void close() {
     closed = true;
+    cluster.replication().tracker().onAgentEnded(database);
     if (cluster.random().nextInt(3) != 0) {
       database.crash(cluster.random().nextLong(3 * SimScheduler.SECOND), false);
     }
@@ -123,9 +145,19 @@ public final class SimReplicaDriver {
   private void perform(ReplicaStep step) {
     boolean fails = fails();
     boolean takesEffect = !fails || cluster.random().nextBoolean();
-    if (step instanceof ReplicaStep.Probe && !fails) {
-      ReplicaStatus status = database.probe();
-      later(CALL_MILLIS, () -> tracker.onProbed(ReplicaCondition.of(status), clock.nanos()));
+    if (step instanceof ReplicaStep.Probe) {
+      probe(fails);
+      return;
+    } else if (step instanceof ReplicaStep.Detach detach) {
+      boolean detached = takesEffect && database.detach(detach.epoch()) && !fails;
+      unprobedDetachment = detach.epoch();
+      failedDetachment = detached ? 0 : detach.epoch();
+      endStep(!detached);
+      return;
+    } else if (step instanceof ReplicaStep.Restart && takesEffect) {
+      long nanos = cluster.replication().random().nextLong(RESTART_NANOS);
+      database.crash(nanos, true);
+      cluster.scheduler().after(nanos, () -> endStep(fails));
       return;
     } else if (step instanceof ReplicaStep.SetStandbys change && takesEffect) {
       database.setSynchronousStandbys(change.synchronous());
@@ -133,16 +165,39 @@ public final class SimReplicaDriver {
       cluster.recordCase(CoverageCase.UNEXPECTED_PRIMARY);
       database.demote();
     }
-    later(CALL_MILLIS, () -> tracker.onStepEnded(fails ? FAILURE : null, clock.nanos()));
+    endStep(fails);
+  }
+
+  private void probe(boolean fails) {
+    ReplicaCondition condition = database.probe();
+    boolean isReplica = !fails && condition.status().role() == ServiceRole.REPLICA;
+    later(
+        CALL_MILLIS,
+        () -> {
+          sawReplica = isReplica;
+          failedDetachment =
+              isReplica || unprobedDetachment == 0 ? failedDetachment : unprobedDetachment;
+          unprobedDetachment = 0;
+          if (fails) {
+            tracker.onStepEnded(FAILURE, clock.nanos());
+          } else {
+            tracker.onProbed(condition, clock.nanos());
+          }
+        });
+  }
+
+  private void endStep(boolean failed) {
+    later(CALL_MILLIS, () -> tracker.onStepEnded(failed ? FAILURE : null, clock.nanos()));
   }
 
   private void advanceFollow() {
     long call = endedFollows;
     FollowCall next = tracker.takeFollow(clock.nanos());
     if (next != null) {
-      ActiveMember primary = next.primary();
-      cluster.replication().tracker().onFollow(database, primary.epoch());
-      later(FOLLOW_MILLIS, () -> follow(call, cluster.replication().database(primary.member())));
+      long epoch = next.primary().epoch();
+      boolean couldDetach = detaches && sawReplica && failedDetachment != epoch;
+      cluster.replication().tracker().onFollow(database, epoch, detaches);
+      later(FOLLOW_MILLIS, () -> follow(call, next, couldDetach));
     } else if (tracker.isFollowObsolete() && !followInterrupted) {
       followInterrupted = true;
       cluster.recordCase(CoverageCase.FOLLOW_INTERRUPTED);
@@ -150,9 +205,15 @@ public final class SimReplicaDriver {
     }
   }
 
-  private void follow(long call, SimDatabase primary) {
+  private void follow(long call, FollowCall target, boolean couldDetach) {
     if (call == endedFollows) {
-      boolean succeeded = !fails() && database.follow(primary) && !fails();
+      SimDatabase primary = cluster.replication().database(target.primary().member());
+      boolean follows =
+          !fails() && database.follow(primary, target.primary().epoch(), target.reclones());
+      if (follows) {
+        cluster.replication().tracker().onFollowed(database, primary, couldDetach);
+      }
+      boolean succeeded = follows && !fails();
       later(FOLLOW_MILLIS / 3, () -> endFollow(call, succeeded ? null : FAILURE));
     }
   }

@@ -1,14 +1,18 @@
 package io.baton.simulation.replication;
 
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.ReplicaReport;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.SimScheduler;
+import java.util.random.RandomGenerator;
 
 /**
  * Injects faults at the moments of a succession that a random schedule would rarely hit: a replica
  * stalls as a handover begins, a chosen copy is wiped, or a new primary fails before the others
- * have followed it.
+ * have followed it. From feature level 4 on, a machine also restarts from a disk snapshot, and an
+ * agent dies as its replica begins to follow.
  */
 final class SuccessionFaults {
   private final SimulatedCluster cluster;
@@ -35,8 +39,51 @@ final class SuccessionFaults {
           soon(3_000, () -> holder(event).crash(randomNanos(500), false));
         }
       }
+      case LEASE_ENDED, IN_SYNC_CHANGED -> {
+        RandomGenerator random = cluster.replication().random();
+        SimDatabase copy = ledger.databases().get(random.nextInt(ledger.databases().size()));
+        if (cluster.upgrades().clusterLevel() >= FeatureLevel.FOURTH && random.nextInt(30) == 0) {
+          cluster.scheduler().after(0, () -> restoreSnapshot(copy, ledger));
+        }
+      }
       default -> {}
     }
+  }
+
+  /**
+   * Ends a replica's agent before it has confirmed its new source, and then crashes that source.
+   */
+  void onFollowed(SimDatabase replica, SimDatabase primary) {
+    RandomGenerator random = cluster.replication().random();
+    if (!cluster.isSettling()
+        && cluster.upgrades().clusterLevel() >= FeatureLevel.FOURTH
+        && random.nextInt(15) == 0) {
+      long nanos = random.nextLong(SimScheduler.SECOND);
+      cluster.scheduler().after(0, replica.agent()::crash);
+      cluster.scheduler().after(nanos, replica.agent()::restart);
+      cluster.scheduler().after(nanos, () -> primary.crash(2 * nanos, false));
+    }
+  }
+
+  /**
+   * Keeping the data ID breaks the service's contract, so Baton only promises to notice a snapshot
+   * that is older than the applied offset of the copy's last report.
+   */
+  private void restoreSnapshot(SimDatabase copy, DataLedger ledger) {
+    ReplicaReport last = ledger.records().replica(copy.member()).lastReport();
+    long applied = Math.min(last.appliedOffset(), copy.log().length());
+    if (last.reportedDetails() == null
+        || applied == 0
+        || ledger.lineageOf(copy) != ledger.records().lineages().latest().epoch()
+        || !copy.agent().process().alive()) {
+      return;
+    }
+    RandomGenerator random = cluster.replication().random();
+    cluster.recordCase(CoverageCase.ROLLED_BACK);
+    copy.agent().crash();
+    copy.rollBack(applied - 1 - random.nextInt(100), random.nextLong(SimScheduler.SECOND));
+    ledger.onRolledBack(copy);
+    cluster.scheduler().after(random.nextLong(3 * SimScheduler.SECOND), copy.agent()::restart);
   }
 
   private void stallSome(DataLedger ledger) {

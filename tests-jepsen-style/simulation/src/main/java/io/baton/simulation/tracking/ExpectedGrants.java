@@ -139,6 +139,8 @@ public final class ExpectedGrants {
         && record.reportOf(member).hasData()
         && record.lastReport().positionRequest() >= data.succession().positionRequest()
         && record.lineage() != 0
+        && (record.lastReport().reportedDetails() != null
+            || group.info().spec().setting(GroupSetting.MIN_IN_SYNC) == 1)
         && (ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS
             ? data.inSync().contains(member.id())
             : last == null

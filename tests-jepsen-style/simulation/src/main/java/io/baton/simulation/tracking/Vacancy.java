@@ -4,6 +4,7 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.spec.CrossZoneFailover;
+import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.simulation.invariant.KnownViolation;
 import io.baton.simulation.replication.DataGrant;
 import io.baton.simulation.replication.DataLedger;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * the model databases whether a grant passes over acknowledged writes.
  */
 public final class Vacancy {
+  /** The manual gives a member two attempts. */
+  private static final int ATTEMPTS = 2;
+
   private final Roster roster;
   private final Map<String, Copy> atLeaseEnd = new HashMap<>();
 
@@ -29,6 +33,9 @@ public final class Vacancy {
 
   /** The members that were made to give up the slot since a holder last started. */
   private final Set<String> takenFrom = new HashSet<>();
+
+  /** How often each member was granted the slot since a holder last started. */
+  private final Map<String, Integer> grants = new HashMap<>();
 
   private long endRevision;
   private boolean started;
@@ -51,11 +58,13 @@ public final class Vacancy {
     switch (event.type()) {
       case LEASE_GRANTED -> {
         started = false;
+        grants.merge(event.member(), 1, Integer::sum);
         target = "";
       }
       case LEASE_STARTED -> {
         started = true;
         takenFrom.clear();
+        grants.clear();
         failedToStart.remove(event.member());
       }
       case LEASE_REVOKED -> onLeaseRevoked(event);
@@ -98,7 +107,8 @@ public final class Vacancy {
   /**
    * Returns the other copies that could have been promoted instead. The manual excludes a member
    * that is not ready, is drained, must never be active, is not on the peer list, is in a zone that
-   * needs an operator, or has a copy without a lineage.
+   * needs an operator, or has a copy without a lineage. From feature level 4 on, it also excludes a
+   * member that has used its attempts, and an old agent if {@code min-in-sync} is above 1.
    */
   public List<SimDatabase> rivals(DataGrant grant, DataLedger ledger) {
     String group = grant.event().group();
@@ -107,20 +117,27 @@ public final class Vacancy {
     return ledger.databases().stream()
         .filter(each -> each != grant.holder() && ledger.lineageOf(each) != 0)
         .filter(each -> roster.isEligible(group, each.member()))
+        .filter(each -> !grant.putsDataFirst() || grants.getOrDefault(each.member(), 0) < ATTEMPTS)
+        .filter(
+            each ->
+                roster.spec(group).setting(GroupSetting.MIN_IN_SYNC) == 1
+                    || ledger.records().replica(each.member()).lastReport().reportedDetails()
+                        != null)
         .filter(each -> anyZone || (!zone.isEmpty() && zone.equals(each.agent().zone())))
         .toList();
   }
 
   /**
-   * Returns how many acknowledged writes a rival's log has that the new holder lacks. Returns 0 if
-   * the logs are on different branches and the holder continues the later primary, because the
-   * manual compares "by lineage first".
+   * Returns how many acknowledged writes a rival's log has that the new holder lacks. Feature level
+   * 3 compares by lineage first, so the result is 0 there if the logs are on different branches and
+   * the holder continues the later primary.
    */
   public static long discardedWrites(WriteLog rival, DataGrant grant, DataLedger ledger) {
     long lineage = grant.chosen().lineage();
-    if (lineage > rival.lastEpoch()
+    if (!grant.putsDataFirst()
+        && lineage > rival.lastEpoch()
         && lineage < ledger.servingEpoch()
-        && ledger.wasPromoted(lineage)) {
+        && ledger.hasServed(lineage)) {
       return 0;
     }
     WriteLog served = ledger.served();
@@ -130,14 +147,14 @@ public final class Vacancy {
 
   /**
    * Returns the known violation that explains why a better copy was passed over, or null if there
-   * is none. A stale promotion is known in exactly five circumstances:
+   * is none. A stale promotion is known at feature level 3, in exactly five circumstances:
    *
    * <ul>
    *   <li>The new holder was named as the target of the move.
    *   <li>The lease was taken from the better copy, by a revocation, a planned move or the failure
    *       of its service.
    *   <li>An earlier promotion of the better copy has failed.
-   *   <li>The new holder has its higher lineage from a grant that never led to a promotion.
+   *   <li>The new holder has its higher lineage from a grant under which it never served.
    *   <li>The better copy has writes of the last primary, but that primary failed before the copy
    *       was credited with its lineage.
    * </ul>
@@ -150,7 +167,7 @@ public final class Vacancy {
         grant.holder().member().equals(target)
             || takenFrom.contains(better.member())
             || failedToStart.getOrDefault(better.member(), 0L) == joined
-            || (outranks && !ledger.wasPromoted(lineage))
+            || (outranks && !ledger.hasServed(lineage))
             || (outranks && better.log().lastEpoch() >= lineage);
     return known ? KnownViolation.STALE_PROMOTION : null;
   }

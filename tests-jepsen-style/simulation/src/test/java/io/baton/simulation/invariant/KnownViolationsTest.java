@@ -16,16 +16,15 @@ final class KnownViolationsTest {
 
   @Test
   void aViolationThatIsNotKnownFailsTheRun() {
-    invariant.recordViolation("unexplained", null, cluster);
+    invariant.recordViolation("unexplained", null, FeatureLevel.THIRD, cluster);
 
     assertThat(invariant.violation()).isEqualTo("unexplained");
     assertThat(cluster.coverage().knownViolations().verdict()).isEqualTo("no invariant violated");
   }
 
   @Test
-  void aKnownViolationIsNotToleratedAtAFutureLevel() {
-    assertThat(KnownViolation.values())
-        .noneMatch(each -> each.isToleratedAt(FeatureLevel.LATEST + 1));
+  void aKnownViolationIsNotToleratedAtTheLatestLevel() {
+    assertThat(KnownViolation.values()).noneMatch(each -> each.isToleratedAt(FeatureLevel.LATEST));
   }
 
   @Test

@@ -22,6 +22,7 @@ final class OnePrimaryAcknowledgesTest {
   @Test
   void anOldPrimaryMayAcknowledgeOnlyWritesThatItsSuccessorHas() {
     SimulatedCluster cluster = new SimulatedCluster(Scenario.REPLICATION, 1, SimulationTrace.OFF);
+    cluster.replication().begin();
     SimDatabase old = new SimDatabase(cluster, cluster.agent("m1"));
     SimDatabase successor = new SimDatabase(cluster, cluster.agent("m3"));
     WriteLog replicated = WriteLog.EMPTY.append(1, 5);

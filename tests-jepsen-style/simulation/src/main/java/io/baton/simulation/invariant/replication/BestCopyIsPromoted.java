@@ -9,6 +9,7 @@ import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.replication.DataGrant;
 import io.baton.simulation.replication.DataLedger;
 import io.baton.simulation.replication.SimDatabase;
+import io.baton.simulation.replication.UnseenWrites;
 import io.baton.simulation.replication.WriteLog;
 import io.baton.simulation.tracking.ReplicaReports;
 import io.baton.simulation.tracking.Vacancy;
@@ -20,6 +21,8 @@ import java.util.List;
  * available one has reported more acknowledged writes, unless an operator has accepted the loss.
  * Also checks that an unhealthy member is not tried as a last resort, and that a failover loses no
  * more of the reported writes than {@code max-lag}.
+ *
+ * <p>From feature level 4 on, the only exemption is for {@link UnseenWrites}.
  */
 public final class BestCopyIsPromoted extends Invariant {
   private static final Comparator<Candidate> BY_POSITION =
@@ -48,25 +51,36 @@ public final class BestCopyIsPromoted extends Invariant {
       return;
     }
     long discarded = Vacancy.discardedWrites(other.log().prefix(report.offset()), grant, ledger);
-    if (discarded > 0) {
+    cluster.recordCase(
+        CoverageCase.COPIES_COMPARED,
+        grant.putsDataFirst()
+            && !other.log().contains(grant.holder().log().commonPrefix(ledger.served())));
+    if (discarded > 0 && grant.putsDataFirst() && ledger.unseen().hidesDifference(grant, other)) {
+      cluster.recordCase(CoverageCase.UNSEEN_WRITES_LOST);
+    } else if (discarded > 0) {
       recordViolation(
           "%s, although %s is available and has reported %d more acknowledged writes"
               .formatted(grant, other, discarded),
           vacancy.explain(grant, other, ledger),
+          grant.level(),
           cluster);
     }
   }
 
   private void checkLag(DataGrant grant, DataLedger ledger) {
-    long reported = ledger.records().lineages().latest().highestOffset();
-    WriteLog known = ledger.acknowledged().prefix(reported);
+    WriteLog known =
+        grant.putsDataFirst()
+            ? ledger.reported()
+            : ledger.acknowledged().prefix(ledger.records().lineages().latest().highestOffset());
     long lost = known.length() - known.commonPrefix(grant.holder().log()).length();
     long maxLag =
         Math.max(
             ledger.spec().preference().maxLag(), grant.group().info().spec().preference().maxLag());
     // The manual lets the highest offset win if no copy has a lineage.
     boolean isKnownCopy = grant.chosen().lineage() != 0;
-    if (isKnownCopy && lost > maxLag) {
+    if (isKnownCopy
+        && lost > maxLag
+        && !(grant.putsDataFirst() && ledger.unseen().hidesLoss(grant))) {
       recordViolation(
           grant + ", which lacks " + lost + " reported writes, but max-lag is " + maxLag);
     }
@@ -83,8 +97,9 @@ public final class BestCopyIsPromoted extends Invariant {
           grant.event().candidates().stream()
               .filter(
                   each ->
-                      each.rule() == FailoverRule.NOT_FIRST
-                          && BY_POSITION.compare(each, chosen) < 0)
+                      each.rule() == FailoverRule.BEHIND_OTHER_COPY
+                          || (each.rule() == FailoverRule.NOT_FIRST
+                              && BY_POSITION.compare(each, chosen) < 0))
               .toList();
       cluster.recordCase(
           CoverageCase.LINEAGE_DECIDED,

@@ -59,7 +59,11 @@ public final class HandoversLoseNoWrites extends Invariant {
             && report.finalEpoch() == event.epoch()
             && dataId.equals(ledger.chosenData(event.epoch()));
     Stop stop = new Stop(event.epoch(), holder, planned, hasFinalOffset);
-    if (planned) {
+    if (planned
+        && ledger.records().lineages().latest().epoch() < event.epoch()
+        && !ledger.hasServed(event.epoch())) {
+      return; // The holder was never promoted, so the search for a successor continues.
+    } else if (planned) {
       cluster.recordCase(CoverageCase.NO_FINAL_OFFSET, !hasFinalOffset);
       stops.put(event.group(), stop);
     } else if (hasFinalOffset && (cause == ChangeCause.RESIGNED || cause == ChangeCause.LEFT)) {
@@ -81,7 +85,7 @@ public final class HandoversLoseNoWrites extends Invariant {
     boolean canReturn =
         stop.planned
             && present.contains(stop.holder.member())
-            && stop.holder.dataId().equals(ledger.chosenData(stop.epoch));
+            && ledger.hasChosenData(stop.holder, stop.epoch);
     WriteLog writes = ledger.acknowledgedBy(stop.epoch);
     boolean canCatchUp =
         stop.hasFinalOffset

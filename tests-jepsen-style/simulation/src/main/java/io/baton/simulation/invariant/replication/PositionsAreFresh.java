@@ -52,6 +52,7 @@ public final class PositionsAreFresh extends Invariant {
       recordViolation(
           grant + " without regard to " + other.member() + ", which had " + copy.log(),
           vacancy.explain(grant, other, ledger),
+          grant.level(),
           cluster);
     }
   }

@@ -14,7 +14,7 @@ import java.util.Objects;
 
 /**
  * Checks that a primary stops waiting for a dead or stalled standby, provided that it has a valid
- * lease and a connection to a healthy leader.
+ * lease, a connection to a healthy leader, and enough other standbys for {@code min-in-sync}.
  */
 public final class StandbysDoNotBlockWrites extends Invariant {
   /** The time beyond {@code sync-timeout} for probes, a commit, and retries of failed calls. */
@@ -34,7 +34,8 @@ public final class StandbysDoNotBlockWrites extends Invariant {
     if (leader == null
         || !agent.isActiveUnder(primary.primaryEpoch())
         || agent.isReleasing()
-        || !agent.isConnectedTo(leader)) {
+        || !agent.isConnectedTo(leader)
+        || !hasEnoughStandbys(primary, ledger)) {
       return;
     }
     Map<Blocker, Long> current = new HashMap<>();
@@ -58,5 +59,14 @@ public final class StandbysDoNotBlockWrites extends Invariant {
               }
             });
     blockedSince.put(primary.member(), current);
+  }
+
+  private static boolean hasEnoughStandbys(SimDatabase primary, DataLedger ledger) {
+    long working =
+        ledger.databases().stream()
+            .filter(
+                each -> primary.isServing(each) && ledger.lineageOf(each) == primary.primaryEpoch())
+            .count();
+    return 1 + working >= ledger.spec().setting(GroupSetting.MIN_IN_SYNC);
   }
 }

@@ -5,12 +5,12 @@ import io.baton.simulation.replication.DataGrant;
 import io.baton.simulation.replication.DataLedger;
 import io.baton.simulation.replication.SimDatabase;
 import java.util.HashSet;
-import java.util.Objects;
 import java.util.Set;
 
 /**
- * Checks that the coordinators do not choose a wiped copy while a known copy exists, and that an
- * agent does not promote data that was replaced between the choice and the start of the promotion.
+ * Checks that the coordinators do not choose a wiped, rolled-back or forgotten copy while a known
+ * copy exists, and that an agent does not promote data that was replaced between the choice and the
+ * start of the promotion.
  */
 public final class WipedDataIsNotPromoted extends Invariant {
   private final Set<String> chosenBefore = new HashSet<>();
@@ -22,13 +22,14 @@ public final class WipedDataIsNotPromoted extends Invariant {
    *     since
    */
   public void onGranted(DataGrant grant, boolean judged, DataLedger ledger) {
-    if (chosenBefore.add(grant.record().dataId()) && judged && grant.holder().isWiped()) {
+    boolean wiped = chosenBefore.add(grant.record().dataId()) && grant.holder().isWiped();
+    if (judged && (wiped || grant.chosen().lineage() == 0)) {
       for (SimDatabase other : ledger.databases()) {
         if (other != grant.holder()
             && ledger.lineageOf(other) != 0
-            && Objects.requireNonNull(grant.group().replication()).replica(other.member()).lineage()
-                != 0) {
-          recordViolation(grant + ", which was wiped, although " + other + " is a known copy");
+            && grant.records().replica(other.member()).lineage() != 0) {
+          recordViolation(
+              grant + ", whose data is unknown, although " + other + " is a known copy");
         }
       }
     }

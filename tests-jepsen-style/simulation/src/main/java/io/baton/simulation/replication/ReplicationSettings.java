@@ -1,0 +1,69 @@
+package io.baton.simulation.replication;
+
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.proto.v1.Replication;
+import io.baton.simulation.SimulatedCluster;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/**
+ * The replication settings that the operator has chosen for one group. Only the mode changes during
+ * a run, and {@code min-in-sync} can be given up.
+ */
+final class ReplicationSettings {
+  private final SimulatedCluster cluster;
+  private final Map<GroupSetting, Long> fixed = new EnumMap<>(GroupSetting.class);
+  private final Map<GroupSetting, Long> fromLevel4 = new EnumMap<>(GroupSetting.class);
+  private boolean synchronous;
+  private long minInSync;
+
+  ReplicationSettings(SimulatedCluster cluster, String group) {
+    this.cluster = cluster;
+    RandomGenerator random = cluster.random();
+    synchronous = random.nextBoolean();
+    fixed.put(GroupSetting.POSITION_WAIT, random.nextLong(200, 3_000));
+    fixed.put(GroupSetting.CATCH_UP_DEADLINE, random.nextLong(500, 5_000));
+    fixed.put(GroupSetting.SYNC_TIMEOUT, random.nextLong(500, 3_000));
+
+    RandomGenerator level4 = cluster.replication().random();
+    long members =
+        cluster.agents().stream()
+            .filter(each -> each.group().equals(group) && !cluster.isTwin(each))
+            .count();
+    minInSync = level4.nextBoolean() ? 1 : level4.nextInt(4) == 0 ? members : 2;
+    fromLevel4.put(GroupSetting.RETAIN_ABSENT, level4.nextLong(1_000, 20_000));
+    if (level4.nextBoolean()) {
+      fromLevel4.put(GroupSetting.MAX_IN_SYNC, Math.max(2, minInSync));
+    }
+  }
+
+  /** Adds the settings that the cluster's feature level allows to a spec. */
+  GroupSpec addTo(GroupSpec spec) {
+    Map<GroupSetting, Long> all = new EnumMap<>(fixed);
+    all.put(
+        GroupSetting.REPLICATION,
+        (long)
+            (synchronous
+                ? Replication.REPLICATION_SYNCHRONOUS_VALUE
+                : Replication.REPLICATION_ASYNCHRONOUS_VALUE));
+    if (cluster.upgrades().clusterLevel() >= FeatureLevel.FOURTH) {
+      all.putAll(fromLevel4);
+      if (synchronous && minInSync > 1) {
+        all.put(GroupSetting.MIN_IN_SYNC, minInSync);
+      }
+    }
+    spec.settings().forEach(all::putIfAbsent);
+    return spec.withSettings(all);
+  }
+
+  void switchMode() {
+    synchronous = !synchronous;
+  }
+
+  void giveUpMinimum() {
+    minInSync = 1;
+  }
+}
