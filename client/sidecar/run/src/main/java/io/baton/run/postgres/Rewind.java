@@ -63,12 +63,20 @@ final class Rewind {
     if (!hasRewound(runOn(node.files.outgoing))) {
       return false;
     }
-    // The replay begins at the last common checkpoint. The follow action fetches what the primary
-    // lacks.
-    Optional<DataDirectory.BackupStart> start =
-        new DataDirectory(node.files.outgoing).backupStart();
+    // If the primary's version of a segment is missing, recovery reads that of an earlier timeline,
+    // and would replay the discarded writes in it.
+    PrimaryState state = primary.inspect();
+    DataDirectory rewound = new DataDirectory(node.files.outgoing);
+    for (String name : StateFiles.list(rewound.wal())) {
+      if (Wal.isSegment(name) && !state.history().needs(name, state.wal())) {
+        Files.delete(rewound.wal().resolve(name));
+      }
+    }
+    StateFiles.sync(rewound.wal());
+    // The replay begins at the last common checkpoint. The follow action fetches what is missing.
+    Optional<DataDirectory.BackupStart> start = rewound.backupStart();
     return start.isPresent()
-        && (!primary.inspect().lacksWal(start.get().offset()) || node.archive.canRestore());
+        && (!state.lacksWal(start.get().offset()) || node.archive.canRestore());
   }
 
   private ProgramRunner.Result runOn(Path directory, String... options)
