@@ -13,6 +13,7 @@ import java.util.List;
 /** A small in-memory file system that a test can fill up. Requires permission to mount. */
 public final class SmallDisk implements AutoCloseable {
   private static final int STEP_BYTES = 1 << 20;
+  private static final int MARGIN_BYTES = 64 << 20;
 
   private final Path directory;
   private final Path ballast;
@@ -48,13 +49,19 @@ public final class SmallDisk implements AutoCloseable {
             StandardOpenOption.CREATE,
             StandardOpenOption.WRITE,
             StandardOpenOption.APPEND)) {
+      // Allocating pages costs much less than writing them. The margin is for concurrent writers.
+      long bulk = usableBytes() - freeBytes - MARGIN_BYTES;
+      if (bulk > 0) {
+        run("fallocate", "-o", "" + file.size(), "-l", "" + bulk, ballast.toString());
+      }
       ByteBuffer zeros = ByteBuffer.allocate(STEP_BYTES);
       while (usableBytes() > freeBytes) {
         zeros.clear().limit((int) Math.min(STEP_BYTES, usableBytes() - freeBytes));
         file.write(zeros);
       }
     } catch (IOException full) {
-      if (usableBytes() > freeBytes) {
+      // Another process may have freed some space since.
+      if (usableBytes() > freeBytes + MARGIN_BYTES) {
         throw new UncheckedIOException(full);
       }
     }
