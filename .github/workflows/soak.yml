@@ -31,6 +31,7 @@ jobs:
           - soak programs
           - soak jobs
           - soak databases
+          - soak postgres
           - soak frameworks
           - soak network
           - soak operations

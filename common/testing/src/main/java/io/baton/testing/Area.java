@@ -31,6 +31,9 @@ public final class Area {
   /** The database recipes and the fence. */
   public static final String DATABASES = "databases";
 
+  /** Long runs of PostgreSQL with a production configuration. */
+  public static final String POSTGRES = "postgres";
+
   /** The Spring starter and the other framework integrations. */
   public static final String FRAMEWORKS = "frameworks";
 
@@ -61,6 +64,7 @@ public final class Area {
           PROGRAMS,
           JOBS,
           DATABASES,
+          POSTGRES,
           FRAMEWORKS,
           NETWORK,
           OPERATIONS,

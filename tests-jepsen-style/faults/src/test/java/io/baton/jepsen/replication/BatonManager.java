@@ -19,7 +19,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** A cluster under {@code baton run}, with a shipped recipe and its group file. */
@@ -28,6 +30,7 @@ final class BatonManager implements FailoverManager {
   private final Testbed testbed;
   private final String group;
   private final int peerPort = FreePorts.one();
+  private Consumer<Member> service = member -> {};
 
   /** Creates the group, with additional lines for its file. The coordinators must be running. */
   BatonManager(DatabaseCluster cluster, String... settings)
@@ -65,6 +68,17 @@ final class BatonManager implements FailoverManager {
         ClusterPlan.of(count).withFlags("--timing.election-timeout=1000ms..2000ms"));
   }
 
+  /**
+   * Sets further variables, and restarts {@code baton run} if it fails, as its systemd unit does.
+   */
+  BatonManager asService(Map<String, String> variables) {
+    List<String> prefix = new ArrayList<>(OrdinaryUser.prefix("-all"));
+    prefix.addAll(List.of("sh", "-c", "until \"$@\"; do echo \"$0 $?\"; sleep 1; done"));
+    prefix.add("Restarting baton run after the exit code");
+    service = member -> variables.forEach(member.launchedBy(prefix)::variable);
+    return this;
+  }
+
   @Override
   public ProcessHandle start(Server node) {
     Machine machine = node.machine();
@@ -80,6 +94,7 @@ final class BatonManager implements FailoverManager {
             .options("--state-directory", machine.directory() + "/baton");
     if (node instanceof Postgres postgres) {
       postgres.credentials().forEach(member::variable);
+      service.accept(member);
       return member.start(postgres.plainCommand()).supervisor();
     }
     return member.start(node.command()).supervisor();

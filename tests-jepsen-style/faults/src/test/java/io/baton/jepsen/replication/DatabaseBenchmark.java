@@ -29,6 +29,9 @@ import org.junit.jupiter.api.Test;
  * Compares write pauses and lost commits under Baton with those under Patroni and Sentinel. Both
  * clusters run at the same time, so that they see the same load. The options are {@code
  * -Drepetitions=5}, {@code -Dfaults}, and {@code -Dconfiguration}, such as async-2 or sync-3.
+ *
+ * <p>A switchover must pause writes for less time than Patroni's. {@code scripts/bench
+ * DatabaseBenchmark#postgres -Dfaults=SWITCHOVER} runs only that comparison.
  */
 @Tag(Tier.BENCHMARK)
 @Tag(Area.DATABASES)
@@ -82,6 +85,27 @@ final class DatabaseBenchmark {
                 .as(fault.title)
                 .hasSize(repetitions())
                 .allSatisfy(run -> assertGuarantees(run, configuration, fault)));
+    if (database == Database.POSTGRES && baton.containsKey(Fault.SWITCHOVER)) {
+      double ratio = switchoverPause(baton) / switchoverPause(other);
+      System.out.printf(Locale.ROOT, "Switchover pause, Baton / %s: %.2f%n", rival, ratio);
+      assertThat(ratio).as("the median pause of a switchover, Baton / " + rival).isLessThan(1);
+    }
+  }
+
+  /** Returns the median over the switchovers that changed the primary. */
+  private static double switchoverPause(Map<Fault, List<FaultResult>> results) {
+    double[] sorted =
+        results.getOrDefault(Fault.SWITCHOVER, List.of()).stream()
+            .filter(run -> run.observation().problem().isEmpty())
+            .mapToDouble(run -> (double) run.pause().toMillis())
+            .sorted()
+            .toArray();
+    assertThat(sorted).as("completed switchovers").isNotEmpty();
+    return median(sorted);
+  }
+
+  private static double median(double[] sorted) {
+    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
   }
 
   private static void assertGuarantees(FaultResult run, Configuration configuration, Fault fault) {
@@ -153,11 +177,10 @@ final class DatabaseBenchmark {
     if (sorted.length == 0) {
       return "-";
     }
-    double median = (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     return String.format(
         Locale.ROOT,
         "# (# to #)".replace("#", format),
-        median,
+        median(sorted),
         sorted[0],
         sorted[sorted.length - 1]);
   }

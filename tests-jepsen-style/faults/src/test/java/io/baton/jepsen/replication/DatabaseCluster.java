@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -54,12 +55,23 @@ final class DatabaseCluster implements AutoCloseable {
       Configuration configuration,
       FailoverManager.Factory factory)
       throws IOException, InterruptedException {
+    this(testbed, database, database::createOn, configuration, factory);
+  }
+
+  /** Builds a cluster of the servers that the function creates. */
+  DatabaseCluster(
+      Testbed testbed,
+      Database database,
+      Function<Machine, Server> servers,
+      Configuration configuration,
+      FailoverManager.Factory factory)
+      throws IOException, InterruptedException {
     this.testbed = testbed;
     this.database = database;
     this.configuration = configuration;
     this.writer = testbed.closeAfterwards(new CountingWriter(database));
     for (int i = 1; i <= configuration.nodes(); i++) {
-      nodes.add(database.createOn(newMachine("node" + i)));
+      nodes.add(servers.apply(newMachine("node" + i)));
     }
     manager = factory.create(this);
     nodes.forEach(this::start);
@@ -94,6 +106,11 @@ final class DatabaseCluster implements AutoCloseable {
     return () -> start(node);
   }
 
+  /** Returns false between {@link #kill} and its repair. */
+  boolean isManaged(Server node) {
+    return running.containsKey(node);
+  }
+
   private void start(Server node) {
     note("starting " + node);
     running.put(node, manager.start(node));
@@ -113,6 +130,22 @@ final class DatabaseCluster implements AutoCloseable {
   /** Waits until the node has the commit. */
   void awaitReplicated(Server node, Commit commit) throws InterruptedException {
     await(node + " to replicate", () -> has(node, commit) ? Optional.of(commit) : Optional.empty());
+  }
+
+  /** Waits until a server outside the cluster has all of these commits. */
+  void awaitCommits(CommitHistory history, String title, Server server)
+      throws InterruptedException {
+    await(
+        title + " to have every commit",
+        () -> {
+          try (DatabaseClient client = connect(server)) {
+            List<Commit> missing = history.missingFrom(client.read(0));
+            if (!missing.isEmpty()) {
+              throw new IOException(missing.size() + " are missing, the first " + missing.get(0));
+            }
+            return Optional.of(server);
+          }
+        });
   }
 
   /** Waits until the manager has settled and a new commit is on all nodes. Returns the primary. */

@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 
 /** A JDBC connection to one PostgreSQL server. */
@@ -29,7 +30,7 @@ final class PostgresClient implements DatabaseClient {
   private final Connection connection;
 
   PostgresClient(Postgres server, Duration timeout) throws IOException {
-    String options = "&sslmode=disable&gssEncMode=disable&socketTimeout=" + timeout.toSeconds();
+    String options = "&sslmode=prefer&gssEncMode=disable&socketTimeout=" + timeout.toSeconds();
     try {
       connection = DriverManager.getConnection(server.url() + options);
     } catch (SQLException e) {
@@ -72,9 +73,21 @@ final class PostgresClient implements DatabaseClient {
     }
   }
 
-  private void execute(String sql) throws IOException {
+  /** Like {@link #execute}, on a connection of its own. */
+  static String execute(Postgres server, String sql) throws IOException {
+    try (PostgresClient client = new PostgresClient(server, FailoverManager.TTL)) {
+      return client.execute(sql);
+    }
+  }
+
+  /** Runs statements, and returns the first value of the first one, or an empty string. */
+  String execute(String sql) throws IOException {
     try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
+      if (!statement.execute(sql)) {
+        return "";
+      }
+      ResultSet rows = statement.getResultSet();
+      return rows.next() ? Objects.requireNonNullElse(rows.getString(1), "") : "";
     } catch (SQLException e) {
       throw new IOException(e);
     }

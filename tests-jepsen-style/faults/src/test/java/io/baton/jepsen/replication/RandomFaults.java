@@ -1,66 +1,109 @@
 package io.baton.jepsen.replication;
 
-import io.baton.jepsen.machine.Machine;
-import io.baton.jepsen.net.FaultRepair;
+import io.baton.jepsen.replication.RandomFault.Effect;
+import io.baton.jepsen.replication.RandomFault.Injected;
+import io.baton.jepsen.replication.RandomFault.Victim;
 import io.baton.jepsen.server.Server;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One round of random faults: up to three waves of one or two overlapping faults. A wave does not
- * wait for the recovery from the previous one, so it also hits promotions, rewinds and restarts.
+ * Rounds of random faults. A round has up to three waves of one or two overlapping faults. A wave
+ * does not wait for the recovery from the previous one, so it also hits promotions, rewinds and
+ * restarts. The seed reproduces the faults, but not the timing of the processes.
  */
 final class RandomFaults implements Fault.Procedure {
-  private enum Kind {
-    KILL_SERVER,
-    KILL_NODE,
-    KILL_ALL_NODES,
-    FREEZE_NODE,
-    ISOLATE_NODE,
-    CUT_NODE_FROM_PEERS,
-    CUT_NODE_FROM_COORDINATORS,
-    STALL_REPLICATION,
-    CUT_ALL_FROM_COORDINATORS,
-    KILL_COORDINATOR_LEADER,
-    KILL_ALL_COORDINATORS
+  private static final Duration LONG = FailoverManager.TTL.plusSeconds(8);
+  private static final Duration SHORT = Duration.ofSeconds(6);
+
+  /** Which faults can share a round. */
+  enum Overlap {
+    ANY,
+    /** One wave, in which no fault hits after a node may have been rewound or cloned. */
+    ONLY_LASTING
   }
 
-  private final Random random;
+  @FunctionalInterface
+  interface Round {
+    void run() throws IOException, InterruptedException;
+  }
 
-  RandomFaults(Random random) {
+  private final FaultDeck deck;
+  private final Overlap overlap;
+  private final Random random;
+  private final List<RandomFault> round = new ArrayList<>();
+
+  RandomFaults(List<RandomFault> faults, Overlap overlap, Random random) {
+    this.deck = new FaultDeck(faults, random);
+    this.overlap = overlap;
     this.random = random;
+  }
+
+  /** Runs rounds for that long, and until each fault has taken effect. */
+  void repeat(Duration length, Round oneRound) throws IOException, InterruptedException {
+    long start = System.nanoTime();
+    while (System.nanoTime() - start < length.toNanos() || !deck.allTookEffect()) {
+      oneRound.run();
+    }
   }
 
   @Override
   public Observation run(DatabaseCluster cluster, Server primary, Server replica)
       throws InterruptedException {
-    for (int waves = 1 + random.nextInt(3); waves > 0; waves--) {
-      List<FaultRepair> repairs = new ArrayList<>();
-      try {
-        for (int faults = 1 + random.nextInt(2); faults > 0; faults--) {
-          Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
-          Server victim = pickVictim(cluster);
-          cluster.note(kind + " " + victim);
-          repairs.add(inject(kind, cluster, victim));
-          sleepUpTo(FailoverManager.TTL.plusSeconds(8));
-        }
-      } finally {
-        cluster.note("repairing");
-        FaultRepair.all(repairs).repair();
-      }
-      sleepUpTo(Duration.ofSeconds(6));
+    round.clear();
+    runWave(cluster);
+    for (int more = overlap == Overlap.ANY ? random.nextInt(3) : 0; more > 0; more--) {
+      sleepUpTo(SHORT);
+      runWave(cluster);
     }
     return Observation.NONE;
   }
 
-  /** Picks the node that acknowledged the latest commit two times out of three. */
-  private Server pickVictim(DatabaseCluster cluster) {
+  private void runWave(DatabaseCluster cluster) throws InterruptedException {
+    Map<RandomFault, Injected> wave = new LinkedHashMap<>();
+    try {
+      for (int faults = 1 + random.nextInt(2); faults > 0; faults--) {
+        Optional<RandomFault> next =
+            round.isEmpty() ? Optional.of(deck.drawFirst()) : deck.draw(this::mayJoinRound);
+        if (next.isEmpty()) {
+          break;
+        }
+        RandomFault fault = next.get();
+        Server victim = pickVictim(cluster, fault.victim());
+        cluster.note(fault + " on " + victim.machine());
+        round.add(fault);
+        wave.put(fault, fault.injection().inject(victim));
+        sleepUpTo(fault.effect() == Effect.BRIEF ? SHORT : LONG);
+      }
+    } finally {
+      cluster.note("repairing");
+      wave.values().forEach(injected -> injected.repair().repair());
+    }
+    for (Map.Entry<RandomFault, Injected> entry : wave.entrySet()) {
+      deck.record(entry.getKey(), entry.getValue().completion().await());
+    }
+  }
+
+  private boolean mayJoinRound(RandomFault fault) {
+    if (overlap == Overlap.ONLY_LASTING) {
+      return fault.effect() == Effect.LASTING && round.get(0).effect() == Effect.LASTING;
+    }
+    return fault.effect() != Effect.DISCARDS_COPY
+        || round.stream().noneMatch(earlier -> earlier.effect() == Effect.DISCARDS_COPY);
+  }
+
+  /** The primary is the node of the latest commit. ANY picks it two times out of three. */
+  private Server pickVictim(DatabaseCluster cluster, Victim victim) {
     List<Commit> commits = cluster.writer.history().commits();
     String primary = commits.get(commits.size() - 1).node();
-    boolean hitPrimary = random.nextInt(3) > 0;
+    boolean hitPrimary = victim == Victim.ANY ? random.nextInt(3) > 0 : victim == Victim.PRIMARY;
     List<Server> choices =
         cluster.nodes.stream()
             .filter(node -> node.machine().name().equals(primary) == hitPrimary)
@@ -68,34 +111,13 @@ final class RandomFaults implements Fault.Procedure {
     return choices.get(random.nextInt(choices.size()));
   }
 
-  private FaultRepair inject(Kind kind, DatabaseCluster cluster, Server victim) {
-    List<Server> others = cluster.others(victim);
-    List<Machine> coordinators = cluster.manager.coordinators();
-    Machine machine = victim.machine();
-    return switch (kind) {
-      case KILL_SERVER -> {
-        machine.kill(cluster.database.processName);
-        yield () -> {};
-      }
-      case KILL_NODE -> cluster.kill(victim);
-      case KILL_ALL_NODES -> FaultRepair.all(cluster.nodes.stream().map(cluster::kill).toList());
-      case FREEZE_NODE -> machine.freeze();
-      case ISOLATE_NODE -> machine.isolate();
-      case CUT_NODE_FROM_PEERS ->
-          machine.partitionFrom(others.stream().map(Server::machine).toList());
-      case CUT_NODE_FROM_COORDINATORS -> machine.partitionFrom(coordinators);
-      case STALL_REPLICATION -> {
-        Server other = others.get(random.nextInt(others.size()));
-        yield FaultRepair.all(
-            List.of(FaultProcedures.stall(victim, other), FaultProcedures.stall(other, victim)));
-      }
-      case CUT_ALL_FROM_COORDINATORS -> FaultProcedures.cutOffCoordinators(cluster);
-      case KILL_COORDINATOR_LEADER ->
-          FaultProcedures.killCoordinators(
-              cluster,
-              cluster.testbed.cluster().leader().stream().mapToObj(coordinators::get).toList());
-      case KILL_ALL_COORDINATORS -> FaultProcedures.killCoordinators(cluster, coordinators);
-    };
+  /** Returns the faults of the latest round. */
+  String latestRound() {
+    return round.toString();
+  }
+
+  String summary() {
+    return deck.summary();
   }
 
   private void sleepUpTo(Duration limit) throws InterruptedException {

@@ -3,6 +3,7 @@ package io.baton.jepsen.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.jepsen.net.FaultRepair;
+import io.baton.jepsen.replication.RandomFaults.Overlap;
 import io.baton.jepsen.server.Server;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
@@ -17,33 +18,33 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Synchronous PostgreSQL under Baton loses no commit, whichever faults follow each other. */
+/**
+ * Two synchronous PostgreSQL nodes with a bare configuration lose no commit, whichever faults
+ * follow each other. {@link ProductionFaults} covers three nodes.
+ */
 @Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
 @Requires({Need.ROOT, Need.NAMESPACES, Need.POSTGRES})
 @WithTestbed
 final class SynchronousPostgresIT {
-  private static final Duration LENGTH = Duration.ofMinutes(Integer.getInteger("minutes", 10));
+  private static final Duration LENGTH = Duration.ofMinutes(Integer.getInteger("minutes", 5));
 
   private final Random random = new Random(Seed.get());
 
   /** The seed reproduces the sequence of faults, but not the timing of the processes. */
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void randomFaultsLoseNothingAndNeedNoOperator(int nodes, Testbed testbed) throws Exception {
-    DatabaseCluster cluster = start(testbed, nodes);
-    long start = System.nanoTime();
-    do {
-      assertSurvives(cluster, new RandomFaults(random));
-    } while (System.nanoTime() - start < LENGTH.toNanos());
+  @Test
+  void randomFaultsLoseNothingAndNeedNoOperator(Testbed testbed) throws Exception {
+    DatabaseCluster cluster = start(testbed);
+    RandomFaults faults =
+        new RandomFaults(InfrastructureFaults.of(cluster, random), Overlap.ANY, random);
+    faults.repeat(LENGTH, () -> assertSurvives(cluster, faults));
+    System.out.println(faults.summary());
   }
 
   @Test
   void aStandbyThatHasMissedCommitsIsNotPromotedWhenItIsAlone(Testbed testbed) throws Exception {
-    assertSurvives(start(testbed, 2), SynchronousPostgresIT::leaveStaleStandby);
+    assertSurvives(start(testbed), SynchronousPostgresIT::leaveStaleStandby);
   }
 
   private static Observation leaveStaleStandby(
@@ -63,13 +64,14 @@ final class SynchronousPostgresIT {
     return Observation.REFUSED;
   }
 
-  private static DatabaseCluster start(Testbed testbed, int nodes) throws Exception {
+  private static DatabaseCluster start(Testbed testbed) throws Exception {
     BatonManager.startCoordinators(testbed, 3);
     return new DatabaseCluster(
-        testbed, Database.POSTGRES, new Configuration(true, nodes), BatonManager::new);
+        testbed, Database.POSTGRES, new Configuration(true, 2), BatonManager::new);
   }
 
-  private void assertSurvives(DatabaseCluster cluster, Fault.Procedure faults) throws Exception {
+  private void assertSurvives(DatabaseCluster cluster, Fault.Procedure faults)
+      throws IOException, InterruptedException {
     assertThat(cluster.suffer("faults", faults, random).violations(cluster.configuration, false))
         .isEmpty();
   }
