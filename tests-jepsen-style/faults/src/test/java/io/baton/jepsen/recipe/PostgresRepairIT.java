@@ -61,6 +61,24 @@ final class PostgresRepairIT {
     b.awaitResult("TABLE t", "2");
   }
 
+  /** A full disk leaves such WAL, because the primary fails when it creates the next segment. */
+  @Test
+  void aCopyWhoseWalEndsWithinARecordAtTheEndOfASegmentIsRewound() throws Exception {
+    PostgresNode a = nodes.primary("a");
+    PostgresNode b = nodes.replica("b", a);
+    // Its records would make the copy diverge in the ordinary way.
+    a.freeze("background writer");
+    b.awaitResult("SELECT pg_last_wal_replay_lsn()", a.sql("SELECT pg_current_wal_lsn()"));
+    a.freeze("walsender");
+    a.sql("SELECT pg_logical_emit_message(true, 'large', repeat('x', 3000000))");
+    String last = a.sql("SELECT pg_walfile_name(pg_current_wal_lsn())");
+    a.crash().shell("rm data/pg_wal/" + last);
+    b.promote().sql("INSERT INTO t VALUES (2)");
+
+    assertThat(a.start().follow(b)).contains("Rewound");
+    a.awaitResult("TABLE t", "2");
+  }
+
   @Test
   void aKilledRewindLeavesNoValidDatabaseAndEndsInAClone() throws Exception {
     PostgresNode a = nodes.primary("a");

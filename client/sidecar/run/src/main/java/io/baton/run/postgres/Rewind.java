@@ -1,5 +1,7 @@
 package io.baton.run.postgres;
 
+import io.baton.run.postgres.decision.ControlData;
+import io.baton.run.postgres.decision.LocalTimelines;
 import io.baton.run.postgres.decision.PrimaryState;
 import io.baton.run.postgres.decision.Wal;
 import io.baton.run.recipe.ProgramRunner;
@@ -31,9 +33,12 @@ final class Rewind {
     if (state.checkpointTimeline() != state.history().newest()) {
       primary.checkpoint(node.configuration.version());
     }
+    ControlData control = node.configuration.control();
+    LocalTimelines local = node.data.timelines();
+    // It also overlooks an incomplete record, unless a checkpoint follows that.
     if (!node.data.controlHeader().state().isShutDown()
-        || node.configuration.control().checkpointTimeline()
-            != node.data.timelines().walTimeline()) {
+        || control.checkpointTimeline() != local.walTimeline()
+        || !local.hasDiverged(control.offset(), state)) {
       node.identity.forget();
       ProgramRunner.Result result = node.writeShutdownCheckpoint();
       if (!result.isSuccess()) {

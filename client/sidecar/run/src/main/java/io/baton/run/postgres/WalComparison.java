@@ -46,6 +46,13 @@ final class WalComparison {
     ServerState own = standby.get();
     requireNotDiverged(own.replayed(), primary);
     if (own.isOutOfWal()) {
+      // If the WAL ends with a segment and within a record, recovery requests only the rest of that
+      // record, even from a primary that has discarded its beginning.
+      Optional<String> awaited = node.processes.awaitedSegment();
+      if (awaited.isPresent()) {
+        Wal wal = primary.wal();
+        requireNotDiverged(wal.segmentOf(awaited.get()) * wal.segmentBytes(), primary);
+      }
       fetchFrom(primary.wal().segmentAt(own.replayed()), primary);
       return true;
     }
