@@ -171,6 +171,10 @@ public final class DataLedger {
     }
     acknowledgedByEpoch.put(epoch, acknowledged);
     grantedEpoch = epoch;
+    if (grant.chosen().lineage() == 0) {
+      // An unrelated log begins, whose followers may replace every copy of the old one.
+      reported = WriteLog.EMPTY;
+    }
   }
 
   void onPromoted(SimDatabase primary) {
