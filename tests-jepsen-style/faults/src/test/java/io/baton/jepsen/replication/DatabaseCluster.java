@@ -29,6 +29,10 @@ import java.util.stream.Collectors;
  */
 final class DatabaseCluster implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+  /** A slow archive can be minutes behind after many switchovers. */
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(8);
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final AtomicInteger NUMBERS = new AtomicInteger();
 
@@ -137,6 +141,7 @@ final class DatabaseCluster implements AutoCloseable {
       throws InterruptedException {
     await(
         title + " to have every commit",
+        CATCH_UP_TIMEOUT,
         () -> {
           try (DatabaseClient client = connect(server)) {
             List<Commit> missing = history.missingFrom(client.read(0));
@@ -235,9 +240,14 @@ final class DatabaseCluster implements AutoCloseable {
 
   /** Repeats a query until it has a result. Fails at once if a node exits by itself. */
   <T> T await(String description, Query<T> query) throws InterruptedException {
+    return await(description, TIMEOUT, query);
+  }
+
+  private <T> T await(String description, Duration timeout, Query<T> query)
+      throws InterruptedException {
     long start = System.nanoTime();
     IOException error = null;
-    while (System.nanoTime() - start < TIMEOUT.toNanos()) {
+    while (System.nanoTime() - start < timeout.toNanos()) {
       running.forEach(
           (node, process) -> {
             if (!process.isAlive()) {
