@@ -4,12 +4,12 @@
 follow() {
   if [[ ${BATON_SERVICE:-} == stopped ]]; then
     [[ ${BATON_RECLONE:-} == yes ]] || fail 'the server is not running; see its log, and use "baton reclone" if its files are corrupt'
-    await_primary
+    inspect_primary
     move_files_aside
     return
   fi
 
-  await_primary
+  inspect_primary
   local primary_id=${info[master_replid]} parent_id=${info[master_replid2]} fork_offset=${info[second_repl_offset]}
   local primary_aof=${info[aof_enabled]} primary_password=${REDISCLI_AUTH:-}
   if needs_no_password; then primary_password=; fi
@@ -30,14 +30,9 @@ on_primary() {
   BATON_REDIS_HOST=$BATON_PRIMARY_HOST BATON_REDIS_PORT=$BATON_PRIMARY_PORT "$@"
 }
 
-# Fills $info from the primary. During a promotion, its replication ID is final only once it has a backlog.
-await_primary() {
-  local polls=0
+# Fills $info from the primary.
+inspect_primary() {
   on_primary read_info
-  until [[ ${BATON_PRIMARY_STARTED:-} != no ]] || { is_primary && has_backlog; } || ((++polls > 50)); do
-    sleep 0.1
-    on_primary read_info
-  done
   is_primary || fail "the server at $BATON_PRIMARY_ADDRESS is not a primary"
 }
 

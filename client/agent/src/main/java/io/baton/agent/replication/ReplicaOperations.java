@@ -33,9 +33,6 @@ public interface ReplicaOperations {
    * coordinators then know exactly which writes each copy has, even if the new primary fails at
    * once. The replica must not resume by itself, even after a restart, until it is told to follow.
    *
-   * <p>A service that supports this may be told to follow a primary whose {@code onActive} has not
-   * returned yet, as {@link ActiveMember#started} shows.
-   *
    * @throws Exception if the service may still be receiving. A promotion then fails
    */
   default void detach() throws Exception {

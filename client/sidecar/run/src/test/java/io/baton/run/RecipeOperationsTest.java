@@ -29,15 +29,13 @@ final class RecipeOperationsTest extends ScriptedRecipeTest {
     assertThat(condition.replayProblem() + condition.warning() + condition.restartReason())
         .isEqualTo("pwr");
     assertThat(service.replicaOperations().supported()).containsExactlyInAnyOrder(Kind.values());
-    write("on-follow", "echo $BATON_PRIMARY_STARTED >started");
 
     service.replicaOperations().detach();
-    service.replicaOperations().reclone(new ActiveMember(0, 9, "b", "[::1]:2", Map.of(), false));
+    service.replicaOperations().reclone(new ActiveMember(0, 9, "b", "[::1]:2", Map.of(), true));
 
     assertThat(actions())
         .startsWith("detach running", "stop-signal", "follow stopped reclone")
         .endsWith("follow running");
-    assertThat(scripts.lines("started")).containsExactly("no");
     assertThat(service.probe().dataId()).isEqualTo("copy");
   }
 

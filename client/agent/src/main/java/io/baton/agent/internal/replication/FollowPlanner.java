@@ -33,8 +33,7 @@ final class FollowPlanner {
 
   /** Sets the member to follow, or null if there is none. */
   void setPrimary(@Nullable ActiveMember next, long now) {
-    if (epochOf(next) != epochOf(primary)
-        || (hasStarted(next) && !hasStarted(primary) && !error.isEmpty())) {
+    if (epochOf(next) != epochOf(primary)) {
       dueAt = now;
       backoffNanos = MIN_BACKOFF_NANOS;
       error = "";
@@ -44,10 +43,6 @@ final class FollowPlanner {
 
   private static long epochOf(@Nullable ActiveMember member) {
     return member == null ? 0 : member.epoch();
-  }
-
-  private static boolean hasStarted(@Nullable ActiveMember member) {
-    return member != null && member.started();
   }
 
   /** Returns the epoch of a primary that the service has yet to follow, or 0. */
@@ -60,9 +55,12 @@ final class FollowPlanner {
     dueAt = Math.min(dueAt, now);
   }
 
-  /** Returns when the next call is due. */
+  /**
+   * Returns when the next call is due. No call is due before the primary has started, because the
+   * service could discard writes for a holder that never serves.
+   */
   long dueAt() {
-    return running == null && primary != null ? dueAt : NEVER;
+    return running == null && primary != null && primary.started() ? dueAt : NEVER;
   }
 
   /** Records the start of a call that is due, and returns the primary to follow. */
@@ -83,8 +81,6 @@ final class FollowPlanner {
         setSource(epochOf(running), "");
       }
       dueAt = now;
-    } else if (failure != null && !hasStarted(running) && hasStarted(primary)) {
-      dueAt = now; // The call came too early.
     } else if (failure == null) {
       setSource(epochOf(running), "");
       dueAt = NEVER;

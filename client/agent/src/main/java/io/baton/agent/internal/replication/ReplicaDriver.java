@@ -279,9 +279,7 @@ public final class ReplicaDriver {
       tracker.onFollowEnded(call.error(), System.nanoTime());
     }
     publish();
-    if (next.primary().started()) {
-      warnIfFailed(call, "cannot follow " + next.primary().member());
-    }
+    warnIfFailed(call, "cannot follow " + next.primary().member());
   }
 
   private void warnIfFailed(ServiceCall<?> call, String what) {

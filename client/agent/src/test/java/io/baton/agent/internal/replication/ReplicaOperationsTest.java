@@ -85,6 +85,19 @@ final class ReplicaOperationsTest {
   }
 
   @Test
+  void aReplicaDetachesEarlyButFollowsOnlyAPrimaryThatHasStarted() {
+    ActiveMember starting = new ActiveMember(0, 3, "a", "a:1", Map.of(), false);
+    assign(starting, 3, 0, null);
+    step(ReplicaStep.Detach.class, null);
+    probeAt(10, false);
+    assign(starting, 3, 3, null);
+    assertThat(tracker.takeFollow(now)).isNull();
+
+    assign(PRIMARY, 3, 3, null);
+    assertThat(tracker.takeFollow(now)).isEqualTo(new FollowCall(PRIMARY, false));
+  }
+
+  @Test
   void aHolderThatCannotStopReceivingGivesUp() {
     tracker.beginPromotion(7, now);
     step(ReplicaStep.Detach.class, "frozen");

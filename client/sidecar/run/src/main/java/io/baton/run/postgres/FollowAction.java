@@ -47,9 +47,6 @@ final class FollowAction {
 
   private void follow() throws IOException, InterruptedException, RepairNeededException {
     String upstream = primary.conninfo + " application_name=" + primary.slot;
-    if (request.get("BATON_PRIMARY_STARTED").equals("no")) {
-      primary.awaitPromotion();
-    }
     PrimaryState state = primary.inspect();
     primary.requireSameSystem(state);
     awaitPostmaster();

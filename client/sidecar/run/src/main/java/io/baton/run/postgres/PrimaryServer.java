@@ -84,14 +84,6 @@ final class PrimaryServer implements AutoCloseable {
     return readFile("'" + DataDirectory.STATE + "/" + name + "'");
   }
 
-  /** Waits for a promotion that is still running. */
-  void awaitPromotion() throws IOException, InterruptedException {
-    Deadline start = Deadline.now();
-    while (query("SELECT pg_is_in_recovery()").get(0).flag(0) && start.millisSince() < 3_000) {
-      start.pause();
-    }
-  }
-
   /** Fails if the server is not a primary. */
   PrimaryState inspect() throws IOException, InterruptedException {
     Psql.Row row = rowOfPrimary(STATE.formatted(slot, readState("promotions"), HISTORY));

@@ -211,7 +211,6 @@ public final class Recipe {
     variables.put("BATON_PRIMARY_HOST", address.getHostString());
     variables.put("BATON_PRIMARY_PORT", Integer.toString(address.getPort()));
     variables.put("BATON_PRIMARY_EPOCH", Long.toString(primary.epoch()));
-    variables.put("BATON_PRIMARY_STARTED", primary.started() ? "yes" : "no");
     return variables;
   }
 
