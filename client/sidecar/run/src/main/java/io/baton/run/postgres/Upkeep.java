@@ -19,6 +19,7 @@ final class Upkeep implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread = new Thread(() -> run(() -> true), "baton-postgres-upkeep");
   private String lastProblem = "";
+  private int repetitions;
 
   Upkeep(Node node, ArchiveHandover handover, Consumer<String> log) {
     this.node = node;
@@ -49,7 +50,9 @@ final class Upkeep implements AutoCloseable {
   private boolean step() throws InterruptedException {
     try {
       if (node.server.acceptsConnections()) {
-        return archiver.step();
+        boolean more = archiver.step();
+        lastProblem = "";
+        return more;
       }
       // A smart shutdown waits for every session.
       node.server.close();
@@ -57,10 +60,12 @@ final class Upkeep implements AutoCloseable {
       // The probe reports that.
     } catch (IOException | RuntimeException e) {
       String problem = PostgresRecipe.describe(e);
-      if (!problem.equals(lastProblem)) {
+      // A single failure is usually a server that has just stopped.
+      repetitions = problem.equals(lastProblem) ? repetitions + 1 : 0;
+      lastProblem = problem;
+      if (repetitions == 1) {
         log.accept(problem);
       }
-      lastProblem = problem;
     }
     return false;
   }
