@@ -9,6 +9,7 @@ import io.baton.testing.Area;
 import io.baton.testing.Need;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,46 @@ final class PostgresReplicationIT {
     a.callStandbys("b c", "b c").expect(0);
 
     assertThat(a.sql("SELECT pid FROM pg_stat_replication")).isNotEqualTo(sender);
+  }
+
+  @Test
+  void anOverrideOfTheStandbysEndsEvenIfItsFileNoLongerHasIt() throws Exception {
+    PostgresNode a = nodes.primary("a");
+    PostgresNode b = nodes.replica("b", a);
+    a.callStandbys("b", "b").expect(0);
+    a.sql("ALTER SYSTEM SET synchronous_standby_names = ''");
+    a.sql("SELECT pg_reload_conf()");
+    a.awaitResult("SELECT sync_state FROM pg_stat_replication", "async");
+    a.sql("ALTER SYSTEM RESET synchronous_standby_names");
+
+    assertThat(a.call("probe").expect(0)).doesNotContain("standby.b=");
+
+    a.awaitResult("SELECT sync_state FROM pg_stat_replication", "sync");
+    assertThat(a.run("probe")).containsKey("standby.b");
+    b.freeze("walreceiver");
+    PostgresNode.eventually(
+        () -> {
+          a.callSql("INSERT INTO t VALUES (1)");
+          return !a.sql(WAITING).equals("0");
+        });
+  }
+
+  @Test
+  void settingsThatUndermineAFailoverCauseAWarning() throws Exception {
+    PostgresNode a = nodes.primary("a");
+    a.sql("ALTER SYSTEM SET synchronous_commit = local");
+    a.sql("ALTER SYSTEM SET max_connections = 50");
+    a.sql("SELECT pg_reload_conf()");
+    a.awaitResult("SHOW synchronous_commit", "local");
+    assertThat(a.run("probe")).doesNotContainKey("warning");
+
+    a.callStandbys("b", "b").expect(0);
+    assertThat(a.run("probe").get("warning")).contains("synchronous_commit is local");
+
+    for (String typo : List.of("wrok_mem = 4MB", "work_mem = = 4MB")) {
+      a.shell("sed -i '1c " + typo + "' data/postgresql.conf");
+      assertThat(a.run("probe").get("warning")).contains("cannot reload", "postgresql.conf:1");
+    }
   }
 
   @Test

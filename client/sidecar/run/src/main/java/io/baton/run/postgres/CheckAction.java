@@ -190,11 +190,6 @@ final class CheckAction {
     require(
         !configuration.userSetting("wal_receiver_status_interval").equals("0"),
         "with wal_receiver_status_interval = 0, a standby confirms no WAL; remove that setting");
-    if (!configuration.userSetting("synchronous_commit").matches("on|remote_apply")) {
-      request.log(
-          "synchronous_commit is neither on nor remote_apply, so even a synchronous group can lose"
-              + " acknowledged commits");
-    }
   }
 
   private static Object ownerOf(Path path) throws IOException {

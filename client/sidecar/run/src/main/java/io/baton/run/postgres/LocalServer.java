@@ -89,6 +89,16 @@ final class LocalServer implements AutoCloseable {
     return query(sql, Deadline.inSeconds(TIMEOUT_SECONDS));
   }
 
+  /**
+   * Runs a query in a new session, which has the postmaster's settings. An idle session reads the
+   * configuration files only before its next query, when they may have changed again.
+   */
+  Psql.Row rowInNewSession(String sql) throws IOException, InterruptedException {
+    try (Psql temporary = connect()) {
+      return temporary.query(sql, Deadline.inSeconds(TIMEOUT_SECONDS)).get(0);
+    }
+  }
+
   /** The statement must be safe to repeat, because an old connection may turn out to be closed. */
   private List<Psql.Row> query(String sql, Deadline deadline)
       throws IOException, InterruptedException {
@@ -102,7 +112,9 @@ final class LocalServer implements AutoCloseable {
           // The server has restarted, or has ended the session.
         }
       }
-      return connect().query(sql, deadline);
+      Psql next = connect();
+      session = next;
+      return next.query(sql, deadline);
     } catch (RefusedException e) {
       throw e;
     } catch (IOException e) {
@@ -120,9 +132,7 @@ final class LocalServer implements AutoCloseable {
     String conninfo = "host=" + Psql.conninfoValue(file.host()) + " port=" + file.port();
     Deadline refusal = Deadline.inMillis(REFUSAL_MILLIS);
     try {
-      Psql next = Psql.connect(programs, conninfo, programs.clientVariables());
-      session = next;
-      return next;
+      return Psql.connect(programs, conninfo, programs.clientVariables());
     } catch (Psql.DisconnectedException e) {
       throw refusal.hasPassed() ? e : new RefusedException(e);
     }

@@ -24,11 +24,17 @@ final class ProbeAction {
       FROM pg_replication_slots JOIN pg_stat_replication ON pid = active_pid
       WHERE state = 'streaming' AND application_name = slot_name AND flush_lsn IS NOT NULL""";
 
+  private static final String STANDBYS_ARE_OVERRIDDEN =
+      "SELECT sourcefile LIKE '%postgresql.auto.conf' FROM pg_settings WHERE name = 'synchronous_standby_names'";
+
   private final Node node;
   private final ServerHealth health;
   private StandbyConfirmations confirmations = new StandbyConfirmations();
   private String startedAt = "";
   private Deadline nextPing = Deadline.now();
+
+  /** The latest reload that is known to have loaded Baton's synchronous standbys. */
+  private String verifiedReload = "";
 
   ProbeAction(Node node) {
     this.node = node;
@@ -80,6 +86,11 @@ final class ProbeAction {
       confirmations = new StandbyConfirmations();
     }
     health.refresh(state);
+    if (!overridden && hasLoadedOverride(state)) {
+      request.log("ALTER SYSTEM has overridden synchronous_standby_names; reloading Baton's value");
+      node.server.reload();
+      overridden = true;
+    }
     // Commits may have been acknowledged without the standbys, which must then join the in-sync set
     // anew.
     ProbeReport report =
@@ -93,6 +104,22 @@ final class ProbeAction {
     return report
         .withWarnings(health.warnings(state, request))
         .withPendingSettings(health.pendingSettings(state));
+  }
+
+  /** An override stays in effect after {@code ALTER SYSTEM RESET}, until a reload succeeds. */
+  private boolean hasLoadedOverride(ServerState state) throws InterruptedException {
+    if (state.inRecovery() || state.configuredAt().equals(verifiedReload)) {
+      return false;
+    }
+    try {
+      if (node.server.rowInNewSession(STANDBYS_ARE_OVERRIDDEN).flag(0)) {
+        return true;
+      }
+      verifiedReload = state.configuredAt();
+    } catch (IOException noFreeConnection) {
+      // That must not fail the probe of a working primary. The next probe tries again.
+    }
+    return false;
   }
 
   private Map<String, Long> standbyOffsets(ServerState state, Set<String> waiters, Request request)

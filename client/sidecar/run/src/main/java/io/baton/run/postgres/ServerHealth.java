@@ -21,6 +21,14 @@ final class ServerHealth {
    */
   private static final long STRAY_SLOT_SECONDS = 600;
 
+  /** Selects the errors for which a reload ignores all files. An invalid value is not one. */
+  private static final String FILE_ERRORS =
+      """
+      SELECT concat(error, ' at ' || sourcefile || ':' || sourceline) FROM pg_file_settings
+      WHERE error ~ '^(syntax error|unrecognized|could not)' LIMIT 1""";
+
+  private static final long FILE_CHECK_SECONDS = 5;
+
   private final Node node;
   private final Map<String, Deadline> straySlots = new HashMap<>();
 
@@ -31,6 +39,8 @@ final class ServerHealth {
   private Map<String, Long> wantedLimits = Map.of();
 
   private String configuredAt = "";
+  private String fileWarning = "";
+  private Deadline nextFileCheck = Deadline.now();
 
   private record Setting(String value, boolean pendingRestart, boolean onCommandLine) {}
 
@@ -123,6 +133,7 @@ final class ServerHealth {
     List<String> warnings = new ArrayList<>();
     if (!state.inRecovery()) {
       warnings.add(isDiskFull() ? "the disk is full" : "");
+      warnings.add(commitWarning(request));
       warnings.add(maintainPrimary(request));
       warnings.add(value("archive_mode").equals("off") ? "" : archiverWarning());
     }
@@ -133,8 +144,30 @@ final class ServerHealth {
               .formatted(spooled.size(), spooled.get(0), node.spool.directory()));
     }
     warnings.add(logicalSlotWarning(state));
+    warnings.add(fileWarning());
     warnings.removeIf(String::isEmpty);
     return warnings;
+  }
+
+  private String commitWarning(Request request) {
+    String level = value("synchronous_commit");
+    return level.matches("on|remote_apply") || request.words("BATON_SYNC_STANDBYS").isEmpty()
+        ? ""
+        : "synchronous_commit is " + level + ", so a failover can lose acknowledged commits";
+  }
+
+  /** Every change of the standbys or of the primary needs a reload. */
+  private String fileWarning() throws IOException, InterruptedException {
+    if (nextFileCheck.hasPassed()) {
+      List<Psql.Row> errors = node.server.rows(FILE_ERRORS);
+      fileWarning =
+          errors.isEmpty()
+              ? ""
+              : "PostgreSQL cannot reload its configuration, so the loss of a member can block writes: "
+                  + errors.get(0).text(0);
+      nextFileCheck = Deadline.inSeconds(FILE_CHECK_SECONDS);
+    }
+    return fileWarning;
   }
 
   /** A failure here must not fail the probe of a working primary. */
