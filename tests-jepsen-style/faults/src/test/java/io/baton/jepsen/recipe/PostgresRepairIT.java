@@ -63,7 +63,7 @@ final class PostgresRepairIT {
 
   /** A full disk leaves such WAL, because the primary fails when it creates the next segment. */
   @Test
-  void aCopyWhoseWalEndsWithinARecordAtTheEndOfASegmentIsRewound() throws Exception {
+  void aCopyWhoseWalEndsWithinARecordAtTheEndOfASegmentFollowsAndKeepsItsId() throws Exception {
     PostgresNode a = nodes.primary("a");
     PostgresNode b = nodes.replica("b", a);
     // Its records would make the copy diverge in the ordinary way.
@@ -74,8 +74,10 @@ final class PostgresRepairIT {
     String last = a.sql("SELECT pg_walfile_name(pg_current_wal_lsn())");
     a.crash().shell("rm data/pg_wal/" + last);
     b.promote().sql("INSERT INTO t VALUES (2)");
+    String dataId = a.start().awaitReady().get("data");
 
-    assertThat(a.start().follow(b)).contains("Rewound");
+    assertThat(a.follow(b)).startsWith("Erased");
+    assertThat(a.awaitReady()).containsEntry("data", dataId);
     a.awaitResult("TABLE t", "2");
   }
 

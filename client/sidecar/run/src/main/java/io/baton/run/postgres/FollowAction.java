@@ -70,10 +70,6 @@ final class FollowAction {
         start.pause();
       }
       node.data.savePromotions(state.promotions());
-      Optional<ServerState> own = sample();
-      if (own.isPresent()) {
-        ForkSegment.createIfNeeded(node, own.get().replayed(), state);
-      }
       primary.prepareSlot(state);
       node.configuration.writeUpstream(upstream, primary.slot);
       node.server.reload();

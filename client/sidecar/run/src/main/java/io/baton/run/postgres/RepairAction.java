@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** The follow action while the server is stopped: rewinds or clones the database. */
 final class RepairAction {
@@ -54,6 +55,7 @@ final class RepairAction {
               "The data in "
                   + data
                   + " needs no rewind. If PostgreSQL does not start, its log has the reason");
+      case TRIM -> trim(state);
       case REWIND -> rewind(state);
       case CLONE -> cloneDatabase();
     }
@@ -67,6 +69,15 @@ final class RepairAction {
         data.timelines(),
         node.configuration.control().offset(),
         state);
+  }
+
+  private void trim(PrimaryState state) throws IOException {
+    long offset = Long.parseLong(StateFiles.readLine(data.state("trim-at")));
+    Optional<IncompleteRecord> rest = IncompleteRecord.at(offset, data, state);
+    if (rest.isPresent()) {
+      rest.get().erase();
+      request.log("Erased the incomplete record in " + rest.get().file());
+    }
   }
 
   private void begin(PrimaryState state) throws IOException, InterruptedException {

@@ -35,7 +35,7 @@ final class Rewind {
     }
     ControlData control = node.configuration.control();
     LocalTimelines local = node.data.timelines();
-    // It also overlooks an incomplete record, unless a checkpoint follows that.
+    // It also overlooks WAL that pg_control does not cover, unless a checkpoint follows that.
     if (!node.data.controlHeader().state().isShutDown()
         || control.checkpointTimeline() != local.walTimeline()
         || !local.hasDiverged(control.offset(), state)) {

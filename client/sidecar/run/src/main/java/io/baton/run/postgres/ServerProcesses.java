@@ -3,7 +3,6 @@ package io.baton.run.postgres;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.baton.run.os.Signal;
-import io.baton.run.postgres.decision.Wal;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -120,16 +119,6 @@ final class ServerProcesses {
     return all().stream()
         .filter(pid -> read(pid, "cmdline").matches("(?s)postgres.*: " + type + "([ \\x00].*)?"))
         .toList();
-  }
-
-  /** Returns the segment that recovery is looking for, which only its process title shows. */
-  Optional<String> awaitedSegment() throws IOException {
-    Pattern title = Pattern.compile(": startup waiting for (" + Wal.SEGMENT_NAME + ")");
-    return all().stream()
-        .map(pid -> title.matcher(read(pid, "cmdline")))
-        .filter(Matcher::find)
-        .map(match -> match.group(1))
-        .findFirst();
   }
 
   /** Returns whether the process waits, and has handled every SIGHUP that was sent to it. */

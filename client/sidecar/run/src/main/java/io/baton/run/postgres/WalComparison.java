@@ -46,13 +46,8 @@ final class WalComparison {
     ServerState own = standby.get();
     requireNotDiverged(own.replayed(), primary);
     if (own.isOutOfWal()) {
-      // If the WAL ends with a segment and within a record, recovery requests only the rest of that
-      // record, even from a primary that has discarded its beginning.
-      Optional<String> awaited = node.processes.awaitedSegment();
-      if (awaited.isPresent()) {
-        Wal wal = primary.wal();
-        requireNotDiverged(wal.segmentOf(awaited.get()) * wal.segmentBytes(), primary);
-      }
+      // Before that, the next record may be complete, and the copy has then diverged.
+      requireNoIncompleteRecord(own.replayed(), primary);
       fetchFrom(primary.wal().segmentAt(own.replayed()), primary);
       return true;
     }
@@ -89,6 +84,17 @@ final class WalComparison {
       throws IOException, RepairNeededException {
     if (node.data.timelines().hasDiverged(offset, primary)) {
       throw new RepairNeededException(Repair.REWIND, "this copy has WAL that the primary lacks");
+    }
+  }
+
+  private void requireNoIncompleteRecord(long replayed, PrimaryState primary)
+      throws IOException, InterruptedException, RepairNeededException {
+    Optional<IncompleteRecord> rest = IncompleteRecord.at(replayed, node.data, primary);
+    if (rest.isPresent()
+        && rest.get().reachesEndOfSegment((int) node.server.row("SHOW wal_block_size").number(0))) {
+      StateFiles.write(node.data.state("trim-at"), replayed + "\n");
+      throw new RepairNeededException(
+          Repair.TRIM, "this copy ends in a part of a record that the primary has discarded");
     }
   }
 

@@ -5,6 +5,8 @@ import java.util.Locale;
 /** What the data of a stopped replica needs before it can follow its primary. */
 public enum Repair {
   NONE,
+  /** Erases an incomplete record. The copy loses nothing, and keeps its data ID. */
+  TRIM,
   REWIND,
   CLONE;
 
@@ -20,9 +22,10 @@ public enum Repair {
     if (request.equals(CLONE.request(epoch)) || local.firstCollision(primary).isPresent()) {
       return CLONE;
     }
-    return request.equals(REWIND.request(epoch)) || local.hasDiverged(offset, primary)
-        ? REWIND
-        : NONE;
+    if (request.equals(REWIND.request(epoch)) || local.hasDiverged(offset, primary)) {
+      return REWIND;
+    }
+    return request.equals(TRIM.request(epoch)) ? TRIM : NONE;
   }
 
   /** Returns the text that records the need for this repair. */

@@ -44,11 +44,6 @@ public record TimelineHistory(NavigableMap<Long, Long> ends) {
     return parent == null ? 0 : parent.getValue();
   }
 
-  /** Returns the timeline of the record that begins at the offset. */
-  public long timelineAt(long offset) {
-    return ends.keySet().stream().filter(each -> endOf(each) > offset).findFirst().orElseThrow();
-  }
-
   /** Returns the file from which recovery reads a segment: that of the last timeline within it. */
   public String fileOf(long segment, Wal wal) {
     for (long timeline : ends.descendingKeySet()) {
