@@ -1,0 +1,209 @@
+package io.baton.jepsen.recipe;
+
+import static org.awaitility.Awaitility.await;
+
+import io.baton.jepsen.cluster.SupervisorProcess;
+import io.baton.jepsen.machine.ChildProcess;
+import io.baton.jepsen.machine.Machine;
+import io.baton.jepsen.server.Postgres;
+import io.baton.jepsen.server.Server;
+import io.baton.jepsen.testbed.Member;
+import io.baton.jepsen.testbed.OrdinaryUser;
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.Replica;
+import io.baton.testing.Release;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/**
+ * A synchronous group {@code db} of PostgreSQL servers under {@code baton run}. With {@code
+ * -Dreleased.recipe=true}, its members use the recipe of release 0.3.0.
+ */
+final class PostgresGroup {
+  /** The path at which each machine has its own files. */
+  static final String LOCAL = "/run/local";
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("patience", 120));
+
+  /** A directory that all servers can use. */
+  final Path shared;
+
+  private final Testbed testbed;
+
+  PostgresGroup(Testbed testbed) throws InterruptedException {
+    this.testbed = testbed;
+    testbed.startCluster(1);
+    Machine storage = testbed.machine("storage");
+    shared = storage.directory();
+    storage.run(
+        List.of("cp", "-r", Release.V0_3_0.home().resolve("recipes").toString(), "released"));
+    storage.run("mkdir archive; chown -R nobody .");
+    create();
+  }
+
+  void create() throws InterruptedException {
+    baton(
+        "group create db --replication synchronous --ttl 10s --demote-deadline 1m --promote-deadline 1m"
+            + " --catch-up-deadline 30s");
+  }
+
+  static void eventually(Callable<Boolean> condition) {
+    await()
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(200))
+        .atMost(TIMEOUT)
+        .until(condition);
+  }
+
+  String baton(String arguments) throws InterruptedException {
+    return testbed.shell().run("baton --timeout " + TIMEOUT.toSeconds() + "s " + arguments);
+  }
+
+  /** Returns a node without data, which is not started yet. */
+  Node node(String id) {
+    return node(id, Postgres.programs());
+  }
+
+  Node node(String id, Path programs) {
+    return new Node(testbed.machine(id).withLocalMount(Path.of(LOCAL)), programs);
+  }
+
+  /** Starts a primary with these settings, and with the empty table {@code t}. */
+  Node primary(String id, String... settings) {
+    Node node = node(id).initdb(settings).start().awaitPrimary();
+    node.sql("CREATE TABLE t (n int)");
+    return node;
+  }
+
+  /** Starts an empty node, and waits until it is in sync. */
+  Node replica(String id) {
+    return node(id).start().awaitInSync();
+  }
+
+  void switchTo(Node target) throws InterruptedException {
+    baton("switchover db --to " + target.id);
+    target.awaitPrimary();
+  }
+
+  /** One member and its server. */
+  final class Node {
+    final String id;
+    final Machine machine;
+    Postgres server;
+    boolean usesReleasedRecipe = Boolean.getBoolean("released.recipe");
+    private SupervisorProcess supervisor;
+    private final List<String> options = new ArrayList<>();
+    private final Map<String, String> variables = new HashMap<>();
+
+    private Node(Machine machine, Path programs) {
+      this.machine = machine;
+      id = machine.name();
+      server = new Postgres(machine, "", programs);
+      variables.putAll(server.credentials());
+    }
+
+    Node initdb(String... settings) {
+      server.initdb("fsync = off").configure(settings);
+      return this;
+    }
+
+    Node with(String variable, String value) {
+      variables.put(variable, value);
+      return this;
+    }
+
+    Node withOption(String option) {
+      options.add(option);
+      return this;
+    }
+
+    Node start() {
+      Member run =
+          testbed
+              .member("db", id)
+              .from(OrdinaryUser.distribution())
+              .launchedBy(OrdinaryUser.prefix("-all"))
+              .variable("BATON_JAVA_HOME", System.getProperty("java.home"))
+              .options("--recipe", usesReleasedRecipe ? shared + "/released/postgres" : "postgres")
+              .options("--address", server.address())
+              .options(options.toArray(String[]::new));
+      variables.forEach(run::variable);
+      supervisor = run.start(server.plainCommand());
+      return this;
+    }
+
+    /** Sends SIGTERM to {@code baton run}, and waits for its exit. */
+    Node stop() {
+      supervisor.supervisor().destroy();
+      eventually(() -> !supervisor.isAlive());
+      return this;
+    }
+
+    Node kill() {
+      supervisor.killNode();
+      return this;
+    }
+
+    /** Returns what the coordinators know about this copy. */
+    Replica status() {
+      return group().getReplication().getReplicasList().stream()
+          .filter(replica -> replica.getMember().equals(id))
+          .findFirst()
+          .orElse(Replica.getDefaultInstance());
+    }
+
+    Node awaitPrimary() {
+      eventually(
+          () ->
+              group().getLeasesList().stream()
+                      .anyMatch(lease -> lease.getMember().equals(id) && lease.getStarted())
+                  && server.trySql("SELECT pg_is_in_recovery()").output().strip().equals("f"));
+      return this;
+    }
+
+    Node awaitInSync() {
+      eventually(() -> status().getInSync() && status().getFollowing() && server.responds());
+      return this;
+    }
+
+    String sql(String statements) {
+      return server.sql(statements).strip();
+    }
+
+    void awaitResult(String query, String expected) {
+      eventually(() -> server.trySql(query).output().strip().equals(expected));
+    }
+
+    /** Starts a session that runs the statements one by one, and does not wait. */
+    ChildProcess startSql(String... statements) {
+      List<String> command = new ArrayList<>(server.client("psql", "-XwqAt"));
+      Stream.of(statements).forEach(statement -> command.addAll(List.of("-c", statement)));
+      return machine.start("psql", command);
+    }
+
+    /** Runs a script as the owner of the data, in the parent of the directory {@code data}. */
+    String shell(String script) {
+      Path programs = Path.of(server.plainCommand().get(0)).getParent();
+      String start =
+          "cd %s; PATH=%s:$PATH; export PGDATA=$PWD/data PGUSER=postgres PGHOST=$PWD PGPORT=%d\n"
+              .formatted(server.directory(), programs, server.port());
+      return machine.run(Server.unprivileged(List.of("bash", "-ec", start + script))).strip();
+    }
+
+    String log() {
+      return machine.readLog("db." + id);
+    }
+
+    private Group group() {
+      return testbed.operator().groups().get("db");
+    }
+  }
+}
