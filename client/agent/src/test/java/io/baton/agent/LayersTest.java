@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.baton.agent.replication.ReplicaOperations;
 
 /** Enforces the allowed dependencies between the agent's packages. */
 @AnalyzeClasses(packages = "io.baton.agent", importOptions = DoNotIncludeTests.class)
@@ -31,7 +32,8 @@ class LayersTest {
                           AgentProblem.class,
                           ProblemCode.class,
                           Cause.class,
-                          Readiness.class)));
+                          Readiness.class,
+                          ReplicaOperations.Kind.class)));
 
   @ArchTest
   static final ArchRule protocolHasNoClockAndNoThreads =
