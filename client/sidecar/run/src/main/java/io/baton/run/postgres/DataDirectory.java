@@ -76,11 +76,10 @@ record DataDirectory(Path path) {
   ControlHeader controlHeader() throws IOException {
     ByteBuffer bytes =
         ByteBuffer.wrap(Files.readAllBytes(control())).order(ByteOrder.nativeOrder());
-    int state = bytes.limit() < 40 ? -1 : bytes.getInt(16);
-    if (state < 0 || state >= ClusterState.values().length) {
-      throw new IOException(control() + " is damaged");
-    }
-    return new ControlHeader(bytes.getLong(0), ClusterState.values()[state], bytes.getLong(32));
+    ClusterState state =
+        ClusterState.of(bytes.limit() < 40 ? -1 : bytes.getInt(16))
+            .orElseThrow(() -> new IOException(control() + " is damaged"));
+    return new ControlHeader(bytes.getLong(0), state, bytes.getLong(32));
   }
 
   /** Where the recovery of a backup or of a rewound copy begins. */

@@ -26,11 +26,13 @@ final class Replay {
    * Returns once the standby receives nothing, and its offset is the one that a promotion keeps.
    */
   ServerState detach() throws IOException, InterruptedException {
-    beginDetach();
+    if (!node.configuration.upstream().isEmpty() || !hasNoPrimary()) {
+      beginDetach();
+    }
     Deadline start = Deadline.now();
     // The startup process may request one more WAL receiver before it reloads the configuration.
     for (int samples = 0; ; start.pause()) {
-      boolean reloaded = node.server.row("SHOW primary_conninfo").text(0).isEmpty();
+      boolean reloaded = hasNoPrimary();
       ServerState state = node.server.state();
       if (!state.inRecovery()) {
         throw new IOException("cannot detach PostgreSQL: it is a primary");
@@ -46,6 +48,10 @@ final class Replay {
       endReceiver(state);
       unblock(state);
     }
+  }
+
+  private boolean hasNoPrimary() throws IOException, InterruptedException {
+    return node.server.row("SHOW primary_conninfo").text(0).isEmpty();
   }
 
   /** Ends the WAL receiver, even if it is frozen or is connecting to a frozen host. */
