@@ -1,6 +1,5 @@
 package io.baton.coordinator.service;
 
-
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;

@@ -1,6 +1,5 @@
 package io.baton.coordinator.service;
 
-
 import io.baton.coordinator.state.command.ClaimRef;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.ChangeCause;

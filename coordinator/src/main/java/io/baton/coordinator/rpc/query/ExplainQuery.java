@@ -1,6 +1,5 @@
 package io.baton.coordinator.rpc.query;
 
-
 import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.coordinator.rpc.UnaryResponse;
 import io.baton.coordinator.rpc.auth.GroupScope;

@@ -1,6 +1,5 @@
 package io.baton.coordinator.state.policy;
 
-
 import io.baton.coordinator.state.model.Candidate;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;

@@ -1,6 +1,5 @@
 package io.baton.coordinator.state.spec;
 
-
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.files.internal.GroupKey;
 import java.util.EnumSet;
