@@ -68,21 +68,26 @@ final class PostgresInterferenceIT {
 
   @Test
   void aPrimaryAtItsConnectionLimitKeepsItsRoleAndLosesItsRetiredSlots() throws Exception {
-    Node a = group.primary("a", "max_connections = 6", "superuser_reserved_connections = 1");
-    group.baton("restart db");
+    Node a = group.node("a").initdb("max_connections = 6", "superuser_reserved_connections = 1");
+    // This records the lower limit in pg_control.
+    a.server.start();
+    a.server.close();
+    a.start().awaitPrimary();
     Node b = group.replica("b");
     String started = a.sql("SELECT pg_postmaster_start_time()");
     List<ChildProcess> sessions = new ArrayList<>();
     PostgresGroup.eventually(
         () -> {
-          sessions.add(a.startSql("SELECT pg_sleep(10)"));
+          for (int i = 0; i < 3; i++) {
+            sessions.add(a.startSql("SELECT pg_sleep(10)"));
+          }
           return a.server.trySql("SELECT 1").output().contains("too many clients");
         });
 
     PostgresGroup.eventually(
         () -> sessions.stream().noneMatch(session -> session.process().isAlive()));
 
-    assertThat(a.sql("SELECT pg_postmaster_start_time()")).isEqualTo(started);
+    a.awaitResult("SELECT pg_postmaster_start_time()", started);
     b.stop();
     PostgresGroup.eventually(() -> !b.status().getInSync());
     group.baton("forget db b");
