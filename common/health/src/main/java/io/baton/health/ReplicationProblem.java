@@ -115,7 +115,16 @@ public record ReplicationProblem(Kind kind, String text, String command) {
   }
 
   private static String explain(ReplicationFacts facts) {
-    return "baton explain " + facts.group();
+    return explain(facts.group());
+  }
+
+  private static String explain(String group) {
+    return "baton explain " + group;
+  }
+
+  /** Returns whether there is a command to try other than the group's explanation. */
+  public boolean hasRemedy(String group) {
+    return !command.isEmpty() && !command.equals(explain(group));
   }
 
   /** Returns whether the problem keeps the group from doing its work. */

@@ -38,6 +38,7 @@ final class MessageTextTest {
           "HaproxySocket",
           "MetricsPage", // the JVM's name of a missing class
           "Relay", // the operating system
+          "Rewind", // pg_rewind
           "StatusText", // Netty
           "YamlFile");
 

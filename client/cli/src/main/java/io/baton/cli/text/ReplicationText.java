@@ -78,9 +78,7 @@ public final class ReplicationText {
   public static String problems(Group group) {
     List<String> lines = new ArrayList<>();
     for (ReplicationProblem problem : ReplicationProblem.of(group)) {
-      boolean hasNextStep =
-          !problem.command().isEmpty()
-              && !problem.command().equals("baton explain " + group.getName());
+      boolean hasNextStep = problem.hasRemedy(group.getName());
       lines.add(problem.text() + (hasNextStep ? ". Try: " + problem.command() : ""));
     }
     if (ReplicationHealth.blocksWrites(group)) {
