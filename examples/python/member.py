@@ -107,7 +107,8 @@ class Member:
         self._on_active, self._on_passive = on_active, on_passive
         self._id = str(uuid.uuid4())
         self._numbers = itertools.count(1)
-        self._events: queue.SimpleQueue[Callable[[], None]] = queue.SimpleQueue()
+        # SimpleQueue.get would wait forever if a signal handler ran past its timeout.
+        self._events: queue.Queue[Callable[[], None]] = queue.Queue()
         self._callbacks = ThreadPoolExecutor(1)
         self._stream: Optional[Stream] = None
         self._synced = False

@@ -83,6 +83,25 @@ final class PythonExampleIT {
     assertThat(epochsOfWork()).isSorted();
   }
 
+  @Test
+  @Tag(Tier.GATE)
+  void aSlowSignalHandlerDoesNotStallTheMember() {
+    machine.write(
+        "slow.py",
+        """
+        import signal, socket, time, member
+        member.INITIAL_TTL_SECONDS = 1
+        silent = socket.create_server(("127.0.0.1", 0))
+        it = member.Member([f"127.0.0.1:{silent.getsockname()[1]}"], "jobs", "a", print, print)
+        signal.signal(signal.SIGALRM, lambda *_: (time.sleep(2 * member.POLL_SECONDS), it.close()))
+        signal.setitimer(signal.ITIMER_REAL, 0.2)
+        it.run()
+        print("closed")
+        """);
+
+    assertThat(machine.run("timeout 15 /usr/bin/python3 slow.py")).contains("closed");
+  }
+
   /** A member that has not found the new leader within the TTL would become passive. */
   @Test
   @Tag(Tier.SOAK)
