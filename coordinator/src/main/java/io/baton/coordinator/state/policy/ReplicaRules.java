@@ -9,6 +9,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.ReplicationMode;
 import java.util.Comparator;
@@ -166,9 +167,16 @@ public abstract sealed class ReplicaRules permits SafeCopies, Level3ReplicaRules
     return ready
         && allowedByAgreement.test(former)
         && hasFreshPosition(former)
+        && !ignoresMinInSync(former)
         && !isOutOfSync(former)
         && !exceedsMaxLag(former)
         && (!unwanted || spec.minActive() > 0 || wasAborted());
+  }
+
+  /** Returns whether the member's agent would acknowledge writes with too few copies. */
+  boolean ignoresMinInSync(Member member) {
+    return group.info().spec().setting(GroupSetting.MIN_IN_SYNC) > 1
+        && data.replica(member.id()).reportOf(member).reportedDetails() == null;
   }
 
   private boolean wasAborted() {

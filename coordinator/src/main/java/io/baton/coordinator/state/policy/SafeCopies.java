@@ -8,7 +8,6 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.ReplicaRecord;
 import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.model.ReplicatedData;
-import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.Preference;
 import java.util.Comparator;
 import java.util.List;
@@ -36,8 +35,7 @@ final class SafeCopies extends ReplicaRules {
     if (!report.hasData()) {
       return FailoverRule.NO_POSITION;
     }
-    if (report.reportedDetails() == null
-        && group.info().spec().setting(GroupSetting.MIN_IN_SYNC) > 1) {
+    if (ignoresMinInSync(member)) {
       return FailoverRule.OLD_AGENT;
     }
     if (isExempt(member)) {
