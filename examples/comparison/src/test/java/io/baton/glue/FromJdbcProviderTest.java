@@ -82,8 +82,6 @@ final class FromJdbcProviderTest {
     cluster.createGroup("jobs", TestGroup.allActive());
     try (var a = startInstance(cluster, "a", provider);
         var b = startInstance(cluster, "b", provider)) {
-      cluster.awaitActive("jobs", "a");
-      cluster.awaitActive("jobs", "b");
       a.getBean(Service.class).send();
       b.getBean(Service.class).send();
     }

@@ -4,15 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.simulation.fault.FaultSchedule;
 import io.baton.simulation.fault.Schedules;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.util.Optional;
 import java.util.Random;
 import net.jqwik.api.Example;
 import net.jqwik.api.Shrinkable;
+import net.jqwik.api.Tag;
 
 /**
  * Verifies that jqwik shrinks a failing schedule to a short one that still fails. The test uses a
  * deliberately false property: that no coordinator ever installs a snapshot from the leader.
  */
+@Tag(Tier.SOAK)
+@Tag(Area.SIMULATION)
 final class ShrinkingTest {
   private static final long SEED = 5;
   private static final int MAX_STEPS = 300;
