@@ -72,8 +72,9 @@ final class LineageAttribution {
   }
 
   /**
-   * A replica reconnects by itself to a primary that is promoted again. If nobody else was promoted
-   * in between, a log that goes beyond that primary's earlier one can only have its new writes.
+   * A replica reconnects by itself to a primary that is promoted again. If no other member was
+   * promoted in between, a log that goes beyond that primary's earlier one can only have its new
+   * writes.
    */
   private ReplicaRecord resumed(ReplicaRecord copy) {
     List<Lineage> all = lineages.all();

@@ -81,8 +81,8 @@ public abstract sealed class ReplicaRules permits SafeCopies, Level3ReplicaRules
   }
 
   /**
-   * Unverified records exclude nobody, because they block every grant that loss was not accepted
-   * for.
+   * Returns whether the rules for copies are skipped for this member. That is so if an operator has
+   * accepted the loss, or if the records are unverified, which blocks the grant instead.
    */
   boolean isExempt(Member member) {
     return isLossAccepted(member) || data.succession().unverified();

@@ -90,7 +90,7 @@ final class Configuration {
     return arguments;
   }
 
-  /** Configures a standby that follows nobody, and for which no standby could confirm a commit. */
+  /** Configures a standby without a primary. If promoted, it would acknowledge no commit. */
   void writeInitial() throws IOException {
     StateFiles.write(data.state("postgresql.conf"), ServerSettings.mainFile(userFile.toString()));
     writeUpstream("", "");

@@ -91,8 +91,7 @@ final class ProbeAction {
       node.server.reload();
       overridden = true;
     }
-    // Commits may have been acknowledged without the standbys, which must then join the in-sync set
-    // anew.
+    // An override may have let commits skip the standbys, so they must rejoin the in-sync set.
     ProbeReport report =
         state.inRecovery()
             ? probeReplica(state, request)
