@@ -62,7 +62,8 @@ final class StoredReplicationCodec {
             .setLastReport(encode(replica.lastReport()))
             .setSource(replica.evidence().source())
             .setDurableOffset(replica.evidence().durableOffset())
-            .setLostLineage(replica.evidence().lostLineage());
+            .setLostLineage(replica.evidence().lostLineage())
+            .setRollbackCount(replica.evidence().rollbackCount());
     ReplicaTask task = replica.task();
     if (task != null) {
       image.setTaskKind(TASK_KIND.encode(task.kind())).setTaskRevision(task.revision());
@@ -162,7 +163,11 @@ final class StoredReplicationCodec {
         image.getOffset(),
         image.getJoinRevision(),
         decode(image.getLastReport()),
-        new CopyEvidence(image.getSource(), image.getDurableOffset(), image.getLostLineage()),
+        new CopyEvidence(
+            image.getSource(),
+            image.getDurableOffset(),
+            image.getLostLineage(),
+            image.getRollbackCount()),
         image.getTaskKind() == StoredTaskKind.STORED_TASK_KIND_UNSPECIFIED
             ? null
             : new ReplicaTask(TASK_KIND.decode(image.getTaskKind()), image.getTaskRevision()));

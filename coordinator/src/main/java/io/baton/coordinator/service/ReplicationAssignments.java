@@ -34,7 +34,11 @@ final class ReplicationAssignments {
     Map<String, String> dataIds = new TreeMap<>();
     data.replicas().values().stream()
         .filter(copy -> copy.hasData() && !AbsentCopies.isExpired(state, group, copy))
-        .forEach(copy -> dataIds.put(copy.member(), copy.dataId()));
+        .forEach(copy -> dataIds.put(copy.member(), copy.inSyncId()));
+    if (member != null) {
+      // An agent compares its own entry with its service's data ID, and only returns the others.
+      dataIds.replace(member.id(), data.replica(member.id()).dataId());
+    }
     GroupSpec spec = group.info().spec();
     ReplicaDetails own =
         member == null ? ReplicaDetails.NONE : data.replica(member.id()).reportOf(member).details();

@@ -87,7 +87,7 @@ final class ReplicationWords {
         Stream.of(words.word(3).split(","))
             .collect(
                 Collectors.toMap(
-                    id -> id, id -> words.option("data." + id, data.replica(id).dataId())));
+                    id -> id, id -> words.option("data." + id, data.replica(id).inSyncId())));
     return new AgentCommand.ProposeInSync(
         session,
         data.group(),

@@ -1,5 +1,6 @@
 package io.baton.coordinator.state.decision;
 
+import io.baton.coordinator.state.ReplicationEvent.DataChange;
 import io.baton.coordinator.state.model.CopyEvidence;
 import io.baton.coordinator.state.model.Lineage;
 import io.baton.coordinator.state.model.Member;
@@ -32,12 +33,14 @@ final class CopyEvidenceRules {
   }
 
   /** Returns the new record of a copy with the evidence of its last report. */
-  static ReplicaRecord observe(ReplicaRecord before, ReplicaRecord after, boolean replaced) {
+  static ReplicaRecord observe(ReplicaRecord before, ReplicaRecord after, DataChange change) {
+    boolean replaced = change != DataChange.NONE;
     CopyEvidence known = after.evidence();
     return after.with(
         new CopyEvidence(
             replaced ? 0 : known.source(),
             after.lastReport().appliedOffset(),
-            Math.max(known.lostLineage(), replaced ? before.lineage() : 0)));
+            Math.max(known.lostLineage(), replaced ? before.lineage() : 0),
+            known.rollbackCount() + (change == DataChange.RESTORED ? 1 : 0)));
   }
 }

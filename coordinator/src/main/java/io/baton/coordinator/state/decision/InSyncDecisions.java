@@ -33,9 +33,9 @@ final class InSyncDecisions {
         boolean qualifies =
             replica.lineage() == lease.epoch() || data.inSync().contains(replica.member());
         boolean proposed =
-            qualifies && replica.dataId().equals(proposal.members().get(replica.member()));
+            qualifies && replica.inSyncId().equals(proposal.members().get(replica.member()));
         if (proposed || replica.member().equals(lease.member())) {
-          members.put(replica.member(), replica.dataId());
+          members.put(replica.member(), replica.inSyncId());
         }
       }
     }

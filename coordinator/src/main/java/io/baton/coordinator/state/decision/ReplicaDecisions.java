@@ -91,7 +91,7 @@ final class ReplicaDecisions {
             ? DataChange.RESTORED
             : change(data, before.withLineage(after.lineage()), report);
     if (dataFirst && report.hasData()) {
-      after = CopyEvidenceRules.observe(before, after, change != DataChange.NONE);
+      after = CopyEvidenceRules.observe(before, after, change);
     }
     ReplicatedData next = change == DataChange.NONE ? data.with(after) : replace(data, after);
     InSyncSet inSync =

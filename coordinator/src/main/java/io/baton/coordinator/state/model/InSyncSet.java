@@ -9,7 +9,7 @@ import java.util.TreeMap;
  *
  * @param epoch the lease under which the last proposal was made, or 0 if there was none
  * @param sequence the number of that proposal under its epoch
- * @param members the data ID of each member
+ * @param members the {@link ReplicaRecord#inSyncId} of each member
  * @param offset an offset that all members had confirmed to the holder
  */
 public record InSyncSet(long epoch, long sequence, Map<String, String> members, long offset) {
@@ -33,12 +33,12 @@ public record InSyncSet(long epoch, long sequence, Map<String, String> members, 
   }
 
   public InSyncSet withOnly(ReplicaRecord replica) {
-    return new InSyncSet(epoch, sequence, Map.of(replica.member(), replica.dataId()), 0);
+    return new InSyncSet(epoch, sequence, Map.of(replica.member(), replica.inSyncId()), 0);
   }
 
   public InSyncSet with(ReplicaRecord replica) {
     Map<String, String> next = new TreeMap<>(members);
-    next.put(replica.member(), replica.dataId());
+    next.put(replica.member(), replica.inSyncId());
     return withMembers(next);
   }
 

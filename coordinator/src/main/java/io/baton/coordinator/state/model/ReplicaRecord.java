@@ -1,6 +1,8 @@
 package io.baton.coordinator.state.model;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,18 @@ public record ReplicaRecord(
 
   public boolean hasData() {
     return !dataId.isEmpty();
+  }
+
+  /**
+   * Returns the ID under which the copy can be in the in-sync set. Unlike the data ID, it changes
+   * at each rollback, which voids a proposal that relies on what the copy confirmed before.
+   */
+  public String inSyncId() {
+    int rollbacks = evidence.rollbackCount();
+    return rollbacks == 0
+        ? dataId
+        : UUID.nameUUIDFromBytes((rollbacks + " " + dataId).getBytes(StandardCharsets.UTF_8))
+            .toString();
   }
 
   /** Returns the last report of this membership, ignoring those of earlier memberships. */
