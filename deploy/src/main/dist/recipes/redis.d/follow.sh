@@ -15,8 +15,7 @@ follow() {
   if needs_no_password; then primary_password=; fi
 
   await_loaded
-  [[ ${info[aof_enabled]} == "$primary_aof" ]] ||
-    echo "warning: appendonly differs from the primary's setting, so a stale copy can win after all servers restart" >&2
+  echo "$primary_aof" >"$BATON_REDIS_DIR/baton-primary-aof" || true # Only a warning depends on it.
   if [[ ${BATON_REDIS_KEEP_DATA:-yes} == yes ]] && may_have_unique_data; then save_aside; fi
   write_origin "replica $primary_id"
 

@@ -51,7 +51,15 @@ report_server() {
     warn 'the server rejects writes, because it has min-replicas-to-write and no replica'
   elif [[ ${info[slave_priority]:-} == 0 ]]; then
     warn "replica-priority 0 does not prevent a promotion; replace it by a negative priority in the group's settings"
+  elif ! is_primary && has_other_persistence; then
+    warn "appendonly differs from the primary's, so a stale copy can win after all servers restart; change it here, or change it there and restart this member"
   fi
+}
+
+# An append-only file stores no offset, so it cannot be compared with a snapshot.
+has_other_persistence() {
+  local file=$BATON_REDIS_DIR/baton-primary-aof
+  [[ -s $file && $(<"$file") != "${info[aof_enabled]}" ]]
 }
 
 # The configuration determines whether a disk error stops writes. If it does, PING fails too.

@@ -58,6 +58,16 @@ final class RedisSettingsIT {
   }
 
   @Test
+  void aReplicaWithOtherPersistenceHasAWarningUntilThatIsChanged() throws Exception {
+    RedisNode replica = node().start().follow(node("appendonly yes").startAsPrimary());
+    assertThat(replica.run("probe").get("warning")).contains("appendonly differs");
+
+    replica.request("CONFIG SET appendonly yes");
+
+    assertThat(replica.run("probe")).doesNotContainKey("warning");
+  }
+
+  @Test
   void optionsOverrideTheFile() throws Exception {
     RedisNode node = node("requirepass first", "bind 127.0.0.2");
     Files.createDirectory(node.directory.resolve("nested"));
