@@ -11,6 +11,7 @@ import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -62,8 +63,8 @@ final class PostgresArchiveIT {
             "archive_mode = on",
             "wal_keep_size = 0",
             "max_wal_size = 4MB",
-            "archive_command = 'sleep 1.5; test ! -e %s/%%f && cp %%p %1$s/%%f'"
-                .formatted(archive));
+            "archive_command = 'sleep 1.5; test ! -e %s/%%f && cp %%p %1$s/%%f'".formatted(archive),
+            "restore_command = 'cp %s/%%f %%p 2>/dev/null'".formatted(archive));
     Node b = group.replica("b");
     List<String> segments = writeSegments(a, 10);
 
@@ -79,6 +80,36 @@ final class PostgresArchiveIT {
               "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'", "0");
           return (a.status().getWarning() + b.status().getWarning()).isEmpty();
         });
+  }
+
+  @Test
+  void aFileThatKeepsFailingIsReportedEvenIfLaterOnesSucceed() throws Exception {
+    Path attempts = Files.writeString(group.shared.resolve("attempts"), "");
+    Files.setOwner(attempts, Files.getOwner(group.shared));
+    Node a =
+        group.primary(
+            "a",
+            "archive_mode = on",
+            "archive_command = 'echo %%f >>%s; test ! -e %s.%%f && cp %%p %2$s/%%f'"
+                .formatted(attempts, archive));
+    Node b = group.replica("b");
+    a.sql("INSERT INTO t VALUES (1)");
+    String segment = a.sql("SELECT pg_walfile_name(pg_current_wal_lsn())");
+    Path rejection = Files.createFile(Path.of(archive + "." + segment));
+    writeSegments(a, 2);
+    a.kill();
+    b.awaitPrimary();
+    Files.writeString(attempts, "");
+
+    PostgresGroup.eventually(
+        () -> {
+          awaitArchived(writeSegments(b, 1));
+          return Collections.frequency(Files.readAllLines(attempts), segment) > 4;
+        });
+
+    assertThat(b.status().getWarning()).contains("not archived yet");
+    Files.delete(rejection);
+    awaitArchived(List.of(segment));
   }
 
   @Test
@@ -128,6 +159,24 @@ final class PostgresArchiveIT {
     assertThat(a.log()).contains("Rewound").doesNotContain("Cloning");
     assertThat(b.log()).containsOnlyOnce("Cloning");
     a.awaitResult("SELECT count(*), min(n) FROM t", "24|0");
+  }
+
+  @Test
+  void aReplicaThatHasMissedTwoPromotionsWithinASegmentFollows() throws Exception {
+    Node a = primary();
+    Node b = group.replica("b").stop();
+    PostgresGroup.eventually(() -> !b.status().getInSync());
+    for (int n = 1; n <= 2; n++) {
+      a.sql("INSERT INTO t VALUES (" + n + ")");
+      String started = a.sql("SELECT pg_postmaster_start_time()");
+      a.shell("pg_ctl stop -W -m immediate");
+      a.awaitResult("SELECT pg_postmaster_start_time() > '" + started + "'", "t");
+      a.awaitPrimary();
+    }
+
+    b.start().awaitInSync().awaitResult("SELECT sum(n) FROM t", "3");
+
+    assertThat(b.log()).containsOnlyOnce("Cloning");
   }
 
   private void removeOldWal(Node primary) {

@@ -128,6 +128,19 @@ record DataDirectory(Path path) {
         .anyMatch(file -> file.getUsableSpace() < bytes && file.getTotalSpace() > 0);
   }
 
+  /** Returns the file into which a segment from elsewhere is written. */
+  Path incomingSegment() {
+    return wal().resolve(PRIVATE + "segment");
+  }
+
+  /** Gives the {@link #incomingSegment} to the recovery. This node will not archive it. */
+  void installSegment(String name) throws IOException {
+    StateFiles.sync(incomingSegment());
+    markArchived(name);
+    StateFiles.rename(incomingSegment(), wal().resolve(name));
+    StateFiles.sync(wal());
+  }
+
   @Override
   public String toString() {
     return path.toString();

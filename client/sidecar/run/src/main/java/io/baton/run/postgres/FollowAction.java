@@ -28,7 +28,7 @@ final class FollowAction {
     this.primary = primary;
     this.request = request;
     replay = new Replay(node);
-    comparison = new WalComparison(node, request);
+    comparison = new WalComparison(node, primary, request);
   }
 
   /** Returns false if the server must be stopped for a repair. */

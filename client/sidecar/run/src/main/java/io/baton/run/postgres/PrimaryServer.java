@@ -9,7 +9,12 @@ import io.baton.run.postgres.decision.TimelineHistory;
 import io.baton.run.postgres.decision.Wal;
 import io.baton.run.recipe.ProgramRunner;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class PrimaryServer implements AutoCloseable {
   private static final long TIMEOUT_SECONDS = 10;
   private static final long CHECKPOINT_TIMEOUT_SECONDS = 3_600;
+
+  /** The size of the smallest segment. */
+  private static final int CHUNK_BYTES = 1 << 20;
 
   private static final String STATE =
       """
@@ -151,6 +159,21 @@ final class PrimaryServer implements AutoCloseable {
               SELECT pg_drop_replication_slot(slot_name) %1$s AND (restart_lsn IS NULL OR wal_status = 'lost') \\;
               SELECT pg_create_physical_replication_slot('%2$s', true) WHERE NOT EXISTS (SELECT %1$s)"""
                   .formatted("FROM pg_replication_slots WHERE slot_name = '" + slot + "'", slot));
+    }
+  }
+
+  /** Copies the first bytes of a segment, and fills the rest with zeros. */
+  void copyWal(String segment, long bytes, Wal wal, Path target)
+      throws IOException, InterruptedException {
+    try (OutputStream output = Files.newOutputStream(target)) {
+      for (long from = 0; from < wal.segmentBytes(); from += CHUNK_BYTES) {
+        long length = Math.max(0, Math.min(CHUNK_BYTES, bytes - from));
+        String sql =
+            "SELECT encode(pg_read_binary_file('pg_wal/%s', %d, %d, false), 'hex')"
+                .formatted(segment, from, length);
+        String hex = length == 0 ? "" : query(sql).get(0).text(0);
+        output.write(Arrays.copyOf(HexFormat.of().parseHex(hex), CHUNK_BYTES));
+      }
     }
   }
 

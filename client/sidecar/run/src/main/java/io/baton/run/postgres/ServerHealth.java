@@ -140,7 +140,7 @@ final class ServerHealth {
     List<String> spooled = node.spool.names();
     if (!spooled.isEmpty()) {
       warnings.add(
-          "%d WAL files of an earlier timeline are not archived yet, from %s on; see %s"
+          "%d WAL files of an earlier timeline are not archived yet, from %s on; see %s. If the archive has them, set restore_command, which confirms that"
               .formatted(spooled.size(), spooled.get(0), node.spool.directory()));
     }
     warnings.add(logicalSlotWarning(state));

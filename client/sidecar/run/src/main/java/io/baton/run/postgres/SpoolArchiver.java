@@ -20,10 +20,7 @@ final class SpoolArchiver {
   private static final long POLL_SECONDS = 5;
   private static final long RETRY_SECONDS = 5;
 
-  /** The counters of the primary's own archiver. */
-  private record Statistics(long archived, long failed) {}
-
-  private record Failure(int count, Deadline retryAt, Statistics statistics) {}
+  private record Failure(int count, Deadline retryAt) {}
 
   private final Node node;
   private final ArchiveHandover handover;
@@ -45,7 +42,7 @@ final class SpoolArchiver {
         node.server.row(
             """
             SELECT pg_is_in_recovery(), current_setting('archive_mode'), current_setting('archive_command'),
-              current_setting('archive_library', true), archived_count, failed_count FROM pg_stat_archiver""");
+              current_setting('archive_library', true)""");
     if (server.text(1).equals("off")) {
       return false;
     }
@@ -67,7 +64,10 @@ final class SpoolArchiver {
     if (problem.isEmpty()) {
       return true;
     }
-    onFailure(name, problem, new Statistics(server.number(4), server.number(5)), isPrimary);
+    if (!failures.containsKey(name)) {
+      log.accept("Cannot archive " + name + " yet: " + problem);
+    }
+    failures.put(name, new Failure(failureCount(name) + 1, Deadline.inSeconds(RETRY_SECONDS)));
     return false;
   }
 
@@ -132,33 +132,5 @@ final class SpoolArchiver {
     }
     node.spool.release(name);
     return "";
-  }
-
-  /**
-   * Many commands fail for a file that the archive already has, which only a {@code
-   * restore_command} can confirm. Without one, that is assumed if the file fails three times, and
-   * the server has archived others without any failure since the first time.
-   */
-  private void onFailure(String name, String problem, Statistics now, boolean isPrimary)
-      throws IOException, InterruptedException {
-    Failure earlier = failures.get(name);
-    int count = failureCount(name) + 1;
-    Statistics since =
-        earlier == null || earlier.statistics().failed() != now.failed()
-            ? now
-            : earlier.statistics();
-    if (earlier == null) {
-      log.accept("Cannot archive " + name + " yet: " + problem);
-    } else if (isPrimary
-        && count >= 3
-        && now.archived() > since.archived()
-        && Files.exists(node.spool.file(name))
-        && !node.archive.canRestore()) {
-      log.accept(
-          "Assuming that the archive has " + name + "; set restore_command to have that checked");
-      node.spool.release(name);
-      return;
-    }
-    failures.put(name, new Failure(count, Deadline.inSeconds(RETRY_SECONDS), since));
   }
 }

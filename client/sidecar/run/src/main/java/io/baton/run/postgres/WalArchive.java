@@ -70,17 +70,14 @@ final class WalArchive {
    * none.
    */
   boolean fetch(String name, Wal wal) throws IOException, InterruptedException {
-    Path copy = data.wal().resolve(DataDirectory.PRIVATE + "segment");
+    Path copy = data.incomingSegment();
     try {
       if (Files.exists(spool.file(name))) {
         Files.copy(spool.file(name), copy, StandardCopyOption.REPLACE_EXISTING);
       } else if (!restore(name, copy, TRANSFER_TIMEOUT) || Files.size(copy) != wal.segmentBytes()) {
         return false;
       }
-      StateFiles.sync(copy);
-      data.markArchived(name);
-      StateFiles.rename(copy, data.wal().resolve(name));
-      StateFiles.sync(data.wal());
+      data.installSegment(name);
       return true;
     } finally {
       Files.deleteIfExists(copy);

@@ -20,10 +20,12 @@ final class WalComparison {
   private static final int BATCH = 8;
 
   private final Node node;
+  private final PrimaryServer source;
   private final Request request;
   private long lastFetchedSegment = -1;
 
-  WalComparison(Node node, Request request) {
+  WalComparison(Node node, PrimaryServer source, Request request) {
+    this.source = source;
     this.node = node;
     this.request = request;
   }
@@ -48,6 +50,7 @@ final class WalComparison {
     if (own.isOutOfWal()) {
       // Before that, the next record may be complete, and the copy has then diverged.
       requireNoIncompleteRecord(own.replayed(), primary);
+      copyUnstreamable(own.replayed(), primary);
       fetchFrom(primary.wal().segmentAt(own.replayed()), primary);
       return true;
     }
@@ -63,6 +66,7 @@ final class WalComparison {
     if (label.isPresent()) {
       // The server removes the label once it has read the checkpoint, which may need the primary.
       requireNotDiverged(label.get().offset(), primary);
+      copyUnstreamable(label.get().offset(), primary);
       fetchFrom(firstMissing(wal.segmentAt(label.get().offset()), primary), primary);
       return true;
     } else if (node.data.controlHeader().state() != ClusterState.IN_ARCHIVE_RECOVERY) {
@@ -70,6 +74,7 @@ final class WalComparison {
     }
     ControlData control = node.configuration.control();
     requireNotDiverged(control.offset(), primary);
+    copyUnstreamable(control.redo(), primary);
     long reached = wal.segmentAt(control.offset());
     if (control.isRestoringBackup()) {
       fetchFrom(firstMissing(wal.segmentAt(control.redo()), primary), primary);
@@ -108,6 +113,21 @@ final class WalComparison {
       segment++;
     }
     return segment;
+  }
+
+  /** Copies the WAL that the primary has but cannot stream, up to the last promotion within it. */
+  private void copyUnstreamable(long offset, PrimaryState primary)
+      throws IOException, InterruptedException {
+    Wal wal = primary.wal();
+    for (long segment : primary.history().unstreamableSegments(offset, wal)) {
+      if (segment >= primary.oldestSegment() && !hasLocally(segment, primary)) {
+        String name = primary.history().fileOf(segment, wal);
+        long bytes = primary.history().beginOf(Wal.timelineOf(name)) % wal.segmentBytes();
+        source.copyWal(name, bytes, wal, node.data.incomingSegment());
+        node.data.installSegment(name);
+        request.log("Copied the beginning of " + name + ", in which several promotions took place");
+      }
+    }
   }
 
   /** Fetches the next segments that the primary has removed, if there are any. */

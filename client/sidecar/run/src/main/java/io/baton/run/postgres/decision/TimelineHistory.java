@@ -1,6 +1,7 @@
 package io.baton.run.postgres.decision;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -52,6 +53,22 @@ public record TimelineHistory(NavigableMap<Long, Long> ends) {
       }
     }
     throw new IllegalArgumentException("negative segment number " + segment);
+  }
+
+  /**
+   * Returns the segments in which more than one timeline begins after an offset. PostgreSQL streams
+   * the end of a timeline from the next one's file, which the second promotion has renamed.
+   */
+  public List<Long> unstreamableSegments(long offset, Wal wal) {
+    List<Long> begins =
+        ends.headMap(newest()).values().stream()
+            .filter(end -> end > offset)
+            .map(wal::segmentAt)
+            .toList();
+    return begins.stream()
+        .filter(each -> Collections.frequency(begins, each) > 1)
+        .distinct()
+        .toList();
   }
 
   /** Returns whether recovery along this history reads the file. */
