@@ -42,6 +42,10 @@ final class PostgresInterferenceIT {
     a.shell("pg_ctl start -l foreign.log -o \"-k $PWD -h '' -p $PGPORT\"");
 
     assertThat(a.shell("psql -XAtc 'SELECT pg_is_in_recovery()'")).isEqualTo("t");
+    String write = "SET synchronous_commit = off; INSERT INTO t VALUES (-1) RETURNING n";
+    assertThat(a.shell("pg_ctl promote -t 10 || true; psql -XAtc '" + write + "' || true"))
+        .doesNotContain("INSERT");
+    assertThat(a.shell("cat foreign.log")).contains("Baton has not ordered this promotion");
     a.start().awaitInSync();
 
     for (int i = 1; i <= 2; i++) {

@@ -30,7 +30,7 @@ final class PostgresProceduresIT {
   }
 
   @Test
-  void nodesWithTheReleasedRecipeAreUpgradedOneByOne() throws Exception {
+  void nodesWithTheReleasedRecipeAreUpgradedOneByOneAndCanGoBack() throws Exception {
     Node a = group.node("db.1").initdb();
     Node b = group.node("db-2");
     a.usesReleasedRecipe = true;
@@ -51,6 +51,10 @@ final class PostgresProceduresIT {
     assertThat(List.of(a.status().getDataId(), b.awaitInSync().status().getDataId()))
         .isEqualTo(dataIds);
     assertThat(b.shell("cat data/pgsql_tmp.baton/promotions")).matches("2:\\S+ 3:\\S+ 4:\\S+");
+
+    b.usesReleasedRecipe = true;
+    b.stop().start().awaitResult("SELECT count(*) FROM pg_stat_wal_receiver", "1");
+    group.switchTo(b.awaitInSync());
   }
 
   @Test

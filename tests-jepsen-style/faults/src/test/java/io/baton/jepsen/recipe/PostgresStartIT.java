@@ -8,6 +8,7 @@ import io.baton.testing.Area;
 import io.baton.testing.Need;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +44,26 @@ final class PostgresStartIT {
     assertThat(Long.parseLong(after.get("offset")))
         .isGreaterThanOrEqualTo(Long.parseLong(before.get("offset")));
     assertThat(a.sql("SHOW synchronous_standby_names")).isNotEmpty();
+  }
+
+  @Test
+  void noOtherProgramCanStartAServerThatCrashedInAPromotion() throws Exception {
+    PostgresNode node = nodes.empty("a").initdb().start();
+    node.awaitReady();
+    // At this point, PostgreSQL has removed standby.signal.
+    node.shell("echo 'touch ../reached; sleep 60' >data/pgsql_tmp.baton/end-of-recovery");
+    node.run("standbys");
+    Process promotion = node.call("promote").process();
+    PostgresNode.eventually(() -> Files.exists(node.fixture.directory().resolve("reached")));
+    promotion.descendants().forEach(ProcessHandle::destroyForcibly);
+    promotion.destroyForcibly().waitFor();
+    node.shell("pg_ctl -D data stop -m immediate");
+
+    String start = "pg_ctl -D data start -l foreign.log -o \"-k $PWD -p %s\"".formatted(node.port);
+
+    assertThat(node.shell(start + " || cat foreign.log"))
+        .contains("start this server with baton run");
+    assertThat(node.crash().start().promote().sql("SELECT pg_is_in_recovery()")).isEqualTo("f");
   }
 
   @Test

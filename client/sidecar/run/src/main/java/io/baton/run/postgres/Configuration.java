@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -129,18 +130,26 @@ final class Configuration {
    * Removes managed settings from the file of {@code ALTER SYSTEM} and {@code pg_basebackup -R}.
    * Returns whether there were any.
    */
-  synchronized boolean removeOverrides() throws IOException {
+  boolean removeOverrides() throws IOException {
+    return editAutoFile(ServerSettings::withoutOverrides);
+  }
+
+  /**
+   * Edits the file of {@code ALTER SYSTEM}, which every start reads. Returns whether it changed.
+   */
+  synchronized boolean editAutoFile(UnaryOperator<String> edit) throws IOException {
     Path file = data.resolve("postgresql.auto.conf");
+    boolean exists = Files.exists(file);
     // This charset keeps every byte, whatever the file's encoding.
-    String text = Files.exists(file) ? Files.readString(file, ISO_8859_1) : "";
-    String cleaned = ServerSettings.withoutOverrides(text);
-    if (cleaned.equals(text)) {
+    String text = exists ? Files.readString(file, ISO_8859_1) : "";
+    String edited = edit.apply(text);
+    if (edited.equals(text)) {
       return false;
     }
-    Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
-    StateFiles.write(file, cleaned.getBytes(ISO_8859_1));
+    Set<PosixFilePermission> permissions =
+        Files.getPosixFilePermissions(exists ? file : data.control());
+    StateFiles.writeDurably(file, edited.getBytes(ISO_8859_1));
     Files.setPosixFilePermissions(file, permissions);
-    StateFiles.sync(file, data.path());
     return true;
   }
 }

@@ -34,7 +34,7 @@ final class Node {
     processes = new ServerProcesses(data);
     server = new LocalServer(processes, programs);
     identity = new DataIdentity(data, programs);
-    gate = new PromotionGate(data);
+    gate = new PromotionGate(data, configuration);
     unlogged = new UnloggedTables(data);
     files = new DatabaseFiles(data);
     spool = new WalSpool(data);

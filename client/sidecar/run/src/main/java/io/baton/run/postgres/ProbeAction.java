@@ -74,6 +74,7 @@ final class ProbeAction {
       PostmasterPing.requireResponse(node.processes.lockFile());
       nextPing = Deadline.inMillis(900);
     }
+    node.gate.guardOtherStarts();
     boolean overridden = node.configuration.removeOverrides();
     if (overridden) {
       request.log("Removed a setting that Baton manages from postgresql.auto.conf");

@@ -1,5 +1,6 @@
 package io.baton.run.postgres;
 
+import io.baton.run.postgres.decision.ServerSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,11 +11,27 @@ import java.nio.file.Path;
  * <p>{@code standby.signal} stays in place on a primary too. PostgreSQL reads it only when it
  * starts, so whoever starts the server gets a standby. PostgreSQL removes the file in a promotion,
  * and runs {@code recovery_end_command} before it accepts writes. That command restores the file,
- * and aborts every promotion that the recipe has not permitted.
+ * and aborts every promotion that the recipe has not permitted. It is also in {@code
+ * postgresql.auto.conf}, for a server that another program starts.
  */
 final class PromotionGate {
   /** The {@code recovery_end_command}. Only an exit code above 125 stops the server. */
   static final String COMMAND = "/bin/sh " + DataDirectory.STATE + "/end-of-recovery || exit 126";
+
+  /** Backups copy this line, but not the state directory, so it does nothing after a restore. */
+  private static final String GUARD =
+      ServerSettings.line(
+          "recovery_end_command",
+          "! grep -qs \"%s\" %s/postgresql.conf || %s"
+              .formatted(ServerSettings.GUARDED, DataDirectory.STATE, COMMAND));
+
+  /**
+   * Covers a crash at a moment without the signal file. No server starts without its {@code
+   * hba_file}, but a running server and one in single-user mode ignore this line.
+   */
+  private static final String NO_START =
+      ServerSettings.line(
+          "hba_file", "/Baton was interrupted, so start this server with baton run");
 
   private static final String PRIMARY = "Baton keeps this file on a primary too.";
 
@@ -25,6 +42,7 @@ final class PromotionGate {
       echo '%s' >standby.signal
       if [ ! -e $state/permitted ]; then
         echo 'Baton has not ordered this promotion; stopping. Use: baton switchover' >&2
+        echo "To run this server without Baton for good, delete $state/postgresql.conf" >&2
         : >$state/promoted-by-hand
         exit 1
       fi
@@ -34,10 +52,12 @@ final class PromotionGate {
           .formatted(DataDirectory.STATE, PRIMARY, UnloggedTables.SCRIPT);
 
   private final DataDirectory data;
+  private final Configuration configuration;
   private final Path signal;
 
-  PromotionGate(DataDirectory data) {
+  PromotionGate(DataDirectory data, Configuration configuration) {
     this.data = data;
+    this.configuration = configuration;
     signal = data.resolve("standby.signal");
   }
 
@@ -57,22 +77,38 @@ final class PromotionGate {
     Files.deleteIfExists(data.state("promoted-by-hand"));
     StateFiles.write(data.state("end-of-recovery"), SCRIPT);
     Files.write(signal, new byte[0]);
-    StateFiles.sync(data.path());
+    keepSignal();
+    guardOtherStarts();
+  }
+
+  /**
+   * Restores the guard for servers that other programs start, which {@code ALTER SYSTEM} can
+   * remove.
+   */
+  void guardOtherStarts() throws IOException {
+    boolean unused = configuration.editAutoFile(text -> ServerSettings.withLine(text, GUARD));
   }
 
   /** Permits one promotion. */
   void permit() throws IOException {
+    preventStarts();
     StateFiles.touch(data.state("permitted"));
   }
 
-  /** Makes sure that the signal file outlasts a power failure. */
+  /** Makes sure that the signal file outlasts a power failure, and allows starts again. */
   void keepSignal() throws IOException {
     StateFiles.touch(signal);
     StateFiles.sync(data.path());
+    boolean unused = configuration.editAutoFile(text -> text.replace(NO_START, ""));
   }
 
   /** Removes the signal file, which a server in single-user mode does not accept. */
   void removeSignal() throws IOException {
+    preventStarts();
     Files.deleteIfExists(signal);
+  }
+
+  private void preventStarts() throws IOException {
+    boolean unused = configuration.editAutoFile(text -> ServerSettings.withLine(text, NO_START));
   }
 }

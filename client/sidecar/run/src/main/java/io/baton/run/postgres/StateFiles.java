@@ -35,20 +35,23 @@ final class StateFiles {
   }
 
   static void write(Path file, String text) throws IOException {
-    write(file, text.getBytes(UTF_8));
+    replace(file, text.getBytes(UTF_8), false);
   }
 
   /**
    * Replaces a file atomically. On a full disk, it overwrites the file's own block instead, so that
    * a primary can still change its standbys.
    */
-  static void write(Path file, byte[] bytes) throws IOException {
+  private static void replace(Path file, byte[] bytes, boolean durably) throws IOException {
     if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), bytes)) {
       return;
     }
     Path temporary = Path.of(file + ".tmp");
     try {
       Files.write(temporary, bytes);
+      if (durably) {
+        sync(temporary);
+      }
       Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       Files.deleteIfExists(temporary);
@@ -69,7 +72,11 @@ final class StateFiles {
 
   /** Writes a file so that it survives a power failure. */
   static void writeDurably(Path file, String text) throws IOException {
-    write(file, text);
+    writeDurably(file, text.getBytes(UTF_8));
+  }
+
+  static void writeDurably(Path file, byte[] bytes) throws IOException {
+    replace(file, bytes, true);
     sync(file, parentOf(file));
   }
 
