@@ -62,9 +62,10 @@ final class AdministratorFaults {
         List.of(
             new RandomFault(
                 "PG_CTL_STOP_AND_START", ANY, BRIEF, n -> pgCtl(n, "shut down", "stop", "start")),
-            new RandomFault("PG_CTL_PROMOTE", PRIMARY, DISCARDS_COPY, n -> promote(n, "promote")),
             new RandomFault(
-                "PG_CTL_PROMOTE", REPLICA, DISCARDS_COPY, n -> promote(n, "to promote")),
+                "PG_CTL_PROMOTE", PRIMARY, DISCARDS_COPY, n -> pgCtl(n, "promote", "promote")),
+            new RandomFault(
+                "PG_CTL_PROMOTE", REPLICA, DISCARDS_COPY, n -> pgCtl(n, "to promote", "promote")),
             new RandomFault("RECOVERY_SETTINGS", ANY, BRIEF, n -> changeRecoverySettings()),
             new RandomFault("MAX_CONNECTIONS", ANY, BRIEF, n -> changeMaxConnections()),
             new RandomFault(
@@ -85,13 +86,6 @@ final class AdministratorFaults {
     FaultRepair startBaton = cluster.kill(node);
     boolean attempted = pgCtl(node, "to start", "start").completion().await();
     return new Injected(startBaton, () -> attempted);
-  }
-
-  /** To start and then promote a server while Baton is down is to take it over on purpose. */
-  private Injected promote(Server node, String expectedOutput) {
-    return cluster.isManaged(node)
-        ? pgCtl(node, expectedOutput, "promote")
-        : Injected.running(() -> false);
   }
 
   /** Baton may make pg_ctl fail, so its output tells whether it has reached the server. */

@@ -110,11 +110,6 @@ final class DatabaseCluster implements AutoCloseable {
     return () -> start(node);
   }
 
-  /** Returns false between {@link #kill} and its repair. */
-  boolean isManaged(Server node) {
-    return running.containsKey(node);
-  }
-
   private void start(Server node) {
     note("starting " + node);
     running.put(node, manager.start(node));

@@ -12,17 +12,20 @@ import java.util.Optional;
 /**
  * A server outside the group that subscribes to the writer's table.
  *
- * <p>With a failover slot, one subscription must deliver every commit. Without one, it must do so
- * while the primary stays on one node. After a move, the test subscribes again, and a slot that has
- * stayed on the former primary must be reported, because it retains WAL.
+ * <p>With a failover slot, one subscription must deliver every commit, as long as the standbys have
+ * synchronized that slot. Without one, it must do so while the primary stays on one node. After a
+ * move, the test subscribes again, and a slot that has stayed on the former primary must be
+ * reported, because it retains WAL.
  */
 final class LogicalSubscriber {
   private static final String SLOTS =
       "SELECT count(*) FROM pg_replication_slots WHERE slot_name = 'numbers'";
 
+  private static final String DROP = "SELECT pg_drop_replication_slot('numbers')";
+  private static final String USABLE = " AND NOT temporary AND invalidation_reason IS NULL";
+
   /** PostgreSQL's own condition for a standby on which the subscription can continue. */
-  private static final String SYNCHRONIZED =
-      " AND synced AND NOT temporary AND invalidation_reason IS NULL";
+  private static final String SYNCHRONIZED = " AND synced" + USABLE;
 
   private final DatabaseCluster cluster;
   private final Postgres server;
@@ -49,11 +52,21 @@ final class LogicalSubscriber {
     subscriptions++;
   }
 
-  /** Waits until the subscriber has every commit, and is ready for the next failover. */
-  void assertComplete(Postgres primary) throws InterruptedException {
+  /**
+   * Waits until the subscriber has every commit, and is ready for the next failover.
+   *
+   * @param synchronizedThroughout false if a standby may have been promoted just after a rewind or
+   *     a clone, which remove its copy of the slot
+   */
+  void assertComplete(Postgres primary, boolean synchronizedThroughout)
+      throws InterruptedException {
     boolean moved = hasAnotherNodeBeenPrimary(primary);
-    if (cluster.await("the slots", () -> Optional.of(count(primary, SLOTS))) == 0) {
-      assertThat(moved && !failover).as("the primary may lack the subscriber's slot").isTrue();
+    String usable = SLOTS + (failover ? USABLE : "");
+    if (cluster.await("the slots", () -> Optional.of(count(primary, usable))) == 0) {
+      assertThat(moved && !(failover && synchronizedThroughout))
+          .as("the primary may lack the subscriber's slot")
+          .isTrue();
+      primary.trySql(DROP);
       server.sql(
           "ALTER SUBSCRIPTION numbers DISABLE; ALTER SUBSCRIPTION numbers SET (slot_name = NONE)");
       server.sql("DROP SUBSCRIPTION numbers");
@@ -85,16 +98,17 @@ final class LogicalSubscriber {
         .getReplicasList()
         .stream()
         .filter(copy -> copy.getMember().equals(replica.machine().name()))
-        .anyMatch(copy -> copy.getWarning().contains("numbers"))) {
-      PostgresClient.execute(replica, "SELECT pg_drop_replication_slot('numbers')");
+        .anyMatch(copy -> copy.getWarning().contains("numbers has stayed"))) {
+      PostgresClient.execute(replica, DROP);
     }
     return false;
   }
 
-  private static boolean isSynchronized(Postgres primary, Postgres replica) throws IOException {
+  private boolean isSynchronized(Postgres primary, Postgres replica) throws IOException {
     if (count(replica, SLOTS + SYNCHRONIZED) == 1) {
       return true;
     }
+    dropIfReported(replica);
     // The slot advances at these records, which the primary writes only every 15 s by itself.
     PostgresClient.execute(primary, "SELECT pg_log_standby_snapshot()");
     return false;

@@ -7,7 +7,6 @@ import io.baton.jepsen.replication.ProductionSetup.Version;
 import io.baton.jepsen.replication.RandomFault.Effect;
 import io.baton.jepsen.replication.RandomFault.Injected;
 import io.baton.jepsen.replication.RandomFault.Victim;
-import io.baton.jepsen.replication.RandomFaults.Overlap;
 import io.baton.jepsen.server.Postgres;
 import io.baton.jepsen.server.Server;
 import io.baton.jepsen.testbed.Testbed;
@@ -54,17 +53,14 @@ final class ProductionFaults {
     all.add(new RandomFault("FULL_DISK", Victim.PRIMARY, Effect.DEGRADING, this::fillDisk));
     all.add(new RandomFault("FULL_DISK", Victim.REPLICA, Effect.DEGRADING, this::fillDisk));
     all.add(new RandomFault("DESTROY_DISK", Victim.PRIMARY, Effect.DISCARDS_COPY, this::destroy));
-    // PostgreSQL fails a slot over only to a standby that has synchronized it since its last
-    // rewind.
-    faults =
-        new RandomFaults(all, version == Version.V18 ? Overlap.ONLY_LASTING : Overlap.ANY, random);
+    faults = new RandomFaults(all, random);
   }
 
   void assertSurvived() throws IOException, InterruptedException {
     String version = production.awaitPrimary().sql("SHOW server_version");
     long start = System.nanoTime();
     try {
-      subscriber.assertComplete(production.awaitPrimary());
+      subscriber.assertComplete(production.awaitPrimary(), true);
       faults.repeat(LENGTH, this::runRound);
       int restored = production.assertArchiveHasEveryCommit();
       System.out.println("The restored backup has all " + restored + " commits up to its restore.");
@@ -92,7 +88,7 @@ final class ProductionFaults {
     assertThat(result.violations(cluster.configuration, false)).as(faults.latestRound()).isEmpty();
     production.keepWalLinked();
     Postgres primary = production.awaitPrimary();
-    subscriber.assertComplete(primary);
+    subscriber.assertComplete(primary, !faults.mayHaveFollowedARepair());
     if (System.nanoTime() - backupNanos > BACKUP_INTERVAL.toNanos()) {
       production.setup.archive.backUp(primary);
       backupNanos = System.nanoTime();

@@ -23,26 +23,18 @@ final class RandomFaults implements Fault.Procedure {
   private static final Duration LONG = FailoverManager.TTL.plusSeconds(8);
   private static final Duration SHORT = Duration.ofSeconds(6);
 
-  /** Which faults can share a round. */
-  enum Overlap {
-    ANY,
-    /** One wave, in which no fault hits after a node may have been rewound or cloned. */
-    ONLY_LASTING
-  }
-
   @FunctionalInterface
   interface Round {
     void run() throws IOException, InterruptedException;
   }
 
   private final FaultDeck deck;
-  private final Overlap overlap;
   private final Random random;
   private final List<RandomFault> round = new ArrayList<>();
+  private int waves;
 
-  RandomFaults(List<RandomFault> faults, Overlap overlap, Random random) {
+  RandomFaults(List<RandomFault> faults, Random random) {
     this.deck = new FaultDeck(faults, random);
-    this.overlap = overlap;
     this.random = random;
   }
 
@@ -58,8 +50,9 @@ final class RandomFaults implements Fault.Procedure {
   public Observation run(DatabaseCluster cluster, Server primary, Server replica)
       throws InterruptedException {
     round.clear();
+    waves = 1 + random.nextInt(3);
     runWave(cluster);
-    for (int more = overlap == Overlap.ANY ? random.nextInt(3) : 0; more > 0; more--) {
+    for (int more = waves - 1; more > 0; more--) {
       sleepUpTo(SHORT);
       runWave(cluster);
     }
@@ -92,9 +85,6 @@ final class RandomFaults implements Fault.Procedure {
   }
 
   private boolean mayJoinRound(RandomFault fault) {
-    if (overlap == Overlap.ONLY_LASTING) {
-      return fault.effect() == Effect.LASTING && round.get(0).effect() == Effect.LASTING;
-    }
     return fault.effect() != Effect.DISCARDS_COPY
         || round.stream().noneMatch(earlier -> earlier.effect() == Effect.DISCARDS_COPY);
   }
@@ -109,6 +99,12 @@ final class RandomFaults implements Fault.Procedure {
             .filter(node -> node.machine().name().equals(primary) == hitPrimary)
             .toList();
     return choices.get(random.nextInt(choices.size()));
+  }
+
+  /** Returns whether a fault of the latest round may have hit just after a rewind or a clone. */
+  boolean mayHaveFollowedARepair() {
+    return waves > 1
+        || (round.size() > 1 && round.stream().anyMatch(each -> each.effect() != Effect.LASTING));
   }
 
   /** Returns the faults of the latest round. */

@@ -3,7 +3,6 @@ package io.baton.jepsen.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.jepsen.net.FaultRepair;
-import io.baton.jepsen.replication.RandomFaults.Overlap;
 import io.baton.jepsen.server.Server;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
@@ -36,8 +35,7 @@ final class SynchronousPostgresIT {
   @Test
   void randomFaultsLoseNothingAndNeedNoOperator(Testbed testbed) throws Exception {
     DatabaseCluster cluster = start(testbed);
-    RandomFaults faults =
-        new RandomFaults(InfrastructureFaults.of(cluster, random), Overlap.ANY, random);
+    RandomFaults faults = new RandomFaults(InfrastructureFaults.of(cluster, random), random);
     faults.repeat(LENGTH, () -> assertSurvives(cluster, faults));
     System.out.println(faults.summary());
   }
