@@ -1,13 +1,17 @@
 package io.baton.glue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.Locks;
+import io.baton.agent.lock.LocksUnavailableException;
 import io.baton.shedlock.BatonLockProvider;
 import io.baton.spring.BatonAutoConfiguration;
 import io.baton.testkit.BatonExtension;
 import io.baton.testkit.TestCluster;
 import io.baton.testkit.TestGroup;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +107,16 @@ final class FromJdbcProviderTest {
     context.registerBean(Report.class, () -> () -> senders.add(member));
     context.register(Service.class, provider, BatonAutoConfiguration.class);
     context.refresh();
+    awaitCoordinators(context.getBean(Locks.class), member);
     return context;
+  }
+
+  /** On a slow machine, an agent's first request can take longer than a lock request waits. */
+  private static void awaitCoordinators(Locks locks, String member) {
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .ignoreException(LocksUnavailableException.class)
+        .untilAsserted(
+            () -> locks.tryLock("first-request-of-" + member).ifPresent(HeldLock::close));
   }
 }
