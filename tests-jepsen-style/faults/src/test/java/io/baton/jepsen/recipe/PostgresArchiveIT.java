@@ -130,6 +130,8 @@ final class PostgresArchiveIT {
 
     b.awaitPrimary();
     PostgresGroup.eventually(() -> b.status().getWarning().contains("not archived yet"));
+    // pgBackRest takes no backup while there is such a link.
+    PostgresGroup.eventually(() -> b.shell("find data/pg_wal -type l").isEmpty());
     Files.delete(group.shared.resolve("down"));
     awaitArchived(segments);
     awaitArchived(List.of("00000004.history"));

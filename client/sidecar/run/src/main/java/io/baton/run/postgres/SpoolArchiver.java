@@ -50,6 +50,9 @@ final class SpoolArchiver {
     if (isPrimary && handover.isDue()) {
       handover.takeOver();
     }
+    if (isPrimary) {
+      node.spool.replaceLinks();
+    }
     List<String> names = isPrimary ? node.spool.names() : dutiesOfStandby();
     failures.keySet().retainAll(names);
     Optional<String> next =

@@ -98,7 +98,23 @@ final class WalSpool {
   }
 
   /**
-   * Makes {@code pg_wal} independent of the spool, before a rewind or a clone.
+   * Replaces the links in {@code pg_wal} with copies, unless those would take much of the free
+   * space. pgBackRest refuses to back up a primary that has such a link.
+   */
+  synchronized void replaceLinks() throws IOException {
+    long bytes = 0;
+    for (String name : names()) {
+      if (Files.isSymbolicLink(data.wal().resolve(name)) && Files.exists(file(name))) {
+        bytes += Files.size(file(name));
+      }
+    }
+    if (bytes > 0 && !data.hasLessSpaceThan(4 * bytes)) {
+      unlink(name -> true);
+    }
+  }
+
+  /**
+   * Makes {@code pg_wal} independent of the spool.
    *
    * @param isNeeded selects the files that are copied back. The links to the others are deleted
    */
@@ -111,6 +127,8 @@ final class WalSpool {
         if (isNeeded.test(name)) {
           Path copy = directory().resolve("copy");
           StateFiles.sync(Files.copy(file(name), copy, StandardCopyOption.REPLACE_EXISTING));
+          // The server may have removed the link and its status meanwhile.
+          data.markArchived(name);
           StateFiles.rename(copy, original);
         } else {
           Files.delete(original);
