@@ -72,7 +72,9 @@ final class ExhaustiveSearchTest {
   @ParameterizedTest(name = "{0} at level {1}")
   @MethodSource("subjectsAndLevels")
   void withinLargeBoundsOnlyTheKnownViolationsOccur(Subject subject, int level) {
-    search(largeModels(subject), level, 1_000_000, knownViolations(subject, level));
+    // With two commands, a model of leases can also abort a handover.
+    Subject known = subject == Subject.LEASES ? Subject.HANDOVERS : subject;
+    search(largeModels(subject), level, 1_000_000, knownViolations(known, level));
   }
 
   static Stream<Arguments> subjectsAndLevels() {
