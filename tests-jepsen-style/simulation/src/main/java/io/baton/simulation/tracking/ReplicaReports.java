@@ -3,6 +3,7 @@ package io.baton.simulation.tracking;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.ReplicaReport;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,6 +45,22 @@ public final class ReplicaReports {
     return later(
         beforeRound(group, member),
         currentRound.getOrDefault(roster.joinRevision(group, member), ReplicaReport.NONE));
+  }
+
+  /**
+   * Returns the member's last report before a grant. One of the current round came first if the
+   * grant lists the member at that position.
+   */
+  public ReplicaReport before(HistoryEvent grant, String member) {
+    ReplicaReport earlier = beforeRound(grant.group(), member);
+    ReplicaReport latest = latest(grant.group(), member);
+    boolean listed =
+        latest.hasData()
+            && latest.offset() != earlier.offset()
+            && grant.candidates().stream()
+                .anyMatch(
+                    each -> each.member().equals(member) && each.position() == latest.offset());
+    return listed ? latest : earlier;
   }
 
   private static ReplicaReport later(ReplicaReport one, ReplicaReport other) {

@@ -44,7 +44,7 @@ public final class BestCopyIsPromoted extends Invariant {
       DataLedger ledger,
       SimulatedCluster cluster) {
     ReplicaReports reports = cluster.observer().replicaReports();
-    ReplicaReport report = reports.beforeRound(grant.event().group(), other.member());
+    ReplicaReport report = reports.before(grant.event(), other.member());
     if (!vacancy.isFresh(report)
         || !report.dataId().equals(other.dataId())
         || !reports.latest(grant.event().group(), other.member()).hasData()) {

@@ -43,7 +43,7 @@ public final class PositionsAreFresh extends Invariant {
     ReplicaReports reports = cluster.observer().replicaReports();
     String group = grant.event().group();
     boolean passedOver =
-        !vacancy.isFresh(reports.beforeRound(group, other.member()))
+        !vacancy.isFresh(reports.before(grant.event(), other.member()))
             && reports.latest(group, other.member()).hasData();
     if (copy != null
         && copy.survivesIn(other)
