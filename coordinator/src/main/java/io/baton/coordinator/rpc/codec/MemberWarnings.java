@@ -5,6 +5,7 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.policy.FloatingIpRules;
 import io.baton.coordinator.state.spec.CrossZoneFailover;
@@ -59,6 +60,7 @@ final class MemberWarnings {
             check.maxLag(),
             check.replication(),
             check.replicationLevel(),
+            check.detaching(),
             check.preferences(),
             check.priorities(),
             check.peers(),
@@ -143,6 +145,29 @@ final class MemberWarnings {
         () ->
             "below feature level 4, a failed handover or promotion can promote a stale copy over a"
                 + " complete one; upgrade all coordinators, and run baton cluster raise-level");
+  }
+
+  /** Only a comparison of two replicas depends on whose writes an offset stands for. */
+  private Optional<String> detaching() {
+    ReplicatedData data = group.replication();
+    if (data == null
+        || data.replicas().size() < 3
+        || ReplicationMode.of(spec) != ReplicationMode.ASYNCHRONOUS
+        || !state.cluster().putsDataFirst()) {
+      return Optional.empty();
+    }
+    List<String> unable =
+        ids(
+            member -> {
+              ReplicaReport report = data.replica(member.id()).reportOf(member);
+              return report.hasData() && !report.details().detaches();
+            });
+    return warn(
+        !unable.isEmpty(),
+        () ->
+            "a failover soon after another can promote a stale copy, because these members cannot detach: "
+                + names(unable)
+                + "; upgrade their agents, add the operation detach to their service, or use synchronous replication");
   }
 
   /**

@@ -3,6 +3,7 @@ package io.baton.coordinator.rpc.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.rpc.AdminTest;
+import io.baton.coordinator.state.Scenario;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -29,6 +30,7 @@ import io.baton.proto.v1.Spread;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -149,6 +151,27 @@ final class MemberWarningsTest extends AdminTest {
             first -> assertThat(first).contains("report no copy of the data: a;"),
             second ->
                 assertThat(second).contains("below feature level 4", "stale copy", "raise-level"));
+  }
+
+  @Test
+  void anAsynchronousGroupOfThreeNeedsServicesThatCanDetach() {
+    Scenario scenario = new Scenario();
+    Function<String, List<String>> warningsAfter =
+        commands -> {
+          scenario.continueWith(commands);
+          return MemberWarnings.of(
+              scenario.state(), "db", scenario.state().group("db").info().spec());
+        };
+    String join =
+        "> open %1$s\n> join %1$s db %1$s READY releases=1\n> replica %1$s db 10 detaches=%2$d\n";
+    scenario.continueWith("> raise level=4\n> create db set.REPLICATION=2\n");
+
+    assertThat(warningsAfter.apply(join.formatted("a", 1) + join.formatted("b", 0))).isEmpty();
+    assertThat(warningsAfter.apply(join.formatted("c", 1)))
+        .singleElement()
+        .asString()
+        .contains("stale copy", "cannot detach: b;");
+    assertThat(warningsAfter.apply("> replica b db 10 detaches=1\n")).isEmpty();
   }
 
   @Test
