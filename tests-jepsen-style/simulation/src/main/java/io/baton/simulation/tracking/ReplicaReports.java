@@ -3,6 +3,7 @@ package io.baton.simulation.tracking;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.ReplicaReport;
 import java.util.HashMap;
@@ -49,18 +50,20 @@ public final class ReplicaReports {
 
   /**
    * Returns the member's last report before a grant. One of the current round came first if the
-   * grant lists the member at that position.
+   * grant has compared that position.
    */
   public ReplicaReport before(HistoryEvent grant, String member) {
     ReplicaReport earlier = beforeRound(grant.group(), member);
     ReplicaReport latest = latest(grant.group(), member);
-    boolean listed =
+    boolean compared =
         latest.hasData()
-            && latest.offset() != earlier.offset()
             && grant.candidates().stream()
+                .filter(each -> each.member().equals(member) && each.position() == latest.offset())
                 .anyMatch(
-                    each -> each.member().equals(member) && each.position() == latest.offset());
-    return listed ? latest : earlier;
+                    each ->
+                        each.rule() == FailoverRule.BEHIND_OTHER_COPY
+                            || latest.offset() != earlier.offset());
+    return compared ? latest : earlier;
   }
 
   private static ReplicaReport later(ReplicaReport one, ReplicaReport other) {
