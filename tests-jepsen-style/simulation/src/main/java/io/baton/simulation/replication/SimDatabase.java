@@ -27,6 +27,7 @@ public final class SimDatabase {
   private int copies;
   private boolean wiped;
   private long rewoundFor;
+  private int rollbacks;
   private boolean running = true;
   private long primaryEpoch;
 
@@ -85,6 +86,11 @@ public final class SimDatabase {
   /** Returns the epoch of the primary for which the log was last rewound, or 0. */
   public long rewoundFor() {
     return rewoundFor;
+  }
+
+  /** Returns how often the log was taken back to a disk snapshot. */
+  public int rollbacks() {
+    return rollbacks;
   }
 
   /** Returns the confirmed offset of each standby for which a write is waiting. */
@@ -301,6 +307,7 @@ public final class SimDatabase {
     crash(nanos, false);
     log = offset > 0 ? log.prefix(offset) : WriteLog.EMPTY;
     wiped = true;
+    rollbacks++;
     rollbackUnreported = true;
     detachedFor = 0;
     trace("is rolled back");

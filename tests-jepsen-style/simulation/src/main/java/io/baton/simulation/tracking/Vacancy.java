@@ -42,10 +42,12 @@ public final class Vacancy {
   private String target = "";
 
   /** A member's data at one moment. */
-  public record Copy(String dataId, long rewoundFor, WriteLog log) {
-    /** Returns whether the database has been neither replaced nor rewound since. */
+  public record Copy(String dataId, long rewoundFor, int rollbacks, WriteLog log) {
+    /** Returns whether the database has been neither replaced, rewound nor rolled back since. */
     public boolean survivesIn(SimDatabase database) {
-      return dataId.equals(database.dataId()) && rewoundFor == database.rewoundFor();
+      return dataId.equals(database.dataId())
+          && rewoundFor == database.rewoundFor()
+          && rollbacks == database.rollbacks();
     }
   }
 
@@ -90,7 +92,8 @@ public final class Vacancy {
   private void onLeaseEnded(HistoryEvent event, DataLedger ledger) {
     endRevision = event.revision();
     for (SimDatabase each : ledger.databases()) {
-      atLeaseEnd.put(each.member(), new Copy(each.dataId(), each.rewoundFor(), each.log()));
+      atLeaseEnd.put(
+          each.member(), new Copy(each.dataId(), each.rewoundFor(), each.rollbacks(), each.log()));
     }
   }
 
