@@ -45,7 +45,9 @@ public final class LineagesAreComplete extends Invariant {
         || ledger.records().succession().unverified()) {
       known.remove(copy.member());
     } else if (lineage != 0) {
-      known.put(copy.member(), new Vacancy.Copy(copy.dataId(), copy.rewoundFor(), copy.log()));
+      known.put(
+          copy.member(),
+          new Vacancy.Copy(copy.dataId(), copy.rewoundFor(), copy.rollbacks(), copy.log()));
     } else if (before != null && before.survivesIn(copy)) {
       recordViolation(copy + " has lost its lineage, but none of its writes");
     }
