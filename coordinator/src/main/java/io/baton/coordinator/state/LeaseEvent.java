@@ -67,7 +67,8 @@ public sealed interface LeaseEvent extends Event {
         return "";
       }
       OptionalLong loss = data.loss(data.replica(member));
-      return loss.isEmpty()
+      // If no copy of the last primary's log is left, the loss is measured against another log.
+      return loss.isEmpty() || !data.reference().equals(data.lineages().lastServed())
           ? "unknown"
           : loss.getAsLong() == 0 ? "" : Long.toString(loss.getAsLong());
     }
