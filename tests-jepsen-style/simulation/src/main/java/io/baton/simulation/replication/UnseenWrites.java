@@ -40,8 +40,9 @@ public final class UnseenWrites {
   }
 
   /** Returns whether the reports cannot show how much of the served log the chosen copy has. */
-  public boolean hidesLoss(DataGrant grant) {
-    return isUncertain(grant) || hasUncertainEpochAfter(grant.chosen().lineage() - 1);
+  public boolean hidesLoss(DataGrant grant, long servingEpoch) {
+    return isUncertain(grant)
+        || hasUncertainEpochAfter(Math.min(grant.chosen().lineage() - 1, servingEpoch));
   }
 
   private boolean hasUncertainEpochAfter(long lineage) {

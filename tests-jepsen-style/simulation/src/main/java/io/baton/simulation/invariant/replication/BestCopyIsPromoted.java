@@ -80,7 +80,7 @@ public final class BestCopyIsPromoted extends Invariant {
     boolean isKnownCopy = grant.chosen().lineage() != 0;
     if (isKnownCopy
         && lost > maxLag
-        && !(grant.putsDataFirst() && ledger.unseen().hidesLoss(grant))) {
+        && !(grant.putsDataFirst() && ledger.unseen().hidesLoss(grant, ledger.servingEpoch()))) {
       recordViolation(
           grant + ", which lacks " + lost + " reported writes, but max-lag is " + maxLag);
     }

@@ -15,7 +15,7 @@ import io.baton.simulation.replication.WriteLog;
 public final class DiscardedWritesAreReported extends Invariant {
   public void onGranted(DataGrant grant, DataLedger ledger, SimulatedCluster cluster) {
     String detail = grant.event().details().getOrDefault("discarded", "");
-    if (detail.equals("unknown") || ledger.unseen().hidesLoss(grant)) {
+    if (detail.equals("unknown") || ledger.unseen().hidesLoss(grant, ledger.servingEpoch())) {
       return;
     }
     long discarded = detail.isEmpty() ? 0 : Long.parseLong(detail);
