@@ -17,6 +17,7 @@ import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.InputValidation;
+import io.baton.coordinator.state.spec.ReplicationMode;
 import io.baton.coordinator.state.spec.SpecValidation;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,12 +79,30 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
     }
     Decision unsafe = unsafeForFloatingIp(group, command.spec());
     unsafe = unsafe != null ? unsafe : unenforcedMinInSync(group, command.spec());
+    unsafe = unsafe != null ? unsafe : synchronousWithoutPrimary(group, command.spec());
     if (unsafe != null) {
       return unsafe;
     }
     return Decision.accept(
         new Outcome.GroupStored(state.revision() + 1),
         List.of(new GroupEvent.GroupChanged(command.group(), command.spec())));
+  }
+
+  /** The change would make a holder that has never served the only copy that may be promoted. */
+  private @Nullable Decision synchronousWithoutPrimary(Group group, GroupSpec next) {
+    ReplicatedData data = group.replication();
+    if (data == null
+        || !state.cluster().putsDataFirst()
+        || group.hasLeases()
+        || ReplicationMode.of(group.info().spec()) != ReplicationMode.ASYNCHRONOUS
+        || ReplicationMode.of(next) != ReplicationMode.SYNCHRONOUS
+        || data.reference().equals(data.lineages().latest())) {
+      return null;
+    }
+    return Decision.reject(
+        Code.PRECONDITION,
+        "spec.replication",
+        "the last promotion has failed, so no copy is known to be complete; repeat the change once the group has a primary");
   }
 
   /** Rejects a new minimum that the current holder would silently ignore. */
