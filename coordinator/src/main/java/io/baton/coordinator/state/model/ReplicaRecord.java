@@ -1,8 +1,7 @@
 package io.baton.coordinator.state.model;
 
-import java.nio.charset.StandardCharsets;
+import io.baton.coordinator.state.spec.StateLimits;
 import java.util.Comparator;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,10 +40,12 @@ public record ReplicaRecord(
    */
   public String inSyncId() {
     int rollbacks = evidence.rollbackCount();
-    return rollbacks == 0
-        ? dataId
-        : UUID.nameUUIDFromBytes((rollbacks + " " + dataId).getBytes(StandardCharsets.UTF_8))
-            .toString();
+    if (rollbacks == 0) {
+      return dataId;
+    }
+    // The hash stands for the part of a long ID that has to be cut off.
+    String id = rollbacks + "/" + dataId.hashCode() + "/" + dataId;
+    return id.substring(0, Math.min(id.length(), StateLimits.MAX_DATA_ID_CHARS));
   }
 
   /** Returns the last report of this membership, ignoring those of earlier memberships. */
