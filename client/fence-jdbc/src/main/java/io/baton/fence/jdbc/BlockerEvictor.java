@@ -58,6 +58,18 @@ final class BlockerEvictor {
   }
 
   private void terminateEarlierEpochs(ClaimStepRunner steps) throws SQLException {
+    if (!steps.ownTransactions()
+        && steps.dialect().terminationCommits()
+        && blockers.stream().anyMatch(blocker -> blocker.isEarlierThan(token))) {
+      // The caller's earlier statements must not commit without the fence.
+      steps.connection().rollback();
+      try {
+        terminateEarlierEpochs(new ClaimStepRunner(steps.connection(), steps.dialect(), true));
+      } catch (SQLException e) {
+        throw ClaimStepRunner.rolledBack(e);
+      }
+      throw ClaimStepRunner.rolledBack(denial);
+    }
     for (Blocker blocker : blockers) {
       if (blocker.isEarlierThan(token)) {
         terminate(steps, blocker);

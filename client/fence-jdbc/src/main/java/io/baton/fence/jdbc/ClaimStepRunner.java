@@ -3,6 +3,7 @@ package io.baton.fence.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the steps of a claim on one connection, so that a failed step leaves nothing behind.
@@ -14,7 +15,7 @@ record ClaimStepRunner(Connection connection, Dialect dialect, boolean ownTransa
   private static final long QUERY_MILLIS = 250;
 
   FenceRow read(String resource) throws SQLException {
-    return run("READ COMMITTED", QUERY_MILLIS, sql -> sql.row(resource, ""), row -> false);
+    return run("READ COMMITTED", QUERY_MILLIS, sql -> dialect.read(sql, resource), row -> false);
   }
 
   /** Runs a step that returns whether it changed the row. If it did not, its locks are released. */
@@ -61,11 +62,11 @@ record ClaimStepRunner(Connection connection, Dialect dialect, boolean ownTransa
     }
   }
 
-  /** Reports a timeout after which the caller's transaction no longer exists. */
-  static SQLException rolledBack(SQLException timeout) {
+  /** Reports an error after which the caller's transaction no longer exists. */
+  static SQLException rolledBack(@Nullable SQLException cause) {
     return new SQLException(
-        "the database rolled the transaction back while it waited for the fence; retry it",
+        "the transaction was rolled back while it waited for the fence; retry it",
         SqlErrors.SERIALIZATION_FAILURE,
-        timeout);
+        cause);
   }
 }

@@ -5,7 +5,10 @@ import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Implements the fence's locks and statements for one database product. Implementations are
@@ -98,6 +101,24 @@ interface Dialect {
   /** Runs statements that each wait for locks for about {@code millis} at most. */
   <T> T bounded(Connection connection, long millis, Sql.Function<Sql, T> body) throws SQLException;
 
+  /** Returns the database and the schema of the fence table that the connection reaches. */
+  default String tableLocation(Sql sql) throws SQLException {
+    return Stream.of(sql.connection().getCatalog(), sql.connection().getSchema())
+        .filter(Objects::nonNull)
+        .collect(Collectors.joining("."));
+  }
+
+  /** Reads the resource's row without locking it. */
+  default FenceRow read(Sql sql, String resource) throws SQLException {
+    return sql.row(resource, "");
+  }
+
+  /** Runs work in a transaction for which {@link #lock} has succeeded. */
+  default <T, E extends Exception> T runLocked(Connection connection, FencedWork<T, E> work)
+      throws SQLException, E {
+    return work.run(connection);
+  }
+
   /**
    * Reads the resource's latest committed row. If that is the token's row, no claim can succeed
    * until the transaction ends.
@@ -113,7 +134,8 @@ interface Dialect {
    *
    * @param from the row as it was last read
    * @param brief whether the transaction ends right after this call
-   * @return false if another session has changed the row in the meantime
+   * @return false if another session has changed the row in the meantime, or the claim needs
+   *     another transaction
    */
   boolean claim(Sql sql, FenceToken token, FenceRow from, boolean brief) throws SQLException;
 
@@ -131,6 +153,11 @@ interface Dialect {
    * did.
    */
   boolean terminate(Sql sql, FenceToken token, Blocker blocker) throws SQLException;
+
+  /** Returns whether {@link #terminate} commits the transaction in which it runs. */
+  default boolean terminationCommits() {
+    return false;
+  }
 
   /**
    * Returns instructions for an administrator that allow this user to find and terminate other

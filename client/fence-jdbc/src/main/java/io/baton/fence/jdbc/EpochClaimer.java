@@ -12,10 +12,13 @@ final class EpochClaimer {
   private final FenceToken token;
   private final FenceDeadline deadline;
   private final EpochCache epochCache;
+  private final ClaimedTables tables;
   private final BlockerEvictor evictor;
   private boolean firstAttempt = true;
 
-  EpochClaimer(FenceToken token, FenceDeadline deadline, EpochCache epochCache) {
+  EpochClaimer(
+      FenceToken token, FenceDeadline deadline, EpochCache epochCache, ClaimedTables tables) {
+    this.tables = tables;
     this.token = token;
     this.deadline = deadline;
     this.epochCache = epochCache;
@@ -64,7 +67,10 @@ final class EpochClaimer {
           restart(steps);
         }
         evictor.requireTimeLeft(dialect);
-      } else if (tryClaim(steps, row)) {
+        continue;
+      }
+      tables.requireKnown(steps);
+      if (tryClaim(steps, row)) {
         epochCache.recordClaim(token);
         if (!steps.ownTransactions()) {
           // The claim's exclusive locks fence the transaction that it is part of.

@@ -58,6 +58,7 @@ public final class Fence {
   private final Duration timeout;
   private final FenceTable table = new FenceTable();
   private final EpochCache memory = new EpochCache();
+  private final ClaimedTables claimedTables = new ClaimedTables();
 
   /** Creates a fence with the default {@link #GRACE_PERIOD} and {@link #TIMEOUT}. */
   public Fence(DataSource database, String resource, String holder) {
@@ -72,7 +73,7 @@ public final class Fence {
   /**
    * Creates a fence. This does not access the database.
    *
-   * @param database PostgreSQL, MySQL, MariaDB or H2
+   * @param database PostgreSQL, MySQL, MariaDB (also as a Galera cluster) or H2
    * @param resource the name of the resource that has one active member at a time, such as a group,
    *     a slot of a group, or a lock
    * @param holder the member's id; an epoch is accepted from one holder only
@@ -123,16 +124,24 @@ public final class Fence {
    * commits a fenced transaction. Call it in {@code onActive}. Calling it again is cheap, and
    * restores a claim that the database has lost.
    *
+   * <p>If the data source reaches several fence tables, such as one per tenant, call it for each.
+   * Transactions in the others are refused.
+   *
    * @throws FencedException if the epoch is superseded, or belongs to another holder
    * @throws java.sql.SQLTimeoutException if a session that cannot be terminated blocks the claim
    */
   public void claim(long epoch) throws SQLException {
     FenceToken token = token(epoch);
     FenceDeadline deadline = new FenceDeadline(gracePeriod, timeout);
-    EpochClaimer admission = new EpochClaimer(token, deadline, memory);
+    EpochClaimer admission = new EpochClaimer(token, deadline, memory, claimedTables);
     while (true) {
       try {
-        Transaction.use(database.getConnection(), connection -> claimOn(connection, admission));
+        Transaction.use(
+            database.getConnection(),
+            connection -> {
+              claimOn(connection, admission);
+              claimedTables.add(ownSteps(connection));
+            });
         return;
       } catch (SQLException e) {
         // A claim of release 0.2.0 terminates every session that blocks it, even newer claims.
@@ -185,7 +194,7 @@ public final class Fence {
     }
     FenceToken token = token(epoch);
     EpochClaimer admission =
-        new EpochClaimer(token, new FenceDeadline(gracePeriod, timeout), memory);
+        new EpochClaimer(token, new FenceDeadline(gracePeriod, timeout), memory, claimedTables);
     try {
       Dialect dialect = table.detect(connection);
       if (!memory.wasClaimed(token)
@@ -258,7 +267,7 @@ public final class Fence {
       Connection connection, FenceToken token, FencedWork<T, E> work) throws SQLException, E {
     Dialect dialect = table.dialect(connection);
     EpochClaimer admission =
-        new EpochClaimer(token, new FenceDeadline(gracePeriod, timeout), memory);
+        new EpochClaimer(token, new FenceDeadline(gracePeriod, timeout), memory, claimedTables);
     dialect.mark(connection, token);
     try {
       return Transaction.<T, E>run(
@@ -269,7 +278,7 @@ public final class Fence {
             } catch (SQLException e) {
               throw FenceTable.withRemedy(e);
             }
-            return work.run(c);
+            return dialect.runLocked(c, work);
           });
     } finally {
       try {
@@ -282,10 +291,18 @@ public final class Fence {
   }
 
   private void claimOn(Connection connection, EpochClaimer admission) throws SQLException {
+    table.dialect(connection).requireSafeServer(connection);
+    admission.claim(ownSteps(connection));
+  }
+
+  /**
+   * Ends the transaction that the checks of the server may have begun on the fence's own
+   * connection.
+   */
+  private ClaimStepRunner ownSteps(Connection connection) throws SQLException {
     Dialect dialect = table.dialect(connection);
-    dialect.requireSafeServer(connection);
     connection.commit();
-    admission.claim(new ClaimStepRunner(connection, dialect, true));
+    return new ClaimStepRunner(connection, dialect, true);
   }
 
   /**
@@ -295,7 +312,12 @@ public final class Fence {
   private void claimOnSpareConnection(EpochClaimer admission) throws SQLException {
     Optional<Connection> spare = SpareConnection.tryAcquire(database, SPARE_CONNECTION_MILLIS);
     if (spare.isPresent()) {
-      Transaction.use(spare.get(), connection -> claimOn(connection, admission));
+      Transaction.use(
+          spare.get(),
+          connection -> {
+            claimedTables.requireKnown(ownSteps(connection));
+            claimOn(connection, admission);
+          });
     }
   }
 

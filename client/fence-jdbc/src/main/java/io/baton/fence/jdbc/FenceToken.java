@@ -11,7 +11,7 @@ record FenceToken(String resource, long epoch, String holder) {
 
   /** Returns whether the row has a newer epoch, or gives this epoch to another holder. */
   boolean isRefusedBy(FenceRow row) {
-    return row.epoch() >= epoch && !row.equals(row());
+    return row.epoch() >= epoch && !row.isOf(this);
   }
 
   @Override

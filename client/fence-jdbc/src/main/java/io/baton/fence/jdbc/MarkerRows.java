@@ -29,7 +29,7 @@ final class MarkerRows {
   /**
    * Creates the statements for one database.
    *
-   * @param sessionId the SQL expression for the current session's id
+   * @param sessionId the arguments of SQL's CONCAT that identify the current session
    * @param locking the clause with which a transaction locks the fence's row
    */
   MarkerRows(String sessionId, String locking) {

@@ -17,19 +17,21 @@ final class MysqlBlockers {
    * same user.
    */
   private static final String SESSIONS =
-      "SELECT id, CONCAT('user ', user, ', ', host, ', ', command, ' for ', time, ' s')"
+      "SELECT id, CONCAT('user ', user, ', ', host, ', ', command, ' for ', time, ' s'), %s"
           + " FROM information_schema.processlist WHERE id <> CONNECTION_ID() AND db = DATABASE()";
 
-  private record Session(long id, String details) {}
+  private record Session(long id, String details, String node) {}
 
   private final String sharedLock;
   private final boolean hasNowait;
+  private final String sessionsQuery;
 
   /**
    * Creates an instance from the SQL clause for a shared row lock. It must be valid to append
    * NOWAIT to that clause, if the server has NOWAIT at all.
    */
-  MysqlBlockers(String sharedLock, boolean hasNowait) {
+  MysqlBlockers(String sharedLock, boolean hasNowait, String node) {
+    this.sessionsQuery = SESSIONS.formatted(node);
     this.hasNowait = hasNowait;
     this.sharedLock = sharedLock;
   }
@@ -49,7 +51,7 @@ final class MysqlBlockers {
     List<Blocker> blockers = new ArrayList<>();
     for (Session session : sessions(sql, "")) {
       for (long epoch : epochs) {
-        String key = MarkerRows.key(token.resource(), epoch, session.id());
+        String key = MarkerRows.key(token.resource(), epoch, session.id()) + session.node();
         if (hasNowait && isLocked(sql, key, sharedLock)) {
           blockers.add(new Blocker(session.id(), key, OptionalLong.of(epoch), session.details()));
         }
@@ -75,8 +77,7 @@ final class MysqlBlockers {
    * no marked transaction accounts for the row's lock. A waiting claim of release 0.2.0 holds the
    * same user lock, and is left alone.
    */
-  private static List<Blocker> oldWriters(Sql sql, FenceToken token, long epoch)
-      throws SQLException {
+  private List<Blocker> oldWriters(Sql sql, FenceToken token, long epoch) throws SQLException {
     String prefix = legacyLockPrefix(token.resource(), epoch);
     String filter =
         " AND IS_USED_LOCK(CONCAT(?, id)) = id AND COALESCE(info, '') NOT LIKE 'UPDATE"
@@ -108,10 +109,11 @@ final class MysqlBlockers {
     }
   }
 
-  private static List<Session> sessions(Sql sql, String filter, Object... parameters)
-      throws SQLException {
+  private List<Session> sessions(Sql sql, String filter, Object... parameters) throws SQLException {
     return sql.list(
-        SESSIONS + filter, row -> new Session(row.getLong(1), row.getString(2)), parameters);
+        sessionsQuery + filter,
+        row -> new Session(row.getLong(1), row.getString(2), row.getString(3)),
+        parameters);
   }
 
   /**

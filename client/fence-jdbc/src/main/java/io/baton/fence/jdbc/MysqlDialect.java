@@ -11,19 +11,26 @@ import java.util.Optional;
  * Implements the fence for MariaDB and MySQL. Transactions hold a shared lock on the row, and a
  * claim updates it. Locking reads see the latest committed row at every isolation level.
  */
-final class MysqlDialect implements Dialect {
+sealed class MysqlDialect implements Dialect permits GaleraDialect {
   private static final int LOCK_WAIT_TIMEOUT = 1205;
   private static final int TRANSACTION_IN_PROGRESS = 1568;
 
   private final boolean mariadb;
   private final boolean hasNowait;
-  private final MarkerRows markers = new MarkerRows("CONNECTION_ID()", " LOCK IN SHARE MODE");
+  private final MarkerRows markers;
   private final MysqlBlockers blockers;
 
-  private MysqlDialect(boolean mariadb, boolean hasNowait) {
+  /**
+   * Creates the dialect for one kind of server.
+   *
+   * @param node the SQL expression for the text that follows a session's ID in its marker
+   */
+  MysqlDialect(boolean mariadb, boolean hasNowait, String node) {
+    this.markers = new MarkerRows("CONNECTION_ID(), " + node, " LOCK IN SHARE MODE");
     this.hasNowait = hasNowait;
     this.mariadb = mariadb;
-    this.blockers = new MysqlBlockers(mariadb ? " LOCK IN SHARE MODE" : " FOR SHARE", hasNowait);
+    this.blockers =
+        new MysqlBlockers(mariadb ? " LOCK IN SHARE MODE" : " FOR SHARE", hasNowait, node);
   }
 
   /**
@@ -32,9 +39,34 @@ final class MysqlDialect implements Dialect {
    */
   static MysqlDialect of(Connection connection) throws SQLException {
     String version = new Sql(connection).text("SELECT VERSION()");
-    // NOWAIT exists since MySQL 8 and MariaDB 10.3.
-    return new MysqlDialect(
-        version.contains("MariaDB"), !version.matches("(5\\.[67]|10\\.[0-2])\\..*"));
+    boolean mariadb = version.contains("MariaDB");
+    // SKIP LOCKED exists since MariaDB 10.6, and NOWAIT since MySQL 8 and MariaDB 10.3.
+    if (mariadb
+        && !version.matches("(5|10\\.[0-5])\\..*")
+        && isGalera(replicationSettings(new Sql(connection)))) {
+      return new GaleraDialect();
+    }
+    return new MysqlDialect(mariadb, !version.matches("(5\\.[67]|10\\.[0-2])\\..*"), "''");
+  }
+
+  private static List<String> replicationSettings(Sql sql) throws SQLException {
+    return sql.list(
+        "SHOW GLOBAL VARIABLES WHERE Variable_name IN"
+            + " ('wsrep_on', 'wsrep_provider', 'group_replication_single_primary_mode')",
+        row -> row.getString(1) + "=" + row.getString(2));
+  }
+
+  private static boolean isGalera(List<String> settings) {
+    return settings.contains("wsrep_on=ON") && !settings.contains("wsrep_provider=none");
+  }
+
+  boolean supportsGalera() {
+    return false;
+  }
+
+  /** Returns further assignments for MariaDB's {@code SET STATEMENT}, each after a comma. */
+  String statementSettings() {
+    return "";
   }
 
   @Override
@@ -45,16 +77,16 @@ final class MysqlDialect implements Dialect {
   @Override
   public void requireSafeServer(Connection connection) throws SQLException {
     Sql sql = new Sql(connection);
-    List<String> settings =
-        sql.list(
-            "SHOW GLOBAL VARIABLES WHERE Variable_name IN"
-                + " ('wsrep_on', 'wsrep_provider', 'group_replication_single_primary_mode')",
-            row -> row.getString(1) + "=" + row.getString(2));
-    if (settings.contains("wsrep_on=ON") && !settings.contains("wsrep_provider=none")) {
-      throw multiPrimary("a Galera cluster (wsrep_on=ON)");
+    List<String> settings = replicationSettings(sql);
+    if (isGalera(settings) && !supportsGalera()) {
+      throw multiPrimary(
+          "this Galera cluster (wsrep_on=ON)",
+          "Use MariaDB 10.6 or later, and restart the application if the server has only just become a cluster node");
     }
     if (settings.contains("group_replication_single_primary_mode=OFF")) {
-      throw multiPrimary("multi-primary Group Replication");
+      throw multiPrimary(
+          "multi-primary Group Replication",
+          "Keep the fenced tables in a database with a single primary");
     }
     if (sql.test(
         "SELECT engine <> 'InnoDB' FROM information_schema.tables"
@@ -66,12 +98,13 @@ final class MysqlDialect implements Dialect {
     }
   }
 
-  private static SQLException multiPrimary(String setup) {
+  private static SQLException multiPrimary(String setup, String remedy) {
     return new SQLNonTransientException(
         "the fence cannot protect "
             + setup
             + ": row locks are local to a node, so a superseded epoch could still commit on"
-            + " another node. Keep the fenced tables in a database with a single primary",
+            + " another node. "
+            + remedy,
         "55000");
   }
 
@@ -122,7 +155,11 @@ final class MysqlDialect implements Dialect {
     if (!mariadb) {
       return body.apply(new Sql(connection, "", Sql.seconds(millis)));
     }
-    String limit = "SET STATEMENT max_statement_time=" + BigDecimal.valueOf(millis, 3) + " FOR ";
+    String limit =
+        "SET STATEMENT max_statement_time="
+            + BigDecimal.valueOf(millis, 3)
+            + statementSettings()
+            + " FOR ";
     return body.apply(new Sql(connection, limit, 0));
   }
 
@@ -158,7 +195,7 @@ final class MysqlDialect implements Dialect {
     return new Observation(sql.row(token.resource(), ""), true);
   }
 
-  private FenceRow lockRow(Sql sql, FenceToken token) throws SQLException {
+  final FenceRow lockRow(Sql sql, FenceToken token) throws SQLException {
     if (canUseMarkers(sql)) {
       return markers.lock(sql, token);
     }

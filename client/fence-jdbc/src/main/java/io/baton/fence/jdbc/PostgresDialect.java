@@ -44,6 +44,14 @@ final class PostgresDialect implements Dialect {
     PostgresTrigger.tryInstall(this, connection);
   }
 
+  /** The table need not be in the first schema of the search path. */
+  @Override
+  public String tableLocation(Sql sql) throws SQLException {
+    return sql.text(
+        "SELECT current_database() || '.' || relnamespace::regnamespace FROM pg_class"
+            + " WHERE oid = 'baton_fence'::regclass");
+  }
+
   @Override
   public String schemaFile() {
     return "postgresql.sql";

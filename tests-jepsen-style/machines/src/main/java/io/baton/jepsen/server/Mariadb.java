@@ -8,7 +8,10 @@ import io.baton.testing.Programs;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** MariaDB, which needs {@link Need#MARIADB}. Its user root needs no password. */
 public final class Mariadb extends SqlServer {
@@ -35,18 +38,32 @@ public final class Mariadb extends SqlServer {
             "--auth-root-authentication-method=normal");
   }
 
-  /** Starts the first node of a Galera cluster, which also needs {@link Need#GALERA}. */
-  public static Mariadb startGalera(Machine machine) throws InterruptedException {
-    return start(
-        machine,
-        "--wsrep-on=ON",
-        "--wsrep-provider=/usr/lib/galera/libgalera_smm.so",
-        "--wsrep-cluster-address=gcomm://",
-        "--wsrep-node-address=" + machine.address(),
-        "--wsrep-provider-options=gcache.size=8M;gmcast.listen_addr=tcp://%s:%d"
-            .formatted(machine.address(), FreePorts.one()),
-        "--binlog-format=ROW",
-        "--innodb-autoinc-lock-mode=2");
+  /** Starts the nodes of a Galera cluster, which also needs {@link Need#GALERA}. */
+  public static List<Mariadb> startGalera(Machine machine, int size, String... options)
+      throws InterruptedException {
+    List<String> addresses = Stream.generate(() -> freeAddress(machine)).limit(size).toList();
+    List<Mariadb> nodes = new ArrayList<>();
+    for (String address : addresses) {
+      List<String> galera =
+          List.of(
+              "--wsrep-on=ON",
+              "--wsrep-provider=/usr/lib/galera/libgalera_smm.so",
+              "--wsrep-cluster-address=gcomm://"
+                  + (nodes.isEmpty() ? "" : String.join(",", addresses)),
+              "--wsrep-node-address=" + address,
+              "--wsrep-sst-receive-address=" + freeAddress(machine),
+              "--wsrep-provider-options=gcache.size=32M;gmcast.listen_addr=tcp://%s;ist.recv_addr=%s"
+                  .formatted(address, freeAddress(machine)),
+              "--binlog-format=ROW",
+              "--innodb-autoinc-lock-mode=2",
+              "--innodb-log-file-size=16M");
+      nodes.add(start(machine, concat(galera, options).toArray(String[]::new)));
+    }
+    return nodes;
+  }
+
+  private static String freeAddress(Machine machine) {
+    return machine.address() + ":" + FreePorts.one();
   }
 
   /** Starts MySQL 5.7 in place of MariaDB. */
@@ -86,7 +103,10 @@ public final class Mariadb extends SqlServer {
   @Override
   public boolean responds() {
     try (Connection connection = connect()) {
-      return connection.isValid(1);
+      // A Galera node accepts connections before it can access tables.
+      try (Statement statement = connection.createStatement()) {
+        return statement.execute("SELECT 1 FROM mysql.user");
+      }
     } catch (SQLException notYet) {
       return false;
     }

@@ -27,6 +27,7 @@ interface CallerTransactionCases extends Cases {
     Fixture.query(connection, "SELECT COUNT(*) FROM ledger");
 
     db().member("b").claim(23);
+    db().server.awaitReplication();
 
     assertThatThrownBy(() -> former.check(connection, 17)).isInstanceOf(FencedException.class);
   }
@@ -42,6 +43,7 @@ interface CallerTransactionCases extends Cases {
 
     Fixture.execute(db().owner, "DELETE FROM baton_fence");
     db().member("b").claim(23);
+    db().server.awaitReplication();
 
     assertThatThrownBy(() -> former.check(connection, 17)).isInstanceOf(FencedException.class);
   }
@@ -58,7 +60,7 @@ interface CallerTransactionCases extends Cases {
     assertThat(db().rows(23)).isZero();
     connection.commit();
     assertThat(db().rows(23)).isEqualTo(1);
-    assertThat(db().query("SELECT epoch FROM baton_fence")).isEqualTo("23");
+    assertThat(db().fenceRows("epoch")).isEqualTo("23");
   }
 
   @Test

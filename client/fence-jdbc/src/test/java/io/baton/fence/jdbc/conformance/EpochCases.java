@@ -94,7 +94,7 @@ interface EpochCases extends Cases {
               }
             });
 
-    assertThat(db().query("SELECT holder FROM baton_fence")).isEqualTo("m8");
+    assertThat(db().fenceRows("holder")).isEqualTo("m8");
   }
 
   @Test

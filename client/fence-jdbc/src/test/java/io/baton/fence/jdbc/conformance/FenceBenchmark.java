@@ -2,8 +2,11 @@ package io.baton.fence.jdbc.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
 import io.baton.fence.jdbc.Fence;
 import io.baton.fence.jdbc.FencedWork;
+import io.baton.fence.jdbc.servers.GaleraCluster;
 import io.baton.fence.jdbc.servers.H2Server;
 import io.baton.fence.jdbc.servers.MariadbServer;
 import io.baton.fence.jdbc.servers.PostgresServer;
@@ -18,9 +21,12 @@ import io.baton.testing.Tier;
 import java.sql.Connection;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FenceBenchmark {
   private static final int RUNS = 1_500;
   private static final int WARM_UP = 500;
+  private static final int CONNECTIONS = 16;
 
   @ParameterizedTest
   @ValueSource(strings = {"PostgreSQL", "PgBouncer", "MariaDB", "H2"})
@@ -55,6 +62,54 @@ final class FenceBenchmark {
         assertThat((blocked - baseline) / Fence.GRACE_PERIOD.toMillis()).isLessThan(4);
       }
     }
+  }
+
+  /** The variants take turns every second. */
+  @Test
+  @Requires(Need.GALERA)
+  void galeraThroughput() throws Exception {
+    try (Machines machines = Machines.temporary();
+        GaleraCluster cluster = GaleraCluster.start(machines.machine("database"));
+        Fixture db = new Fixture(cluster)) {
+      for (int[] nodes : new int[][] {{0}, {0, 1, 2}}) {
+        HikariConfig settings = Fixture.settings(db.owner, CONNECTIONS);
+        settings.setJdbcUrl(cluster.url(db.owner, nodes));
+        Member member = db.member(db.closeLater(new HikariDataSource(settings)), "a");
+        member.claim(1);
+        cluster.awaitReplication();
+        FencedWork<Boolean, Exception> insert = connection -> Fixture.append(connection, 1);
+        double[] commits = new double[3];
+        for (int round = -2; round < 10; round++) {
+          int weight = round < 0 ? 0 : 1;
+          commits[0] += weight * commitsInASecond(db, () -> managed(member, false, insert));
+          commits[1] += weight * commitsInASecond(db, () -> managed(member, true, insert));
+          commits[2] += weight * commitsInASecond(db, () -> member.write(1));
+        }
+        System.out.printf(
+            Locale.ROOT,
+            "Galera, %d connections to %d nodes: unfenced %.0f/s; check %.2f, inTransaction %.2f%n",
+            CONNECTIONS,
+            nodes.length,
+            commits[0] / 10,
+            commits[1] / commits[0],
+            commits[2] / commits[0]);
+      }
+      assertThat(db.log).noneMatch(line -> line.contains("has waited"));
+    }
+  }
+
+  private static int commitsInASecond(Fixture db, Fixture.Task transaction) throws Exception {
+    AtomicInteger commits = new AtomicInteger();
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+    db.inParallel(
+        CONNECTIONS,
+        () -> {
+          while (System.nanoTime() < end) {
+            transaction.run();
+            commits.incrementAndGet();
+          }
+        });
+    return commits.get();
   }
 
   private static Server start(String setup, Machine machine) throws Exception {

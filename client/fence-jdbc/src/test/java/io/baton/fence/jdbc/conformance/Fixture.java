@@ -66,7 +66,7 @@ final class Fixture implements AutoCloseable {
     try (HikariDataSource pool = new HikariDataSource(settings(account, 1))) {
       Member.released("0.2.0", pool, RESOURCE, "", GRACE_PERIOD).createTable();
     }
-    execute(account, "CREATE TABLE ledger (epoch BIGINT NOT NULL)");
+    execute(account, "CREATE TABLE ledger (" + server.ledgerColumns() + ")");
     return account;
   }
 
@@ -81,6 +81,7 @@ final class Fixture implements AutoCloseable {
   }
 
   DataSource pool(HikariConfig settings) {
+    settings.setJdbcUrl(server.route(settings.getJdbcUrl()));
     return closeLater(new HikariDataSource(settings));
   }
 
@@ -192,6 +193,11 @@ final class Fixture implements AutoCloseable {
       assertThat(row.next()).as(text).isTrue();
       return row.getString(1);
     }
+  }
+
+  /** Selects a column, or an aggregate, of the rows that stand for resources. */
+  String fenceRows(String column) throws SQLException {
+    return query("SELECT " + column + " FROM baton_fence WHERE resource NOT LIKE 'baton-galera:%'");
   }
 
   static void execute(Account account, String text) throws SQLException {

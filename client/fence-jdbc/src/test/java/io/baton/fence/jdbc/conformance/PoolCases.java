@@ -68,7 +68,7 @@ interface PoolCases extends Cases {
 
     db().member(db().pool(settings), "a").claim(17);
 
-    assertThat(db().query("SELECT epoch FROM baton_fence")).isEqualTo("17");
+    assertThat(db().fenceRows("epoch")).isEqualTo("17");
   }
 
   @Test
@@ -122,7 +122,9 @@ interface PoolCases extends Cases {
 
     db().inParallel(
             POOL_SIZE,
-            isolation.equals("SERIALIZABLE") ? () -> Fixture.retrying(transaction) : transaction);
+            isolation.equals("SERIALIZABLE") || !db().server.keepsCallersWrites()
+                ? () -> Fixture.retrying(transaction)
+                : transaction);
 
     assertThat(db().rows(23)).isEqualTo(POOL_SIZE);
     assertThat(db().rows(17)).isZero();
@@ -141,7 +143,7 @@ interface PoolCases extends Cases {
     assertThat(sessionState(member)).isEqualTo(before);
     member.claim(19);
     assertThat(sessionState(member)).isEqualTo(before);
-    assertThat(db().query("SELECT COUNT(*) FROM baton_fence")).isEqualTo("1");
+    assertThat(db().fenceRows("COUNT(*)")).isEqualTo("1");
   }
 
   private String sessionState(Member member) throws SQLException {

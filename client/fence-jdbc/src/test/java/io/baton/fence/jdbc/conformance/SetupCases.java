@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.fence.jdbc.servers.Account;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 
 /** Creating the table, and missing privileges. */
@@ -59,7 +63,7 @@ interface SetupCases extends Cases {
     member.checkAndWrite(18);
 
     assertThat(db().query("SELECT COUNT(*) FROM ledger")).isEqualTo("2");
-    assertThat(db().query("SELECT COUNT(*) FROM baton_fence")).isEqualTo("1");
+    assertThat(db().fenceRows("COUNT(*)")).isEqualTo("1");
   }
 
   @Test
@@ -72,5 +76,28 @@ interface SetupCases extends Cases {
     db().member(db().pool(Fixture.settings(user, 2)), "b").claim(23);
 
     assertThatThrownBy(frozen::commit).isInstanceOf(SQLException.class);
+  }
+
+  @Test
+  default void aTenantWithItsOwnTableIsRefusedUntilEpochsAreClaimedThere() throws Exception {
+    DataSource tenant = db().pool(Fixture.settings(db().newSchema(), 2));
+    AtomicReference<DataSource> target = new AtomicReference<>(db().pool(2));
+    InvocationHandler routing =
+        (proxy, method, arguments) -> method.invoke(target.get(), arguments);
+    Member member =
+        db().member(
+                (DataSource)
+                    Proxy.newProxyInstance(
+                        getClass().getClassLoader(), new Class<?>[] {DataSource.class}, routing),
+                "a");
+    member.claim(17);
+    target.set(tenant);
+
+    assertThatThrownBy(() -> member.write(17)).hasMessageContaining("epochs are claimed only in");
+    assertThatThrownBy(() -> member.checkAndWrite(17))
+        .hasMessageContaining("epochs are claimed only in");
+
+    member.claim(17);
+    member.write(17);
   }
 }

@@ -5,7 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /** MariaDB or MySQL. A schema is a database. */
-public final class MariadbServer extends Server {
+public class MariadbServer extends Server {
   private final Mariadb server;
 
   public MariadbServer(Mariadb server) {

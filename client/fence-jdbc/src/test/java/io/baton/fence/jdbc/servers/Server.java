@@ -37,8 +37,18 @@ public abstract class Server implements AutoCloseable {
     }
   }
 
+  /** The columns of the table into which the tests write their epochs. */
+  public String ledgerColumns() {
+    return "epoch BIGINT NOT NULL";
+  }
+
   /** Whether several fenced transactions of one resource can be open at once. */
   public boolean hasSharedLocks() {
+    return true;
+  }
+
+  /** Whether a transaction that has written already can outlast the termination of a blocker. */
+  public boolean keepsCallersWrites() {
     return true;
   }
 
@@ -51,6 +61,14 @@ public abstract class Server implements AutoCloseable {
   public void setIsolation(Account account, HikariConfig pool, String level) throws SQLException {
     pool.setTransactionIsolation("TRANSACTION_" + level.replace(' ', '_'));
   }
+
+  /** Returns the URL for a member's pool. A cluster may choose another node for each. */
+  public String route(String url) {
+    return url;
+  }
+
+  /** Returns once all nodes have applied what has been committed. */
+  public void awaitReplication() throws SQLException {}
 
   /** Opens a connection with administrative rights. */
   public abstract Connection admin() throws SQLException;

@@ -1,0 +1,117 @@
+package io.baton.fence.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.util.Optional;
+
+/**
+ * Implements the fence for MariaDB Galera Cluster. The locks of {@link MysqlDialect} act within one
+ * node, and the {@link CertifiedRows} between nodes.
+ *
+ * <p>A claim has two transactions. The first advances the resource's row, which no fenced
+ * transaction changes, so it wins certification. A node that applies it aborts the transactions
+ * that have locked that row, and admits no more of the earlier epoch. The second advances the
+ * certified rows, and competes only with the commits that were already under way.
+ */
+final class GaleraDialect extends MysqlDialect {
+  /** With {@code innodb_snapshot_isolation}: the row has changed since the snapshot. */
+  private static final int RECORD_CHANGED = 1020;
+
+  private static final int NO_SUCH_SAVEPOINT = 1305;
+
+  /** Sessions on different nodes can have the same ID, and their markers must not conflict. */
+  private static final String NODE =
+      "CONCAT('@', CRC32(CONCAT_WS(' ', @@wsrep_node_name, @@wsrep_node_address, @@port)))";
+
+  GaleraDialect() {
+    super(true, true, NODE);
+  }
+
+  @Override
+  boolean supportsGalera() {
+    return true;
+  }
+
+  /**
+   * A transaction's first read waits until this node has applied what the others have committed.
+   */
+  @Override
+  String statementSettings() {
+    return ", wsrep_sync_wait=1";
+  }
+
+  /** On a Galera node, KILL causes an implicit commit. */
+  @Override
+  public boolean terminationCommits() {
+    return true;
+  }
+
+  @Override
+  public FenceRow read(Sql sql, String resource) throws SQLException {
+    FenceRow row = sql.row(resource, "");
+    return row.equals(FenceRow.MISSING) || CertifiedRows.areAllAt(sql, resource, row.epoch())
+        ? row
+        : row.asIncomplete();
+  }
+
+  @Override
+  public Optional<Observation> lock(Connection connection, FenceToken token, FenceDeadline deadline)
+      throws SQLException {
+    try {
+      Optional<Observation> local = super.lock(connection, token, deadline);
+      return local.equals(Optional.of(new Observation(token.row(), false)))
+          ? changeCertifiedRow(new Sql(connection), token).map(row -> new Observation(row, false))
+          : local;
+    } catch (SQLException e) {
+      throw e.getErrorCode() == RECORD_CHANGED ? ClaimStepRunner.rolledBack(e) : e;
+    }
+  }
+
+  private Optional<FenceRow> changeCertifiedRow(Sql sql, FenceToken token) throws SQLException {
+    Optional<CertifiedRows.Row> row = CertifiedRows.tryLock(sql, token.resource());
+    if (row.isPresent() && CertifiedRows.change(sql, row.get(), token.epoch())) {
+      return Optional.of(token.row());
+    }
+    boolean allInUse =
+        row.isEmpty() && CertifiedRows.areAllAt(sql, token.resource(), token.epoch());
+    return allInUse ? Optional.empty() : Optional.of(token.row().asIncomplete());
+  }
+
+  @Override
+  public boolean claim(Sql sql, FenceToken token, FenceRow from, boolean brief)
+      throws SQLException {
+    if (!from.isOf(token) && (!super.claim(sql, token, from, brief) || brief)) {
+      return false;
+    }
+    if (!lockRow(sql, token).isOf(token)) {
+      return false;
+    }
+    CertifiedRows.advance(sql, token);
+    return true;
+  }
+
+  /**
+   * A claim on another node rolls the transaction back, but leaves its session open. Work that
+   * ignores the error would go on in a new transaction, which is not fenced, and lacks the
+   * savepoint.
+   */
+  @Override
+  public <T, E extends Exception> T runLocked(Connection connection, FencedWork<T, E> work)
+      throws SQLException, E {
+    Savepoint fenced = connection.setSavepoint();
+    T result = work.run(connection);
+    try {
+      connection.releaseSavepoint(fenced);
+    } catch (SQLException e) {
+      if (e.getErrorCode() == NO_SUCH_SAVEPOINT) {
+        throw new SQLException(
+            "the fenced transaction ended before its work did; do not ignore SQLSTATE 40001, and do not commit or roll back within the work",
+            SqlErrors.SERIALIZATION_FAILURE,
+            e);
+      }
+      throw e;
+    }
+    return result;
+  }
+}
