@@ -7,9 +7,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcConnectionPool;
+import org.mariadb.jdbc.MariaDbPoolDataSource;
 
 /**
- * The scheduler's database, which all nodes share and identify by its JDBC URL.
+ * The scheduler's database, which all nodes share and identify by its JDBC URL: H2, or MariaDB,
+ * also as a Galera cluster.
  *
  * <p>The table {@code jobs} holds the work to do, and {@code runs} records which member ran each
  * job under which epoch. The schema deliberately has no constraint that stops a job from running
@@ -21,21 +23,28 @@ record JobDatabase(String url, DataSource pool) {
   private static final String SCHEMA =
       """
       CREATE TABLE IF NOT EXISTS jobs (
-        id BIGINT PRIMARY KEY,
-        state VARCHAR(8) NOT NULL,
-        run_count INT NOT NULL,
-        outcome VARCHAR(64));
+        id BIGINT PRIMARY KEY, state VARCHAR(8) NOT NULL, run_count INT NOT NULL, outcome VARCHAR(64));
       CREATE INDEX IF NOT EXISTS jobs_by_state ON jobs (state, id);
       CREATE TABLE IF NOT EXISTS runs (
-        id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
-        job_id BIGINT NOT NULL,
-        epoch BIGINT NOT NULL,
-        member VARCHAR(63) NOT NULL,
-        at TIMESTAMP(3) WITH TIME ZONE NOT NULL);
+        id BIGINT AUTO_INCREMENT PRIMARY KEY, job_id BIGINT NOT NULL,
+        epoch BIGINT NOT NULL, member VARCHAR(63) NOT NULL, at TIMESTAMP(3) NOT NULL)
       """;
 
   JobDatabase(String url) {
-    this(url, JdbcConnectionPool.create(url, "sa", ""));
+    this(url, isMariadb(url) ? mariadbPool(url) : JdbcConnectionPool.create(url, "sa", ""));
+  }
+
+  private static boolean isMariadb(String url) {
+    return url.startsWith("jdbc:mariadb:");
+  }
+
+  /** The URL names the user, and can name several nodes. */
+  private static DataSource mariadbPool(String url) {
+    try {
+      return new MariaDbPoolDataSource(url);
+    } catch (SQLException e) {
+      throw new IllegalArgumentException("invalid --database-url: " + e.getMessage(), e);
+    }
   }
 
   /** Returns the fence of a group. Every write of the active member goes through it. */
@@ -43,8 +52,11 @@ record JobDatabase(String url, DataSource pool) {
     return new Fence(pool, group, member);
   }
 
-  /** Opens a connection that waits at most half a second for a lock. */
+  /** Opens a connection that is not pooled. On H2, it waits at most half a second for a lock. */
   Connection connect() throws SQLException {
+    if (isMariadb(url)) {
+      return DriverManager.getConnection(url);
+    }
     Connection connection = DriverManager.getConnection(url, "sa", "");
     try (Statement set = connection.createStatement()) {
       set.execute("SET LOCK_TIMEOUT " + LOCK_TIMEOUT_MILLIS);
@@ -56,7 +68,9 @@ record JobDatabase(String url, DataSource pool) {
   void createSchema() throws SQLException {
     try (Connection connection = connect();
         Statement create = connection.createStatement()) {
-      create.execute(SCHEMA);
+      for (String statement : SCHEMA.split(";", -1)) {
+        create.execute(statement);
+      }
     }
     fence("", "").createTable();
   }
