@@ -23,6 +23,12 @@ public final class CronExpression {
   private static final int DAY_OF_MONTH = 3;
   private static final int DAY_OF_WEEK = 5;
 
+  /**
+   * Steps over a whole minute, hour and day, which the library rejects. Longer ones stay invalid,
+   * because cron would not run them at the interval that they suggest.
+   */
+  private static final List<String> WHOLE_STEPS = List.of("*/60", "*/60", "*/24");
+
   private static final Map<String, String> NICKNAMES =
       Map.of(
           "@yearly", "0 0 1 1 *",
@@ -59,6 +65,11 @@ public final class CronExpression {
           "'"
               + expression
               + "' must have 5 fields, or 6 with seconds; quote it, as in '0 6 * * *'");
+    }
+    for (int field = 0; field < WHOLE_STEPS.size(); field++) {
+      if (fields.get(field).equals(WHOLE_STEPS.get(field))) {
+        fields.set(field, "0");
+      }
     }
     // The library reads "sun" as 7, which cannot begin a range.
     fields.set(DAY_OF_WEEK, fields.get(DAY_OF_WEEK).replace("sun-sun", "0").replace("sun-", "0-"));
