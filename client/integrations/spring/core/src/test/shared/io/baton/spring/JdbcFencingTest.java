@@ -87,6 +87,27 @@ class JdbcFencingTest {
     assertThat(applications.payments()).isEmpty();
   }
 
+  /** A job may log a failed item and go on, after a deadlock or a claim on another Galera node. */
+  @Test
+  void aRollbackByTheDatabaseDoesNotLiftTheFence() {
+    ApplicationContext a = applications.start(JdbcFencingTest::addJdbc);
+    String abort =
+        applications.isPostgres()
+            ? "ROLLBACK; DO $$ BEGIN RAISE 'victim' USING ERRCODE = '40001'; END $$"
+            : "ROLLBACK; CALL SIGNAL('40001', 'victim')";
+    Runnable job =
+        () -> {
+          assertThatThrownBy(() -> jdbc(a).execute(abort)).hasStackTraceContaining("victim");
+          applications.supersede();
+          pay(a, "late");
+        };
+
+    assertThatThrownBy(() -> a.getBean(Guarded.class).runInTransaction(job))
+        .isInstanceOf(FencedException.class);
+
+    assertThat(applications.payments()).isEmpty();
+  }
+
   @Test
   void aRollbackToASavepointDoesNotLiftTheFence() {
     ApplicationContext a = applications.start(JdbcFencingTest::addJdbc);

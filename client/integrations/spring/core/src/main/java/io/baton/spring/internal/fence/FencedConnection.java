@@ -36,6 +36,9 @@ final class FencedConnection implements InvocationHandler {
     boolean record(FencingToken token, Instant dueTime) throws SQLException;
   }
 
+  /** The class of SQLSTATEs with which a database reports that it has rolled back. */
+  private static final String TRANSACTION_ROLLBACK = "40";
+
   private final Connection target;
   private final DatabaseFences fences;
 
@@ -103,7 +106,15 @@ final class FencedConnection implements InvocationHandler {
     }
     inTransaction = true;
     check(tokens);
-    return execution.run();
+    try {
+      return execution.run();
+    } catch (SQLException e) {
+      if (String.valueOf(e.getSQLState()).startsWith(TRANSACTION_ROLLBACK)) {
+        // The fence's locks are gone. A caller that goes on is in a new transaction.
+        checked.clear();
+      }
+      throw e;
+    }
   }
 
   /**
