@@ -63,7 +63,9 @@ final class StoredReplicationCodec {
             .setSource(replica.evidence().source())
             .setDurableOffset(replica.evidence().durableOffset())
             .setLostLineage(replica.evidence().lostLineage())
-            .setRollbackCount(replica.evidence().rollbackCount());
+            .setRollbackCount(replica.evidence().rollbackCount())
+            .setNextSourceEpoch(replica.evidence().nextSourceEpoch())
+            .setUnconfirmedEpoch(replica.evidence().unconfirmedEpoch());
     ReplicaTask task = replica.task();
     if (task != null) {
       image.setTaskKind(TASK_KIND.encode(task.kind())).setTaskRevision(task.revision());
@@ -80,7 +82,8 @@ final class StoredReplicationCodec {
             .setForkOffset(lineage.forkOffset())
             .setHighestOffset(lineage.highestOffset())
             .setExact(lineage.exact())
-            .setUnstarted(lineage.unstarted());
+            .setUnstarted(lineage.unstarted())
+            .setParentUnconfirmed(lineage.parentUnconfirmed());
     lineage.startOffset().ifPresent(image::setStartOffset);
     return image.build();
   }
@@ -114,6 +117,7 @@ final class StoredReplicationCodec {
             .setRestartReason(details.restartReason())
             .setDetaches(details.detaches())
             .setDetachedForEpoch(details.detachedForEpoch())
+            .setNextSourceEpoch(details.nextSourceEpoch())
             .setEndedTask(details.endedTask())
             .setTaskError(details.taskError());
     details.appliedOffset().ifPresent(image::setAppliedOffset);
@@ -167,7 +171,9 @@ final class StoredReplicationCodec {
             image.getSource(),
             image.getDurableOffset(),
             image.getLostLineage(),
-            image.getRollbackCount()),
+            image.getRollbackCount(),
+            image.getNextSourceEpoch(),
+            image.getUnconfirmedEpoch()),
         image.getTaskKind() == StoredTaskKind.STORED_TASK_KIND_UNSPECIFIED
             ? null
             : new ReplicaTask(TASK_KIND.decode(image.getTaskKind()), image.getTaskRevision()));
@@ -182,7 +188,8 @@ final class StoredReplicationCodec {
         optional(image.hasStartOffset(), image.getStartOffset()),
         image.getHighestOffset(),
         image.getExact(),
-        image.getUnstarted());
+        image.getUnstarted(),
+        image.getParentUnconfirmed());
   }
 
   static ReplicaReport decode(StoredReplicaReport image) throws CorruptDataException {
@@ -215,6 +222,7 @@ final class StoredReplicationCodec {
         image.getRestartReason(),
         image.getDetaches(),
         image.getDetachedForEpoch(),
+        image.getNextSourceEpoch(),
         tasks,
         image.getEndedTask(),
         image.getTaskError());

@@ -55,6 +55,7 @@ final class ReplicationAssignments {
             : new ToAgent.ReplicationDetails(
                 data.lineages().latest().epoch(),
                 own.detachedForEpoch(),
+                member == null ? 0 : data.replica(member.id()).evidence().nextSourceEpoch(),
                 (int) spec.setting(GroupSetting.MIN_IN_SYNC),
                 (int) spec.setting(GroupSetting.MAX_IN_SYNC),
                 needsRanks(group, member) ? SyncRanks.of(state, group, data) : Map.of(),

@@ -146,12 +146,14 @@ public sealed interface ToAgent {
    *
    * @param lineage the epoch of the latest lineage
    * @param detachedForEpoch the epoch for which this member's detachment is committed, or 0
+   * @param nextSourceEpoch the latest epoch whose primary this member may follow
    * @param syncRanks for the holder of a limited in-sync set, the rank of each copy
    * @param task the task that this member has yet to end, or null
    */
   record ReplicationDetails(
       long lineage,
       long detachedForEpoch,
+      long nextSourceEpoch,
       int minInSync,
       int maxInSync,
       Map<String, Integer> syncRanks,

@@ -68,7 +68,9 @@ public sealed interface LeaseEvent extends Event {
       }
       OptionalLong loss = data.loss(data.replica(member));
       // If no copy of the last primary's log is left, the loss is measured against another log.
-      return loss.isEmpty() || !data.reference().equals(data.lineages().lastServed())
+      return loss.isEmpty()
+              || !data.reference().equals(data.lineages().lastServed())
+              || data.mayLackLaterWrites(data.replica(member))
           ? "unknown"
           : loss.getAsLong() == 0 ? "" : Long.toString(loss.getAsLong());
     }

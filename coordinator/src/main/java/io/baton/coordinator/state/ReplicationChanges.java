@@ -76,6 +76,7 @@ final class ReplicationChanges {
             : ReplicaDetails.NONE;
     ReplicaDetails other = after.lastReport().details();
     return one.detachedForEpoch() != other.detachedForEpoch()
+        || before.evidence().nextSourceEpoch() != after.evidence().nextSourceEpoch()
         || one.detaches() != other.detaches()
         || one.endedTask() != other.endedTask();
   }

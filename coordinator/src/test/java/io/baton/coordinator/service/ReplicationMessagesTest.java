@@ -133,7 +133,7 @@ final class ReplicationMessagesTest {
 
   private void reportDetachment(Agent agent) {
     ReplicaDetails details =
-        new ReplicaDetails(OptionalLong.empty(), "", "", "", true, epoch, List.of(), 0, "");
+        new ReplicaDetails(OptionalLong.empty(), "", "", "", true, epoch, epoch, List.of(), 0, "");
     ReplicaReport report =
         new ReplicaReport(++sequence, agent.id, 5, 0, 0, 0, 0, Map.of(), false, details);
     agent.connection.received(

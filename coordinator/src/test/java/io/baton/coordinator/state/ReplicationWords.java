@@ -60,8 +60,8 @@ final class ReplicationWords {
   /**
    * Parses the options of feature level 4. {@code detaches=1} declares the ability for this and
    * later reports, {@code detached=1} uses it for the current lease, and {@code detached-for=EPOCH}
-   * for another. With {@code tasks=1}, the member supports tasks, and {@code ended=1} ends its
-   * task.
+   * for another. {@code next-source=EPOCH} announces a source without that. With {@code tasks=1},
+   * the member supports tasks, and {@code ended=1} ends its task.
    */
   private static ReplicaDetails details(ScenarioWords words, Group group, ReplicaRecord known) {
     ReplicaDetails before = known.lastReport().details();
@@ -73,6 +73,7 @@ final class ReplicationWords {
         "",
         words.option("detaches", before.detaches() ? 1 : 0) == 1,
         words.option("detached", 0) == 1 ? group.lease(0).epoch() : words.option("detached-for", 0),
+        words.option("next-source", words.option("detached-for", 0)),
         words.option("tasks", 0) == 1
             ? List.of(ReplicaTask.Kind.values())
             : before.supportedTasks(),

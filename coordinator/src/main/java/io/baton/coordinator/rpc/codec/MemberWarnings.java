@@ -151,7 +151,7 @@ final class MemberWarnings {
   private Optional<String> detaching() {
     ReplicatedData data = group.replication();
     if (data == null
-        || data.replicas().size() < 3
+        || data.replicas().size() < 2
         || ReplicationMode.of(spec) != ReplicationMode.ASYNCHRONOUS
         || !state.cluster().putsDataFirst()) {
       return Optional.empty();
@@ -165,7 +165,7 @@ final class MemberWarnings {
     return warn(
         !unable.isEmpty(),
         () ->
-            "a failover soon after another can promote a stale copy, because these members cannot detach: "
+            "a failover soon after another can discard the later primary's writes, because these members cannot detach: "
                 + names(unable)
                 + "; upgrade their agents, add the operation detach to their service, or use synchronous replication");
   }

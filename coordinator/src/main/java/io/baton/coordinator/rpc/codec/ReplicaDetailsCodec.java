@@ -31,6 +31,7 @@ final class ReplicaDetailsCodec {
         text(field + ".restart_reason", wire.getRestartReason()),
         wire.getDetaches(),
         FieldValidation.number(field + ".detached_for_epoch", wire.getDetachedForEpoch()),
+        FieldValidation.number(field + ".next_source_epoch", wire.getNextSourceEpoch()),
         wire.getSupportedTasksList().stream().flatMap(kind -> decode(kind).stream()).toList(),
         FieldValidation.number(field + ".ended_task", wire.getEndedTask()),
         text(field + ".task_error", wire.getTaskError()));
@@ -55,6 +56,7 @@ final class ReplicaDetailsCodec {
     wire.setAcceptsDetails(true)
         .setLineage(details.lineage())
         .setDetachedForEpoch(details.detachedForEpoch())
+        .setNextSourceEpoch(details.nextSourceEpoch())
         .setMinInSync(details.minInSync())
         .setMaxInSync(details.maxInSync())
         .putAllSyncRanks(details.syncRanks());

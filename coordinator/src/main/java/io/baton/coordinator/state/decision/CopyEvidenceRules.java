@@ -41,6 +41,8 @@ final class CopyEvidenceRules {
             replaced ? 0 : known.source(),
             after.lastReport().appliedOffset(),
             Math.max(known.lostLineage(), replaced ? before.lineage() : 0),
-            known.rollbackCount() + (change == DataChange.RESTORED ? 1 : 0)));
+            known.rollbackCount() + (change == DataChange.RESTORED ? 1 : 0),
+            known.nextSourceEpoch(),
+            known.unconfirmedEpoch()));
   }
 }

@@ -93,6 +93,9 @@ final class ReplicaDecisions {
     if (dataFirst && report.hasData()) {
       after = CopyEvidenceRules.observe(before, after, change);
     }
+    if (dataFirst) {
+      after = new UnconfirmedSources(data).observe(before, after, member);
+    }
     ReplicatedData next = change == DataChange.NONE ? data.with(after) : replace(data, after);
     InSyncSet inSync =
         change == DataChange.NONE ? data.inSync() : data.inSync().without(member.id());

@@ -36,6 +36,6 @@ public record FinalPosition(Lease lease, OptionalLong offset) {
       return replica.lineage() >= lease.epoch();
     }
     return offset.isPresent()
-        && lineages.sharedOffset(replica, lease.epoch()).orElse(-1) >= offset.getAsLong();
+        && SharedLog.certain(replica, lease.epoch(), lineages) >= offset.getAsLong();
   }
 }

@@ -12,6 +12,8 @@ import java.util.OptionalLong;
  * @param highestOffset the highest offset that was reported in this lineage
  * @param exact whether the holder had stopped receiving when it committed {@code forkOffset}
  * @param unstarted whether the holder has yet to report its start; false below feature level 4
+ * @param parentUnconfirmed whether the holder may have continued a later lineage than {@code
+ *     parent}
  */
 public record Lineage(
     long epoch,
@@ -21,10 +23,11 @@ public record Lineage(
     OptionalLong startOffset,
     long highestOffset,
     boolean exact,
-    boolean unstarted) {
+    boolean unstarted,
+    boolean parentUnconfirmed) {
   /** Stands for a lineage that is not recorded. */
   public static final Lineage NONE =
-      new Lineage(0, "", 0, 0, OptionalLong.empty(), 0, false, false);
+      new Lineage(0, "", 0, 0, OptionalLong.empty(), 0, false, false, false);
 
   /** Returns whether a follower at this offset has everything that the primary started with. */
   public boolean isReachedAt(long offset) {
@@ -33,13 +36,30 @@ public record Lineage(
         : startOffset.isPresent() && offset >= startOffset.getAsLong();
   }
 
+  /**
+   * Returns the highest offset that the holder can have inherited. Without having detached, it may
+   * have kept receiving until its promotion.
+   */
+  long latestForkOffset() {
+    return exact || parent == 0 ? forkOffset : startOffset.orElse(Long.MAX_VALUE);
+  }
+
   /** Returns whether the holder has started, or is known to have written. */
   boolean hasServed() {
-    return (startOffset.isPresent() && !unstarted) || highestOffset > forkOffset;
+    return (startOffset.isPresent() && !unstarted) || highestOffset > latestForkOffset();
   }
 
   Lineage withUnstarted(boolean next) {
-    return new Lineage(epoch, primary, parent, forkOffset, startOffset, highestOffset, exact, next);
+    return new Lineage(
+        epoch,
+        primary,
+        parent,
+        forkOffset,
+        startOffset,
+        highestOffset,
+        exact,
+        next,
+        parentUnconfirmed);
   }
 
   /** Returns a copy that accounts for the last report of a copy in this lineage. */
@@ -56,7 +76,8 @@ public record Lineage(
         starts ? OptionalLong.of(replica.offset()) : startOffset,
         Math.max(highestOffset, highest),
         exact,
-        unstarted);
+        unstarted,
+        parentUnconfirmed);
   }
 
   /** Returns a copy that descends directly from the parent of a dropped lineage. */
@@ -71,6 +92,7 @@ public record Lineage(
             startOffset,
             highestOffset,
             exact && forkOffset <= dropped.forkOffset,
-            unstarted);
+            unstarted,
+            parentUnconfirmed || dropped.parentUnconfirmed);
   }
 }

@@ -3,6 +3,7 @@ package io.baton.coordinator.state.model;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 
@@ -41,22 +42,37 @@ public record LineageHistory(List<Lineage> all) {
 
   /** Like {@link #sharedOffset(ReplicaRecord, long)}, for a log that ends at this position. */
   public OptionalLong sharedOffset(long lineage, long offset, long epoch) {
-    long shared = offset;
-    long older = Math.min(lineage, epoch);
-    long newer = Math.max(lineage, epoch);
+    return branchesBetween(lineage, epoch)
+        .map(path -> path.stream().mapToLong(Lineage::forkOffset).reduce(offset, Math::min))
+        .map(OptionalLong::of)
+        .orElse(OptionalLong.empty());
+  }
+
+  /**
+   * Returns the lineages that lead from the common ancestor of two lineages to either, newest
+   * first, or empty if they have no known common ancestor.
+   */
+  Optional<List<Lineage>> branchesBetween(long one, long other) {
+    List<Lineage> branches = new ArrayList<>();
+    long older = Math.min(one, other);
+    long newer = Math.max(one, other);
     while (older != 0 && older != newer) {
       Lineage branch = get(newer);
-      shared = Math.min(shared, branch.forkOffset());
+      branches.add(branch);
       newer = Math.max(older, branch.parent());
       older = Math.min(older, branch.parent());
     }
-    return older == 0 ? OptionalLong.empty() : OptionalLong.of(shared);
+    return older == 0 ? Optional.empty() : Optional.of(branches);
+  }
+
+  /** Returns the lineages that began after that of an epoch, oldest first. */
+  public List<Lineage> after(long epoch) {
+    return all.stream().filter(each -> each.epoch() > epoch).toList();
   }
 
   /** Returns whether a later holder was chosen without some of the log that a lineage inherited. */
   private boolean isAbandoned(Lineage lineage) {
-    return all.stream()
-        .filter(later -> later.epoch() > lineage.epoch())
+    return after(lineage.epoch()).stream()
         .map(later -> sharedOffset(lineage.epoch(), lineage.forkOffset(), later.epoch()))
         .anyMatch(shared -> shared.isEmpty() || shared.getAsLong() < lineage.forkOffset());
   }
@@ -112,7 +128,8 @@ public record LineageHistory(List<Lineage> all) {
             OptionalLong.empty(),
             holder.offset(),
             exact,
-            false));
+            false,
+            holder.evidence().unconfirmed()));
     int index = 0;
     while (next.size() > StateLimits.LINEAGES_KEPT && index < next.size() - 1) {
       if (inUse.test(next.get(index).epoch())) {

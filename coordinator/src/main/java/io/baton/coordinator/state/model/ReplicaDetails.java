@@ -12,6 +12,7 @@ import java.util.OptionalLong;
  * @param restartReason why the service needs a restart, or empty
  * @param detaches whether the service can stop receiving the log
  * @param detachedForEpoch the epoch whose primary is now the only source of changes, or 0
+ * @param nextSourceEpoch the latest epoch whose primary the service was about to follow, or 0
  * @param endedTask the revision of the last task that has ended, or 0
  * @param taskError why that task failed, or empty
  */
@@ -22,12 +23,13 @@ public record ReplicaDetails(
     String restartReason,
     boolean detaches,
     long detachedForEpoch,
+    long nextSourceEpoch,
     List<ReplicaTask.Kind> supportedTasks,
     long endedTask,
     String taskError) {
   /** The details of a service that has none of the optional abilities. */
   public static final ReplicaDetails NONE =
-      new ReplicaDetails(OptionalLong.empty(), "", "", "", false, 0, List.of(), 0, "");
+      new ReplicaDetails(OptionalLong.empty(), "", "", "", false, 0, 0, List.of(), 0, "");
 
   public ReplicaDetails {
     supportedTasks = supportedTasks.stream().distinct().sorted().toList();

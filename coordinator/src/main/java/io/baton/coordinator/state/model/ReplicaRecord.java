@@ -62,9 +62,10 @@ public record ReplicaRecord(
         : new ReplicaRecord(member, dataId, lineage, offset, membership, report, evidence, kept);
   }
 
+  /** Returns a copy in a lineage. The doubts about its earlier lineage no longer apply. */
   public ReplicaRecord withLineage(long epoch) {
-    return new ReplicaRecord(
-        member, dataId, epoch, offset, joinRevision, lastReport, evidence, task);
+    CopyEvidence next = epoch == lineage ? evidence : evidence.withUnconfirmed(0);
+    return new ReplicaRecord(member, dataId, epoch, offset, joinRevision, lastReport, next, task);
   }
 
   public ReplicaRecord with(CopyEvidence next) {

@@ -109,8 +109,14 @@ public record ReplicatedData(
     FinalPosition last = succession.finalPosition();
     boolean lossless = last != null && last.isReachedBy(holder, lineages);
     long served = lineages.lastServed().epoch();
+    // Records from a backup may have missed whole lineages.
+    ReplicatedData known =
+        succession.unverified()
+            ? with(holder.with(holder.evidence().withUnconfirmed(lease.epoch())))
+            : this;
     ReplicatedData next =
-        fork(lease, exact, epoch -> epoch == served || usesLineage(epoch))
+        known
+            .fork(lease, exact, epoch -> epoch == served || usesLineage(epoch))
             .withUnstarted(lease, true)
             .with(
                 Succession.NONE
@@ -177,10 +183,21 @@ public record ReplicatedData(
         && last.isReachedBy(replica, lineages)) {
       return OptionalLong.of(0);
     }
-    OptionalLong shared = lineages.sharedOffset(replica, reference.epoch());
-    return shared.isEmpty()
-        ? shared
-        : OptionalLong.of(Math.max(0, reference.highestOffset() - shared.getAsLong()));
+    long shared = SharedLog.certain(replica, reference.epoch(), lineages);
+    return shared < 0
+        ? OptionalLong.empty()
+        : OptionalLong.of(Math.max(0, reference.highestOffset() - shared));
+  }
+
+  /**
+   * Returns whether a copy lacks writes that a holder after the {@link #reference} has either
+   * received or accepted, which {@link #loss} does not count.
+   */
+  public boolean mayLackLaterWrites(ReplicaRecord replica) {
+    return lineages.after(reference().epoch()).stream()
+        .filter(later -> later.highestOffset() > later.forkOffset())
+        .anyMatch(
+            later -> SharedLog.certain(replica, later.epoch(), lineages) < later.highestOffset());
   }
 
   private boolean usesLineage(long epoch) {

@@ -5,40 +5,68 @@ import io.baton.coordinator.state.model.Lineage;
 import io.baton.coordinator.state.model.LineageHistory;
 import io.baton.coordinator.state.model.ReplicaRecord;
 import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.model.SharedLog;
+import java.util.Collections;
 import java.util.Comparator;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Orders the copies of a group from the worst to the best. A copy is better if it has more of the
- * log of the last primary that served, and then if it has more beyond that.
+ * log of the last primary that served, and then if it has more beyond that. If the reports leave
+ * open which of two copies has more of that log, the longer one is better, because promoting it
+ * discards fewer writes in either case.
  *
  * <p>Copies without a lineage come first. Among them, the lineage that a copy has lost still tells
  * which is more recent, unless the copy is empty.
  */
 final class CopyOrder implements Comparator<ReplicaRecord> {
-  private static final long UNKNOWN = -2;
-  private static final long UNRELATED = -1;
+  private static final SharedLog UNKNOWN = new SharedLog(-2, -2);
+  private static final SharedLog UNRELATED = new SharedLog(-1, -1);
   private static final Comparator<Rank> BY_RANK =
-      Comparator.comparingLong(Rank::shared)
+      Comparator.<Rank>comparingLong(rank -> rank.shared().most())
+          .thenComparingLong(rank -> rank.shared().least())
           .thenComparingLong(Rank::lineage)
           .thenComparingLong(Rank::offset);
 
+  private final ReplicatedData data;
   private final LineageHistory lineages;
   private final long reference;
-  private final @Nullable FinalPosition last;
 
   /** How much a copy has of the reference lineage, and where its log ends. */
-  private record Rank(long shared, long lineage, long offset) {}
-
-  CopyOrder(ReplicatedData data) {
-    this.lineages = data.lineages();
-    this.reference = data.reference().epoch();
-    this.last = data.succession().finalPosition();
+  private record Rank(SharedLog shared, long lineage, long offset) {
+    boolean isLongerAndMayBeAheadOf(Rank other) {
+      return offset > other.offset && shared.most() > other.shared.least();
+    }
   }
 
+  CopyOrder(ReplicatedData data) {
+    this.data = data;
+    this.lineages = data.lineages();
+    this.reference = data.reference().epoch();
+  }
+
+  /** Compares two copies as if each had as much of the last primary's log as it can have. */
   @Override
   public int compare(ReplicaRecord one, ReplicaRecord other) {
     return BY_RANK.compare(rank(one), rank(other));
+  }
+
+  /** Returns whether a copy is better than another, whichever writes the two really have. */
+  boolean isCertainlyAhead(ReplicaRecord copy, ReplicaRecord other) {
+    return compare(copy, other) > 0 && rank(copy).shared().least() >= rank(other).shared().most();
+  }
+
+  /** Returns whether no rival is better than a copy. That is so for at least one of any copies. */
+  boolean isBest(ReplicaRecord copy, List<ReplicaRecord> rivals) {
+    List<Rank> ranks = Stream.concat(Stream.of(copy), rivals.stream()).map(this::rank).toList();
+    return rank(copy).equals(best(ranks, ranks));
+  }
+
+  private static Rank best(List<Rank> among, List<Rank> all) {
+    Rank first = Collections.max(among, BY_RANK);
+    List<Rank> longer = all.stream().filter(each -> each.isLongerAndMayBeAheadOf(first)).toList();
+    return longer.isEmpty() ? first : best(longer, all);
   }
 
   private Rank rank(ReplicaRecord copy) {
@@ -47,18 +75,42 @@ final class CopyOrder implements Comparator<ReplicaRecord> {
           UNKNOWN, copy.offset() == 0 ? 0 : copy.evidence().lostLineage(), copy.offset());
     }
     Lineage lineage = lineages.get(copy.lineage());
-    long offset = upToFinal(lineage.epoch(), copy.offset());
+    boolean unconfirmed = copy.evidence().unconfirmed() && !isBeyondItsSources(copy);
+    long offset = unconfirmed ? copy.offset() : upToFinal(lineage.epoch(), copy.offset());
     // A lineage in which the copy has no writes adds nothing to its parent.
-    while (lineage.parent() != 0 && offset <= lineage.forkOffset()) {
+    while (lineage.parent() != 0
+        && !lineage.parentUnconfirmed()
+        && offset <= lineage.forkOffset()) {
       lineage = lineages.get(lineage.parent());
       offset = upToFinal(lineage.epoch(), offset);
     }
-    long shared = lineages.sharedOffset(lineage.epoch(), offset, reference).orElse(UNRELATED);
+    SharedLog shared =
+        SharedLog.of(lineage.epoch(), offset, unconfirmed, reference, lineages).orElse(UNRELATED);
     return new Rank(shared, lineage.epoch(), offset);
+  }
+
+  /**
+   * A copy cannot have more of a later lineage than the members from which it would have got it.
+   */
+  private boolean isBeyondItsSources(ReplicaRecord copy) {
+    Lineage source = lineages.get(copy.evidence().unconfirmedEpoch());
+    return lineages.after(copy.lineage()).size() == 1
+        && (endsBelow(source.primary(), copy) || endsBelow(lineages.latest().primary(), copy));
+  }
+
+  private boolean endsBelow(String member, ReplicaRecord copy) {
+    ReplicaRecord record = data.replica(member);
+    long request = data.succession().positionRequest();
+    return record.lineage() != 0
+        && record.lastReport().hasData()
+        && request != 0
+        && record.lastReport().positionRequest() >= request
+        && record.offset() < copy.offset();
   }
 
   /** What a log has after its final offset is no write, so it must not decide anything. */
   private long upToFinal(long epoch, long offset) {
+    FinalPosition last = data.succession().finalPosition();
     return last != null && last.lease().epoch() == epoch
         ? Math.min(offset, last.offset().orElse(offset))
         : offset;

@@ -76,7 +76,7 @@ final class SafeCopies extends ReplicaRules {
     return former != null
         && former.readiness() == MemberReadiness.READY
         && hasFreshPosition(former)
-        && byPosition().compare(member, former) > 0;
+        && new CopyOrder(data).isCertainlyAhead(copy(member), copy(former));
   }
 
   /**
@@ -93,11 +93,9 @@ final class SafeCopies extends ReplicaRules {
     if (!untried.isEmpty() && data.succession().hasUsedAttempts(member.id())) {
       return FailoverRule.ATTEMPTS_USED;
     }
-    Comparator<Member> order = byPosition();
-    return (untried.isEmpty() ? promotable : untried)
-            .stream().anyMatch(other -> order.compare(other, member) > 0)
-        ? FailoverRule.BEHIND_OTHER_COPY
-        : null;
+    List<ReplicaRecord> rivals =
+        (untried.isEmpty() ? promotable : untried).stream().map(this::copy).toList();
+    return new CopyOrder(data).isBest(copy(member), rivals) ? null : FailoverRule.BEHIND_OTHER_COPY;
   }
 
   @Override

@@ -154,7 +154,7 @@ final class MemberWarningsTest extends AdminTest {
   }
 
   @Test
-  void anAsynchronousGroupOfThreeNeedsServicesThatCanDetach() {
+  void anAsynchronousGroupNeedsServicesThatCanDetach() {
     Scenario scenario = new Scenario();
     Function<String, List<String>> warningsAfter =
         commands -> {
@@ -166,11 +166,11 @@ final class MemberWarningsTest extends AdminTest {
         "> open %1$s\n> join %1$s db %1$s READY releases=1\n> replica %1$s db 10 detaches=%2$d\n";
     scenario.continueWith("> raise level=4\n> create db set.REPLICATION=2\n");
 
-    assertThat(warningsAfter.apply(join.formatted("a", 1) + join.formatted("b", 0))).isEmpty();
+    assertThat(warningsAfter.apply(join.formatted("b", 0))).isEmpty();
     assertThat(warningsAfter.apply(join.formatted("c", 1)))
         .singleElement()
         .asString()
-        .contains("stale copy", "cannot detach: b;");
+        .contains("can discard", "cannot detach: b;");
     assertThat(warningsAfter.apply("> replica b db 10 detaches=1\n")).isEmpty();
   }
 

@@ -105,6 +105,7 @@ final class LikelyReplicationCommand {
                 "",
                 !dice.oneIn(4),
                 lease == null || dice.oneIn(4) ? 0 : lease.epoch(),
+                lease == null ? 0 : lease.epoch(),
                 List.of(ReplicaTask.Kind.values()),
                 known.task() == null || dice.oneIn(2) ? 0 : known.task().revision(),
                 ""));

@@ -92,7 +92,9 @@ final class CopySteps {
   private void follow(boolean succeeds) {
     if (model.setup.detaches()) {
       copy.detachedEpoch = model.epoch;
-      model.report(copy, "");
+    }
+    if (model.state().cluster().putsDataFirst()) {
+      model.report(copy, " next-source=" + model.epoch);
     }
     copy.log &= holder.log;
     copy.sourceEpoch = model.epoch;

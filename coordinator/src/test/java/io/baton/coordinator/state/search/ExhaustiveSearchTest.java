@@ -94,10 +94,7 @@ final class ExhaustiveSearchTest {
     return switch (subject) {
       case LEASES, LOCKS, JOBS, REPLICATION_WITH_DETACH -> Set.of();
       case HANDOVERS -> third ? Set.of(Violation.FAILS_OVER_AFTER_ABORT) : Set.of();
-      // Without detach, an offset cannot show whether a copy has the old primary's writes or the
-      // new one's.
-      case REPLICATION ->
-          third ? STALE_PROMOTIONS_AT_LEVEL_3 : Set.of(Violation.STALE_AFTER_UNCONFIRMED_FOLLOW);
+      case REPLICATION -> third ? STALE_PROMOTIONS_AT_LEVEL_3 : Set.of();
     };
   }
 

@@ -86,6 +86,7 @@ final class OlderMessages {
               .clearAcceptsDetails()
               .clearLineage()
               .clearDetachedForEpoch()
+              .clearNextSourceEpoch()
               .clearMinInSync()
               .clearMaxInSync()
               .clearSyncRanks()

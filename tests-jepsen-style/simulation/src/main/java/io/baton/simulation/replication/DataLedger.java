@@ -65,6 +65,18 @@ public final class DataLedger {
     return acknowledged;
   }
 
+  /** Returns how many writes of a log any primary has acknowledged. */
+  public long countAcknowledged(WriteLog log) {
+    return acknowledgedIn(log).length();
+  }
+
+  private WriteLog acknowledgedIn(WriteLog log) {
+    return acknowledgedByEpoch.values().stream()
+        .map(log::commonPrefix)
+        .max(Comparator.comparingLong(WriteLog::length))
+        .orElse(WriteLog.EMPTY);
+  }
+
   /** Returns the writes that the primary of an epoch has inherited or acknowledged. */
   public WriteLog acknowledgedBy(long epoch) {
     return acknowledgedByEpoch.getOrDefault(epoch, WriteLog.EMPTY);
@@ -179,12 +191,7 @@ public final class DataLedger {
 
   void onPromoted(SimDatabase primary) {
     promotions.put(primary.primaryEpoch(), primary.log());
-    acknowledgedByEpoch.put(
-        primary.primaryEpoch(),
-        acknowledgedByEpoch.values().stream()
-            .map(primary.log()::commonPrefix)
-            .max(Comparator.comparingLong(WriteLog::length))
-            .orElse(WriteLog.EMPTY));
+    acknowledgedByEpoch.put(primary.primaryEpoch(), acknowledgedIn(primary.log()));
   }
 
   /**

@@ -220,11 +220,6 @@ public final class ReplicationTracker {
     ledger(primary.agent().group()).onServed(primary.primaryEpoch(), primary.log());
   }
 
-  void onReceived(SimDatabase replica) {
-    DataLedger ledger = ledger(replica.agent().group());
-    ledger.unseen().onReceived(replica, ledger);
-  }
-
   void onDetached(SimDatabase database, long epoch) {
     authority.onDetached(database, epoch);
   }
@@ -233,18 +228,8 @@ public final class ReplicationTracker {
     authority.onFollow(replica, epoch, detaches);
   }
 
-  void onFollowed(SimDatabase replica, SimDatabase primary, boolean couldDetach) {
-    if (!couldDetach) {
-      ledger(replica.agent().group()).unseen().add(replica);
-    }
+  void onFollowed(SimDatabase replica, SimDatabase primary) {
     faults.onFollowed(replica, primary);
-  }
-
-  void onAgentEnded(SimDatabase database) {
-    DataLedger ledger = ledger(database.agent().group());
-    if (database.rewoundFor() > ledger.lineageOf(database)) {
-      ledger.unseen().add(database);
-    }
   }
 
   void onRewound(SimDatabase replica) {

@@ -243,7 +243,6 @@ public final class SimDatabase {
   void onReceived(WriteLog received) {
     if (received.contains(log) && received.length() > log.length()) {
       log = received;
-      cluster.replication().tracker().onReceived(this);
     }
   }
 

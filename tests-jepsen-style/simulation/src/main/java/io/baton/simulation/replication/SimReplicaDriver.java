@@ -9,7 +9,6 @@ import io.baton.agent.internal.replication.ReplicaStep;
 import io.baton.agent.internal.replication.ReplicaTracker;
 import io.baton.agent.replication.ReplicaCondition;
 import io.baton.agent.replication.ReplicaOperations;
-import io.baton.agent.replication.ReplicaStatus.ServiceRole;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.CallbackSteps;
@@ -46,15 +45,8 @@ public final class SimReplicaDriver {
   private boolean followInterrupted;
   private boolean closed;
 
-  /** Whether the agent can detach the database, and whether its last probe showed a replica. */
+  /** Whether the agent can detach the database. */
   private boolean detaches;
-
-  private boolean sawReplica;
-
-  /** The epoch of a detachment that no probe has followed yet, and that of the last failed one. */
-  private long unprobedDetachment;
-
-  private long failedDetachment;
 
   public SimReplicaDriver(SimulatedCluster cluster, SimAgent agent, DriftingClock clock) {
     this.cluster = cluster;
@@ -98,7 +90,6 @@ public final class SimReplicaDriver {
   /** Handles the end of the agent. The database either dies with it, or keeps its role. */
   public void close() {
     closed = true;
-    cluster.replication().tracker().onAgentEnded(database);
     if (cluster.random().nextInt(3) != 0) {
       database.crash(cluster.random().nextLong(3 * SimScheduler.SECOND), false);
     }
@@ -150,8 +141,6 @@ public final class SimReplicaDriver {
       return;
     } else if (step instanceof ReplicaStep.Detach detach) {
       boolean detached = takesEffect && database.detach(detach.epoch()) && !fails;
-      unprobedDetachment = detach.epoch();
-      failedDetachment = detached ? 0 : detach.epoch();
       endStep(!detached);
       return;
     } else if (step instanceof ReplicaStep.Restart && takesEffect) {
@@ -170,14 +159,9 @@ public final class SimReplicaDriver {
 
   private void probe(boolean fails) {
     ReplicaCondition condition = database.probe();
-    boolean isReplica = !fails && condition.status().role() == ServiceRole.REPLICA;
     later(
         CALL_MILLIS,
         () -> {
-          sawReplica = isReplica;
-          failedDetachment =
-              isReplica || unprobedDetachment == 0 ? failedDetachment : unprobedDetachment;
-          unprobedDetachment = 0;
           if (fails) {
             tracker.onStepEnded(FAILURE, clock.nanos());
           } else {
@@ -195,9 +179,8 @@ public final class SimReplicaDriver {
     FollowCall next = tracker.takeFollow(clock.nanos());
     if (next != null) {
       long epoch = next.primary().epoch();
-      boolean couldDetach = detaches && sawReplica && failedDetachment != epoch;
       cluster.replication().tracker().onFollow(database, epoch, detaches);
-      later(FOLLOW_MILLIS, () -> follow(call, next, couldDetach));
+      later(FOLLOW_MILLIS, () -> follow(call, next));
     } else if (tracker.isFollowObsolete() && !followInterrupted) {
       followInterrupted = true;
       cluster.recordCase(CoverageCase.FOLLOW_INTERRUPTED);
@@ -205,13 +188,13 @@ public final class SimReplicaDriver {
     }
   }
 
-  private void follow(long call, FollowCall target, boolean couldDetach) {
+  private void follow(long call, FollowCall target) {
     if (call == endedFollows) {
       SimDatabase primary = cluster.replication().database(target.primary().member());
       boolean follows =
           !fails() && database.follow(primary, target.primary().epoch(), target.reclones());
       if (follows) {
-        cluster.replication().tracker().onFollowed(database, primary, couldDetach);
+        cluster.replication().tracker().onFollowed(database, primary);
       }
       boolean succeeded = follows && !fails();
       later(FOLLOW_MILLIS / 3, () -> endFollow(call, succeeded ? null : FAILURE));

@@ -3,121 +3,96 @@ package io.baton.simulation.replication;
 import io.baton.coordinator.state.model.Lineage;
 import io.baton.coordinator.state.model.LineageHistory;
 import io.baton.coordinator.state.model.ReplicaRecord;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Tracks the copies of one group for which no report can tell which primary's writes they have. An
+ * Tracks the copies of one group whose reports do not show which primary's writes they have. An
  * offset does not say that, so a copy at 490 can have the last writes of the old primary or the
- * first of the new one. That is undecidable only if the copy:
+ * first of the new one. That can be open only if the copy:
  *
  * <ul>
- *   <li>followed a primary, or received writes after its own grant, and could not detach first,
- *   <li>received a later primary's writes by reconnecting to its old source,
- *   <li>was rewound, and lost its agent before the next report, or
+ *   <li>has changed since a later primary was chosen, and has not confirmed that source,
+ *   <li>continues a primary that was promoted in that state, or without having detached, or
  *   <li>has a record that was restored from a backup of the coordinators.
  * </ul>
- *
- * <p>It lasts until the copy is recorded in the lineage that it follows. If such a copy is
- * promoted, the point at which its lineage begins is uncertain as well.
  */
 public final class UnseenWrites {
-  private final Set<String> members = new HashSet<>();
-  private final Set<String> reconnected = new HashSet<>();
+  private final Map<String, Long> offsets = new HashMap<>();
+  private final Set<String> changed = new HashSet<>();
   private final TreeSet<Long> uncertainEpochs = new TreeSet<>();
-  private String grantee = "";
-  private long grantedEpoch;
+  private final TreeSet<Long> restoredEpochs = new TreeSet<>();
+  private long latestLineage;
+  private boolean unverified;
 
-  /** Returns whether the reports cannot show that a rival has more than the chosen copy. */
+  /** Returns whether the reports leave open how much of a rival's log the chosen copy has. */
   public boolean hidesDifference(DataGrant grant, SimDatabase rival) {
-    LineageHistory lineages = grant.records().lineages();
     ReplicaRecord record = grant.records().replica(rival.member());
-    return isUncertain(grant)
-        || isUncertain(rival, record.lineage(), record.offset(), lineages)
-        || hasUncertainEpochAfter(Math.min(record.lineage(), grant.chosen().lineage()));
+    return hasChanged(rival, record.lineage(), record.offset())
+        || hidesLoss(grant, record.lineage());
   }
 
-  /** Returns whether the reports cannot show how much of the served log the chosen copy has. */
-  public boolean hidesLoss(DataGrant grant, long servingEpoch) {
-    return isUncertain(grant)
-        || hasUncertainEpochAfter(Math.min(grant.chosen().lineage() - 1, servingEpoch));
+  /** Returns whether the reports leave open how much of a lineage the chosen copy has. */
+  public boolean hidesLoss(DataGrant grant, long epoch) {
+    long older = Math.min(grant.chosen().lineage(), epoch);
+    return hasChanged(grant) || uncertainEpochs.higher(older) != null;
   }
 
-  private boolean hasUncertainEpochAfter(long lineage) {
-    return uncertainEpochs.higher(lineage) != null;
+  /** Returns whether the chosen copy has not followed a primary since a restore of the records. */
+  public boolean isRestored(DataGrant grant) {
+    return restoredEpochs.higher(grant.chosen().lineage()) != null;
   }
 
-  private boolean isUncertain(DataGrant grant) {
-    return isUncertain(
-        grant.holder(),
-        grant.chosen().lineage(),
-        grant.chosen().position(),
-        grant.records().lineages());
+  private boolean hasChanged(DataGrant grant) {
+    return hasChanged(grant.holder(), grant.chosen().lineage(), grant.chosen().position());
   }
 
-  private boolean isUncertain(
-      SimDatabase copy, long lineage, long offset, LineageHistory lineages) {
-    long writer = copy.log().prefix(offset).lastEpoch();
-    boolean misplaced = writer != lineage && offset > lineages.get(lineage).forkOffset();
-    return misplaced
-        && (members.contains(copy.member())
-            || (reconnected.contains(copy.member()) && !isResumed(lineage, writer, lineages)));
-  }
-
-  /** If a primary was simply promoted again, only it can have written beyond its earlier log. */
-  private static boolean isResumed(long lineage, long writer, LineageHistory lineages) {
-    List<Lineage> all = lineages.all();
-    Lineage latest = lineages.latest();
-    return latest.epoch() == writer
-        && latest.exact()
-        && latest.parent() == lineage
-        && all.size() > 1
-        && all.get(all.size() - 2).epoch() == lineage
-        && lineages.get(lineage).primary().equals(latest.primary());
-  }
-
-  /** Records that a copy may change in a way that its reports cannot explain. */
-  void add(SimDatabase copy) {
-    members.add(copy.member());
+  private boolean hasChanged(SimDatabase copy, long lineage, long offset) {
+    return lineage < latestLineage
+        && (changed.contains(copy.member()) || offset != offsets.getOrDefault(copy.member(), 0L));
   }
 
   /** Records a grant. Call this after all queries about it. */
   void onGranted(DataGrant grant) {
-    grantee = grant.holder().member();
-    grantedEpoch = grant.event().epoch();
-    boolean beganAtGrant = grant.records().lineages().latest().epoch() == grantedEpoch;
-    if (isUncertain(grant)
-        || (beganAtGrant && grant.holder().log().length() != grant.chosen().position())) {
-      uncertainEpochs.add(grantedEpoch);
+    if (hasChanged(grant) || unverified) {
+      uncertainEpochs.add(grant.event().epoch());
     }
-  }
-
-  void onReceived(SimDatabase copy, DataLedger ledger) {
-    if (copy.log().lastEpoch() > copy.sourceEpoch()) {
-      reconnected.add(copy.member());
-    }
-    Lineage own = ledger.records().lineages().get(ledger.lineageOf(copy));
-    if (own.primary().equals(copy.member()) && own.epoch() > copy.sourceEpoch() && !own.exact()) {
-      uncertainEpochs.add(own.epoch());
-      add(copy);
-    } else if (copy.member().equals(grantee)
-        && copy.sourceEpoch() < grantedEpoch
-        && members.contains(grantee)) {
-      uncertainEpochs.add(grantedEpoch);
+    if (unverified) {
+      restoredEpochs.add(grant.event().epoch());
     }
   }
 
   void onCommitted(DataLedger ledger) {
+    LineageHistory lineages = ledger.records().lineages();
+    Lineage latest = lineages.latest();
     for (SimDatabase each : ledger.databases()) {
-      if (ledger.records().succession().unverified()) {
-        add(each);
-      } else if (ledger.lineageOf(each) == each.sourceEpoch()
-          && each.log().lastEpoch() <= each.sourceEpoch()) {
-        members.remove(each.member());
-        reconnected.remove(each.member());
+      ReplicaRecord record = ledger.records().replica(each.member());
+      boolean begins = latest.epoch() > latestLineage && latest.primary().equals(each.member());
+      if (begins && (!latest.exact() || hasChanged(each, latest.parent(), latest.forkOffset()))) {
+        uncertainEpochs.add(latest.epoch());
       }
+      if (hasChanged(each, record.lineage(), record.offset())
+          && !isUntouchedPrimary(each, record, lineages)) {
+        changed.add(each.member());
+      } else {
+        changed.remove(each.member());
+      }
+      offsets.put(each.member(), record.offset());
     }
+    latestLineage = latest.epoch();
+    unverified = ledger.records().succession().unverified();
+  }
+
+  /** A former primary often returns with more than it had reported. */
+  private boolean isUntouchedPrimary(
+      SimDatabase copy, ReplicaRecord record, LineageHistory lineages) {
+    return lineages.get(record.lineage()).primary().equals(copy.member())
+        && copy.sourceEpoch() == record.lineage()
+        && record.lastReport().reportedDetails() != null
+        && record.lastReport().details().nextSourceEpoch() <= record.lineage()
+        && !changed.contains(copy.member());
   }
 }

@@ -33,6 +33,7 @@ final class ReplicationCodec {
         true,
         assignment.getLineage(),
         assignment.getDetachedForEpoch(),
+        assignment.getNextSourceEpoch(),
         assignment.getMinInSync(),
         assignment.getMaxInSync(),
         assignment.getSyncRanksMap(),
@@ -79,6 +80,7 @@ final class ReplicationCodec {
             .setWarning(OutboundCodec.truncate(details.warning()))
             .setRestartReason(OutboundCodec.truncate(details.restartReason()))
             .setDetachedForEpoch(details.detachedForEpoch())
+            .setNextSourceEpoch(details.nextSourceEpoch())
             .setEndedTask(details.endedTask())
             .setTaskError(OutboundCodec.truncate(details.taskError()));
     details.appliedOffset().ifPresent(wire::setAppliedOffset);

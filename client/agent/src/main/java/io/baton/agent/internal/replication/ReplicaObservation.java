@@ -86,7 +86,10 @@ final class ReplicaObservation {
 
   /** Returns the details for a cluster at feature level 4. */
   ReplicaDetails details(
-      Set<ReplicaOperations.Kind> operations, long detachedForEpoch, OperatorTasks tasks) {
+      Set<ReplicaOperations.Kind> operations,
+      long detachedForEpoch,
+      long nextSourceEpoch,
+      OperatorTasks tasks) {
     return new ReplicaDetails(
         condition.applied(),
         replayProblem,
@@ -94,6 +97,7 @@ final class ReplicaObservation {
         condition.restartReason(),
         operations,
         detachedForEpoch,
+        nextSourceEpoch,
         tasks.endedTask(),
         tasks.error());
   }

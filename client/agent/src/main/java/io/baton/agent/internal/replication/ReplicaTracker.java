@@ -5,6 +5,7 @@ import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.protocol.replica.ReplicaDetails;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
+import io.baton.agent.internal.protocol.replica.ViewDetails;
 import io.baton.agent.replication.ReplicaCondition;
 import io.baton.agent.replication.ReplicaOperations.Kind;
 import io.baton.agent.replication.ReplicaStatus;
@@ -46,6 +47,10 @@ public final class ReplicaTracker {
   private @Nullable PrimaryTerm term;
   private @Nullable ReplicaStep running;
   private long positionRequest;
+
+  /** The latest epoch whose primary the service was ready to follow. */
+  private long nextSourceEpoch;
+
   private long electionEndsAt = NOW;
   private long probeAt = NOW;
 
@@ -163,6 +168,9 @@ public final class ReplicaTracker {
     ActiveMember primary = view.primary();
     boolean follows = term == null && primary != null && !primary.member().equals(self);
     follow.setPrimary(follows ? primary : null, now);
+    if (isReadyToFollow()) {
+      nextSourceEpoch = Math.max(nextSourceEpoch, follow.newEpoch());
+    }
     if (tasks.isDue(Kind.RECLONE) && term != null) {
       tasks.begin();
       tasks.end("the member has become the primary");
@@ -306,19 +314,32 @@ public final class ReplicaTracker {
 
   /** Returns when a follow call is due, or {@code Long.MAX_VALUE} if that needs an input. */
   public long nextFollowAt() {
-    boolean uncommitted =
-        follow.newEpoch() != 0
-            && detachment.epoch() == follow.newEpoch()
-            && view.details().detachedForEpoch() != detachment.epoch();
     boolean waits =
-        !probed
-            || isUnexpectedPrimary()
-            || mustDetachToFollow()
-            || uncommitted
-            || running instanceof ReplicaStep.Detach
+        !isReadyToFollow()
+            || isSourceUncommitted()
             || tasks.isRunning(Kind.RESTART)
             || tasks.isDue(Kind.RESTART);
     return waits ? NEVER : follow.dueAt();
+  }
+
+  private boolean isReadyToFollow() {
+    return probed
+        && !isUnexpectedPrimary()
+        && !mustDetachToFollow()
+        && !(running instanceof ReplicaStep.Detach);
+  }
+
+  /**
+   * The coordinators must know of a new source before the copy can have its writes, because this
+   * process may not live to report it afterwards.
+   */
+  private boolean isSourceUncommitted() {
+    long epoch = follow.newEpoch();
+    ViewDetails committed = view.details();
+    boolean recorded = committed.accepted() && view.dataIds().containsKey(self);
+    return epoch != 0
+        && ((recorded && committed.nextSourceEpoch() < epoch)
+            || (detachment.epoch() == epoch && committed.detachedForEpoch() != epoch));
   }
 
   /** Returns the follow call to make now, or null if none is due. */
@@ -364,7 +385,7 @@ public final class ReplicaTracker {
   public ReplicaUpdate update() {
     ReplicaDetails details =
         view.details().accepted()
-            ? observation.details(operations, detachment.epoch(), tasks)
+            ? observation.details(operations, detachment.epoch(), nextSourceEpoch, tasks)
             : null;
     return new ReplicaUpdate(
         observation.report(details), term == null ? null : term.inSync().proposal());

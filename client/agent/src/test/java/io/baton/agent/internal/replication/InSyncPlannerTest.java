@@ -157,7 +157,7 @@ final class InSyncPlannerTest {
   }
 
   private void limit(int min, int max, Map<String, Integer> ranks) {
-    details = new ViewDetails(true, 7, 0, min, max, ranks, null);
+    details = new ViewDetails(true, 7, 0, 0, min, max, ranks, null);
     planner.onView(view());
   }
 

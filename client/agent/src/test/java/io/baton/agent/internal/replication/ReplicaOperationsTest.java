@@ -32,7 +32,7 @@ final class ReplicaOperationsTest {
   }
 
   private void assign(ActiveMember primary, long lineage, long detached, ViewDetails.Task task) {
-    ViewDetails details = new ViewDetails(true, lineage, detached, 1, 64, Map.of(), task);
+    ViewDetails details = new ViewDetails(true, lineage, detached, detached, 1, 64, Map.of(), task);
     tracker.onView(
         new ReplicationView(
             false, 0, InSyncSet.NONE, Map.of("b", "B"), Set.of(), 0, primary, details),
@@ -82,6 +82,18 @@ final class ReplicaOperationsTest {
     assertThat(tracker.phase()).isEqualTo(ReplicaPhase.PREPARING);
     assign(null, 7, 7, null);
     assertThat(tracker.phase()).isEqualTo(ReplicaPhase.PROMOTING);
+  }
+
+  @Test
+  void aReplicaThatFailsToDetachFollowsOnlyOnceTheCoordinatorsKnowItsNewSource() {
+    assign(PRIMARY, 3, 0, null);
+    step(ReplicaStep.Detach.class, "refused");
+    probeAt(10, false);
+
+    assertThat(reported().nextSourceEpoch()).isEqualTo(3);
+    assertThat(tracker.takeFollow(now)).isNull();
+    assign(PRIMARY, 3, 3, null);
+    assertThat(tracker.takeFollow(now)).isEqualTo(new FollowCall(PRIMARY, false));
   }
 
   @Test

@@ -2,6 +2,8 @@ package io.baton.simulation.invariant.replication;
 
 import io.baton.coordinator.state.model.Candidate;
 import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.Lineage;
+import io.baton.coordinator.state.model.LineageHistory;
 import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
@@ -22,7 +24,8 @@ import java.util.List;
  * Also checks that an unhealthy member is not tried as a last resort, and that a failover loses no
  * more of the reported writes than {@code max-lag}.
  *
- * <p>From feature level 4 on, the only exemption is for {@link UnseenWrites}.
+ * <p>A copy with more of the last primary's writes must also win against a longer one, if the
+ * reports show that. See {@link UnseenWrites}.
  */
 public final class BestCopyIsPromoted extends Invariant {
   private static final Comparator<Candidate> BY_POSITION =
@@ -55,7 +58,11 @@ public final class BestCopyIsPromoted extends Invariant {
         CoverageCase.COPIES_COMPARED,
         grant.putsDataFirst()
             && !other.log().contains(grant.holder().log().commonPrefix(ledger.served())));
-    if (discarded > 0 && grant.putsDataFirst() && ledger.unseen().hidesDifference(grant, other)) {
+    boolean hasMore =
+        ledger.countAcknowledged(other.log().prefix(report.offset()))
+            > ledger.countAcknowledged(grant.holder().log());
+    boolean undecidable = grant.putsDataFirst() && ledger.unseen().hidesDifference(grant, other);
+    if (discarded > 0 && undecidable && (!hasMore || mayExceedMaxLag(grant, other, ledger))) {
       cluster.recordCase(CoverageCase.UNSEEN_WRITES_LOST);
     } else if (discarded > 0) {
       recordViolation(
@@ -65,6 +72,19 @@ public final class BestCopyIsPromoted extends Invariant {
           grant.level(),
           cluster);
     }
+  }
+
+  /** The manual excludes a copy that is not known to be within {@code max-lag}. */
+  private static boolean mayExceedMaxLag(DataGrant grant, SimDatabase rival, DataLedger ledger) {
+    LineageHistory lineages = grant.records().lineages();
+    long lineage = Math.min(ledger.lineageOf(rival), grant.chosen().lineage());
+    List<Lineage> later =
+        lineages.after(lineage - 1).stream()
+            .filter(each -> each.epoch() < grant.event().epoch())
+            .toList();
+    long highest = later.stream().mapToLong(Lineage::highestOffset).max().orElse(0);
+    long undisputed = later.stream().skip(1).mapToLong(Lineage::forkOffset).min().orElse(highest);
+    return highest - undisputed > grant.group().info().spec().preference().maxLag();
   }
 
   private void checkLag(DataGrant grant, DataLedger ledger) {
@@ -78,12 +98,18 @@ public final class BestCopyIsPromoted extends Invariant {
             ledger.spec().preference().maxLag(), grant.group().info().spec().preference().maxLag());
     // The manual lets the highest offset win if no copy has a lineage.
     boolean isKnownCopy = grant.chosen().lineage() != 0;
-    if (isKnownCopy
-        && lost > maxLag
-        && !(grant.putsDataFirst() && ledger.unseen().hidesLoss(grant, ledger.servingEpoch()))) {
+    if (isKnownCopy && lost > maxLag && !(grant.putsDataFirst() && isLagUnknown(grant, ledger))) {
       recordViolation(
           grant + ", which lacks " + lost + " reported writes, but max-lag is " + maxLag);
     }
+  }
+
+  /** The last primary's first report cannot show that it wrote, unless it had detached. */
+  private static boolean isLagUnknown(DataGrant grant, DataLedger ledger) {
+    Lineage last = ledger.records().lineages().get(ledger.servingEpoch());
+    boolean unproven =
+        !last.exact() && last.unstarted() && last.highestOffset() <= last.startOffset().orElse(0);
+    return unproven || ledger.unseen().isRestored(grant);
   }
 
   /** Checks what {@code baton explain} says about the grant. No rule excuses anything. */

@@ -15,7 +15,7 @@ import io.baton.simulation.replication.WriteLog;
 public final class DiscardedWritesAreReported extends Invariant {
   public void onGranted(DataGrant grant, DataLedger ledger, SimulatedCluster cluster) {
     String detail = grant.event().details().getOrDefault("discarded", "");
-    if (detail.equals("unknown") || ledger.unseen().hidesLoss(grant, ledger.servingEpoch())) {
+    if (detail.equals("unknown") || ledger.unseen().isRestored(grant)) {
       return;
     }
     long discarded = detail.isEmpty() ? 0 : Long.parseLong(detail);
@@ -30,7 +30,8 @@ public final class DiscardedWritesAreReported extends Invariant {
     // Until a holder has started, the coordinators may not know that it has served.
     boolean follows =
         grant.chosen().lineage() == ledger.servingEpoch()
-            && !ledger.records().lineages().get(ledger.servingEpoch()).unstarted();
+            && !ledger.records().lineages().get(ledger.servingEpoch()).unstarted()
+            && !ledger.unseen().hidesLoss(grant, ledger.servingEpoch());
     if (follows && discarded > most) {
       recordViolation(
           "%s with discarded=%d, but it lacks only %d writes".formatted(grant, discarded, most));

@@ -10,6 +10,7 @@ import java.util.TreeSet;
  * The part of a {@link ReplicaReport} that feature level 4 adds.
  *
  * @param detachedForEpoch the epoch whose primary is now the only source of changes, or 0
+ * @param nextSourceEpoch the latest epoch whose primary the service was about to follow, or 0
  * @param endedTask the revision of the last task that has ended, or 0
  * @param taskError why that task failed, or an empty string
  */
@@ -20,6 +21,7 @@ public record ReplicaDetails(
     String restartReason,
     Set<ReplicaOperations.Kind> operations,
     long detachedForEpoch,
+    long nextSourceEpoch,
     long endedTask,
     String taskError) {
   public ReplicaDetails {
@@ -35,6 +37,7 @@ public record ReplicaDetails(
         restartReason,
         operations,
         detachedForEpoch,
+        nextSourceEpoch,
         endedTask,
         taskError);
   }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param accepted whether the cluster is at that level
  * @param lineage the epoch of the latest lineage
  * @param detachedForEpoch the epoch for which this member's detachment is committed, or 0
+ * @param nextSourceEpoch the latest epoch whose primary this member may follow
  * @param syncRanks the rank of each standby for a limited in-sync set, where 0 is the best
  * @param task the task that this member has yet to end, or null
  */
@@ -19,13 +20,14 @@ public record ViewDetails(
     boolean accepted,
     long lineage,
     long detachedForEpoch,
+    long nextSourceEpoch,
     int minInSync,
     int maxInSync,
     Map<String, Integer> syncRanks,
     @Nullable Task task) {
   /** The value below feature level 4. */
   public static final ViewDetails NONE =
-      new ViewDetails(false, 0, 0, 1, Integer.MAX_VALUE, Map.of(), null);
+      new ViewDetails(false, 0, 0, 0, 1, Integer.MAX_VALUE, Map.of(), null);
 
   /** An operator's request, which its revision identifies. */
   public record Task(ReplicaOperations.Kind kind, long revision) {}

@@ -1,0 +1,90 @@
+package io.baton.coordinator.state.decision;
+
+import io.baton.coordinator.state.model.Lineage;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.ReplicaDetails;
+import io.baton.coordinator.state.model.ReplicaRecord;
+import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.model.SharedLog;
+import java.util.List;
+
+/**
+ * Finds the copies that may have a later primary's writes, although {@link LineageAttribution} has
+ * no proof of it. Feature level 4.
+ *
+ * <p>That happens if a call to follow takes effect without succeeding, or if a replica reconnects
+ * by itself to a source that has moved on.
+ */
+final class UnconfirmedSources {
+  private final ReplicatedData data;
+
+  UnconfirmedSources(ReplicatedData data) {
+    this.data = data;
+  }
+
+  /**
+   * Returns the new record of a copy with what its last report shows about its source.
+   *
+   * @param after the record with that report, in the lineage to which it is attributed
+   */
+  ReplicaRecord observe(ReplicaRecord before, ReplicaRecord after, Member member) {
+    ReplicaDetails details = after.lastReport().reportedDetails();
+    // An agent of 0.3.0 follows without announcing it.
+    long told = details == null ? latestEpochSeenBy(member) : before.evidence().nextSourceEpoch();
+    boolean changed = after.offset() != before.offset() && after.dataId().equals(before.dataId());
+    long source = after.evidence().unconfirmedEpoch();
+    if (changed && mayHaveFollowed(after, told)) {
+      source = told;
+    } else if (changed && source == 0 && mayHaveReconnected(before, after)) {
+      source = after.lineage();
+    }
+    return after.with(
+        after
+            .evidence()
+            .withNextSource(details == null ? told : details.nextSourceEpoch())
+            .withUnconfirmed(differsFromLaterLineages(after) ? source : 0));
+  }
+
+  private long latestEpochSeenBy(Member member) {
+    boolean joinedDuringVacancy =
+        data.succession().positionRequest() != 0
+            && member.joinRevision() > data.succession().positionRequest();
+    return joinedDuringVacancy
+        ? data.replica(member.id()).evidence().nextSourceEpoch()
+        : data.lineages().latest().epoch();
+  }
+
+  /** An agent stops naming a source when it begins to follow another. */
+  private boolean mayHaveFollowed(ReplicaRecord copy, long told) {
+    return copy.lastReport().sourceEpoch() != copy.lineage()
+        && hasStartedBetween(copy.lineage(), told);
+  }
+
+  /** Replicas follow only a primary that has started. */
+  private boolean hasStartedBetween(long lineage, long told) {
+    return data.lineages().after(lineage).stream()
+        .anyMatch(later -> later.epoch() <= told && !later.unstarted());
+  }
+
+  /** A replica continues by itself only with a log that it has not diverged from. */
+  private boolean mayHaveReconnected(ReplicaRecord before, ReplicaRecord copy) {
+    ReplicaRecord source = data.replica(data.lineages().get(copy.lineage()).primary());
+    boolean movedOn =
+        source.lineage() != copy.lineage()
+            || hasStartedBetween(copy.lineage(), source.evidence().nextSourceEpoch());
+    return movedOn
+        && !source.member().equals(copy.member())
+        && data.lineages().after(copy.lineage()).stream()
+            .flatMap(later -> SharedLog.of(before, later.epoch(), data.lineages()).stream())
+            .anyMatch(shared -> shared.most() == before.offset());
+  }
+
+  /** The source does not matter while all lineages in question have the copy's whole log. */
+  private boolean differsFromLaterLineages(ReplicaRecord copy) {
+    List<Lineage> later = data.lineages().after(copy.lineage());
+    return copy.lineage() != 0
+        && later.stream()
+            .anyMatch(
+                each -> data.lineages().sharedOffset(copy, each.epoch()).orElse(0) < copy.offset());
+  }
+}
