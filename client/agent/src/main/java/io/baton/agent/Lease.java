@@ -12,7 +12,7 @@ import java.time.Duration;
  *
  * <p>All methods are thread-safe and non-blocking.
  */
-public interface Lease {
+public interface Lease extends Grant {
   /** Returns the name of the lease's group. */
   String group();
 
@@ -20,7 +20,13 @@ public interface Lease {
   int slot();
 
   /** Returns the fencing token. Epochs are unique and increasing across the whole cluster. */
+  @Override
   long epoch();
+
+  @Override
+  default boolean isValid() {
+    return isActive();
+  }
 
   /**
    * Verifies that the lease is currently valid. A call takes about 2 µs.
@@ -57,6 +63,7 @@ public interface Lease {
   boolean isHeld();
 
   /** Returns how long the lease stays valid without another renewal, or zero if it is not valid. */
+  @Override
   Duration remaining();
 
   /**

@@ -4,6 +4,8 @@ import io.baton.agent.lock.LockRequest;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The name and options of a job. Immutable.
@@ -19,14 +21,24 @@ public final class Job {
   private final Duration maxLateness;
   private final int maxAttempts;
   private final Duration retryDelay;
+  private final @Nullable Duration maxRunTime;
+  private final boolean haltWhenStuck;
   private final Clock clock;
 
   private Job(
-      String name, Duration maxLateness, int maxAttempts, Duration retryDelay, Clock clock) {
+      String name,
+      Duration maxLateness,
+      int maxAttempts,
+      Duration retryDelay,
+      @Nullable Duration maxRunTime,
+      boolean haltWhenStuck,
+      Clock clock) {
     this.name = name;
     this.maxLateness = maxLateness;
     this.maxAttempts = maxAttempts;
     this.retryDelay = retryDelay;
+    this.maxRunTime = maxRunTime;
+    this.haltWhenStuck = haltWhenStuck;
     this.clock = clock;
   }
 
@@ -38,7 +50,8 @@ public final class Job {
    */
   public static Job named(String name) {
     String lockName = LockRequest.of(name).name();
-    return new Job(lockName, Duration.ofHours(1), 1, Duration.ofSeconds(10), Clock.systemUTC());
+    return new Job(
+        lockName, Duration.ofHours(1), 1, Duration.ofSeconds(10), null, false, Clock.systemUTC());
   }
 
   /** Returns the job's name. */
@@ -54,7 +67,7 @@ public final class Job {
    */
   public Job maxLateness(Duration limit) {
     requireInRange("maxLateness", limit, Duration.ofSeconds(1));
-    return new Job(name, limit, maxAttempts, retryDelay, clock);
+    return new Job(name, limit, maxAttempts, retryDelay, maxRunTime, haltWhenStuck, clock);
   }
 
   /** Returns how long after its due time a run may start. */
@@ -74,7 +87,7 @@ public final class Job {
     if (attempts < 1) {
       throw new IllegalArgumentException("maxAttempts: must be at least 1, but is " + attempts);
     }
-    return new Job(name, maxLateness, attempts, retryDelay, clock);
+    return new Job(name, maxLateness, attempts, retryDelay, maxRunTime, haltWhenStuck, clock);
   }
 
   /** Returns the number of attempts per due time, including the first. */
@@ -90,7 +103,7 @@ public final class Job {
    */
   public Job retryDelay(Duration delay) {
     requireInRange("retryDelay", delay, Duration.ZERO);
-    return new Job(name, maxLateness, maxAttempts, delay, clock);
+    return new Job(name, maxLateness, maxAttempts, delay, maxRunTime, haltWhenStuck, clock);
   }
 
   /** Returns the delay between a failed attempt and its retry. */
@@ -98,9 +111,47 @@ public final class Job {
     return retryDelay;
   }
 
+  /**
+   * Returns a copy whose runs end after the given time. Such a run becomes invalid, is interrupted
+   * and is recorded as interrupted. The job's next run can then start, even if the task has not
+   * returned. By default, there is no limit.
+   *
+   * @throws IllegalArgumentException unless the limit is between one second and 366 days
+   */
+  public Job maxRunTime(Duration limit) {
+    requireInRange("maxRunTime", limit, Duration.ofSeconds(1));
+    return new Job(name, maxLateness, maxAttempts, retryDelay, limit, haltWhenStuck, clock);
+  }
+
+  /** Returns how long a run may take, or empty if there is no limit. */
+  public Optional<Duration> maxRunTime() {
+    return Optional.ofNullable(maxRunTime);
+  }
+
+  /**
+   * Returns a copy that halts the JVM if a run has become invalid, and its task ignores the
+   * interrupt. Use it if two runs must never overlap, and the task cannot be fenced. The default is
+   * false.
+   */
+  public Job haltWhenStuck(boolean halt) {
+    return new Job(name, maxLateness, maxAttempts, retryDelay, maxRunTime, halt, clock);
+  }
+
+  /** Returns whether a task that ignores the end of its run halts the JVM. */
+  public boolean haltWhenStuck() {
+    return haltWhenStuck;
+  }
+
   /** Returns a copy that compares due times with the given clock instead of the system clock. */
   public Job clock(Clock wallClock) {
-    return new Job(name, maxLateness, maxAttempts, retryDelay, Objects.requireNonNull(wallClock));
+    return new Job(
+        name,
+        maxLateness,
+        maxAttempts,
+        retryDelay,
+        maxRunTime,
+        haltWhenStuck,
+        Objects.requireNonNull(wallClock));
   }
 
   /** Returns the clock that this member compares due times with. */

@@ -1,5 +1,6 @@
 package io.baton.agent.job;
 
+import io.baton.agent.Grant;
 import io.baton.agent.lock.LockLostException;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,15 +9,24 @@ import java.time.Instant;
  * One attempt to run a job for a due time. Thread-safe.
  *
  * <p>A run holds the job's lock, and loses it if the member is partitioned or paused for longer
- * than the group's TTL, or if an operator releases the lock. The task is not interrupted then, so a
- * long task should call {@link #assertHeld} between its steps.
+ * than the group's TTL, if an operator releases the lock, or after the job's {@linkplain
+ * Job#maxRunTime(Duration) maximum run time}. The run then becomes invalid, and its task is
+ * interrupted shortly afterwards.
  */
-public interface JobRun {
+public interface JobRun extends Grant {
   /** Returns the job's name. */
   String name();
 
   /** Returns the time for which this run was scheduled. It is the same for every attempt. */
   Instant dueTime();
+
+  /**
+   * Returns whether an operator has requested this run with {@code baton jobs run}. Its due time is
+   * then the time of the request, and no due time of the schedule.
+   */
+  default boolean isRequested() {
+    return false;
+  }
 
   /** Returns the number of this attempt at the due time, starting at 1. */
   int attempt();
@@ -25,9 +35,16 @@ public interface JobRun {
    * Returns the fencing token, which is greater than that of every earlier attempt of this job. It
    * is not comparable with the epoch of a lease.
    */
+  @Override
   long epoch();
 
+  @Override
+  default boolean isValid() {
+    return isHeld();
+  }
+
   /** Returns how long the run's lock stays valid without another renewal, or zero if it is lost. */
+  @Override
   Duration remaining();
 
   /** Returns whether the run's lock is currently valid. */

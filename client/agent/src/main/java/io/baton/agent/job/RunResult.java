@@ -23,6 +23,8 @@ public record RunResult(Status status, String runner, Optional<Throwable> failur
     /** A later due time has been claimed, so this one can no longer start. */
     SUPERSEDED,
     /** It was too late to start the due time. The coordinators have reported it. */
-    MISSED
+    MISSED,
+    /** An operator has suspended the job, so the due time has passed without a run. */
+    SUSPENDED
   }
 }

@@ -1,6 +1,8 @@
 package io.baton.agent.lock;
 
+import io.baton.agent.Grant;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 
 /**
  * One grant of a distributed lock. Close it to release the lock. It is thread-safe, and any thread
@@ -11,7 +13,7 @@ import java.time.Duration;
  * account for time that passes between the check and the action, as in a long GC pause. A resource
  * that must be safe against that too has to compare the {@link #epoch}.
  */
-public interface HeldLock extends AutoCloseable {
+public interface HeldLock extends Grant, AutoCloseable {
   /** Returns the lock's name. */
   String name();
 
@@ -19,7 +21,13 @@ public interface HeldLock extends AutoCloseable {
    * Returns the fencing token, which is greater than that of every earlier grant of this lock. It
    * is not comparable with the epoch of a lease.
    */
+  @Override
   long epoch();
+
+  @Override
+  default boolean isValid() {
+    return isHeld();
+  }
 
   /** Returns whether the lock is currently valid. */
   boolean isHeld();
@@ -29,6 +37,7 @@ public interface HeldLock extends AutoCloseable {
    * other caller gets the lock within that time, even if an operator releases it meanwhile. Use it
    * to arm a timer that stops the work by force.
    */
+  @Override
   default Duration remaining() {
     return Duration.ZERO;
   }
@@ -42,6 +51,20 @@ public interface HeldLock extends AutoCloseable {
     if (!isHeld()) {
       throw new LockLostException(name(), epoch());
     }
+  }
+
+  /**
+   * Runs work on the calling thread, and interrupts it if the lock is lost. The lock first becomes
+   * invalid, so that work that checks it can end by itself. That interrupt is cleared before this
+   * method returns. The lock is not released.
+   *
+   * @return the result of the work
+   * @throws LockLostException if the lock is not valid, in which case the work does not begin
+   * @throws Exception what the work throws
+   */
+  default <T> T supervise(Callable<T> work) throws Exception {
+    assertHeld();
+    return work.call();
   }
 
   /**

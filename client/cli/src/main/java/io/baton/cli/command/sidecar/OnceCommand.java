@@ -78,7 +78,7 @@ public final class OnceCommand extends LockingSubcommand {
       throw cannotStart;
     }
     return switch (result.status()) {
-      case SUCCEEDED, ALREADY_RUN, SUPERSEDED -> ExitCode.OK.number();
+      case SUCCEEDED, ALREADY_RUN, SUPERSEDED, SUSPENDED -> ExitCode.OK.number();
       case FAILED -> exitCode(task.lastExit());
       case MISSED ->
           throw new CommandFailure(
