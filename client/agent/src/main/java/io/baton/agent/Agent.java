@@ -25,19 +25,19 @@ import org.jspecify.annotations.Nullable;
  *         .group("scheduler")
  *         .member("sched-a")
  *         .start()) {
- *   agent.ready();
- *   agent.runWhileActive(lease -> {
+ *   GroupHandle group = agent.group();
+ *   group.ready();
+ *   group.runWhileActive(lease -> {
  *     while (true) {
- *       lease.assertActive();
+ *       lease.assertValid();
  *       runNextJob(lease.epoch());
  *     }
  *   });
  * }
  * }</pre>
  *
- * <p>Methods that take a group name throw {@link IllegalArgumentException} if the agent does not
- * belong to that group. Their shorthands without a group name are for agents with exactly one
- * group, and throw {@link IllegalStateException} otherwise.
+ * <p>The agent has what concerns the whole process: the session, its problems, and the shutdown.
+ * Everything that concerns one group is on that group's {@link GroupHandle}.
  *
  * <p>All methods are thread-safe.
  */
@@ -65,265 +65,23 @@ public interface Agent extends AutoCloseable {
   Set<String> groups();
 
   /**
-   * Returns the member's current role in the group.
+   * Returns the handle of the agent's only group.
    *
-   * <p>The role can change at any moment, so do not use it to guard work: {@code if (role() ==
-   * ACTIVE) work();} lets two members work at once after a switchover. Use {@link
-   * #runIfActive(String, LeaseTask)} instead, because a handover waits for that task.
-   *
-   * @param group the group's name
+   * @throws IllegalStateException if the agent belongs to several groups
    */
-  Role role(String group);
-
-  /**
-   * Returns the lease that the member holds in the group.
-   *
-   * @param group the group's name
-   * @return the lease, or empty unless the role is {@link Role#ACTIVE}
-   */
-  Optional<Lease> lease(String group);
-
-  /**
-   * Returns the member's currently valid leases in the group, ordered by slot. A member of a
-   * sharded group can hold several.
-   *
-   * <p>Like the methods that take a slot, this method indicates whether new work may begin. It
-   * therefore omits leases that are {@linkplain Lease#isReleaseRequested being released}, and
-   * leases that no coordinator has confirmed in time, even if {@link Lease#isHeld} is still true.
-   *
-   * @param group the group's name
-   */
-  List<Lease> leases(String group);
-
-  /**
-   * Returns the member's lease for a slot. A call takes about 2 µs.
-   *
-   * @param group the group's name
-   * @param slot the slot, counted from 0
-   * @return the lease, or empty unless it is currently valid ({@link Lease#isActive}) and not being
-   *     released
-   */
-  Optional<Lease> lease(String group, int slot);
-
-  /**
-   * Returns whether the member has a lease for the slot that is currently valid ({@link
-   * Lease#isActive}) and not being released.
-   *
-   * @param group the group's name
-   * @param slot the slot, counted from 0
-   */
-  default boolean owns(String group, int slot) {
-    return lease(group, slot).isPresent();
+  default GroupHandle group() {
+    return group(onlyGroup());
   }
 
   /**
-   * Verifies that the member {@linkplain #owns(String, int) owns} the slot.
+   * Returns the handle of one of the agent's groups. The call is cheap, and does not block.
    *
-   * @param group the group's name
-   * @param slot the slot, counted from 0
-   * @return the slot's lease, which is currently valid and not being released
-   * @throws NotActiveException if the member does not own the slot. The exception is {@linkplain
-   *     NotActiveException#isUnconfirmed unconfirmed} if {@link Lease#isHeld} is still true
+   * @param name the group's name
+   * @throws IllegalArgumentException if the agent does not belong to that group
    */
-  default Lease assertOwns(String group, int slot) {
-    return lease(group, slot).orElseThrow(() -> new NotActiveException(group, slot, 0));
+  default GroupHandle group(String name) {
+    return new AgentMethodsHandle(this, name);
   }
-
-  /**
-   * Returns the member that serves a key of a sharded group, which is the active member of
-   * {@linkplain Slots#of the key's slot}.
-   *
-   * <p>The result comes from the agent's latest view of the group, and slots can move at any time.
-   * The receiver of a request must therefore verify that it owns the slot, with {@link
-   * #assertOwns}.
-   *
-   * @param group the group's name
-   * @param key the key to route
-   * @return the owner, or empty if no member serves the slot
-   */
-  Optional<ActiveMember> ownerOf(String group, String key);
-
-  /**
-   * Blocks until the member's role in the group is {@link Role#ACTIVE}.
-   *
-   * @param group the group's name
-   * @param timeout the maximum time to wait
-   * @return the lease, or empty if the timeout expired or the agent was closed
-   * @throws InterruptedException if the thread is interrupted while it waits
-   */
-  Optional<Lease> awaitActive(String group, Duration timeout) throws InterruptedException;
-
-  /**
-   * Runs the task on the calling thread each time the member becomes active, and blocks until the
-   * agent is closed.
-   *
-   * <p>The agent interrupts the thread as soon as the lease ends or its release is requested. No
-   * other member gets the lease until the task has returned or the lease has expired. If a handover
-   * is aborted, the task runs again, under the same epoch or a new one.
-   *
-   * <p>If the task returns, the agent releases the lease. If the task throws, the agent releases
-   * the lease too, and the member is not a candidate for 1 s to 30 s. A {@link NotActiveException}
-   * does not count as a failure: the lease is released, and the member is a candidate again after 1
-   * s.
-   *
-   * @param group the group's name
-   * @param task the work to do while the member is active
-   * @throws InterruptedException if something other than the agent interrupted the thread. The
-   *     lease has been released
-   * @throws IllegalStateException if another thread is in this method for the same group, or if the
-   *     caller is itself a task of the group
-   */
-  void runWhileActive(String group, ActiveTask task) throws InterruptedException;
-
-  /**
-   * Runs the task once, on the calling thread, if the member is active. This is the method to call
-   * from a timer.
-   *
-   * <p>No other member gets the lease until the task has returned or the lease has expired, and no
-   * task starts once the lease is being released. Tasks may run concurrently, and may be nested.
-   *
-   * <p>A planned handover, {@link #resign} and {@link #close} wait for the task before they call
-   * {@code onPassive}. The lease stays valid and is renewed meanwhile. A long task can poll {@link
-   * Lease#isReleaseRequested} to finish early. The thread is interrupted if the stop is forced (by
-   * default at the group's {@code demote-deadline}), or if the lease expires. {@link
-   * Lease#isActive} becomes false a grace period earlier.
-   *
-   * @param <E> the checked exception that the task may throw
-   * @param group the group's name
-   * @param task the work to do
-   * @return whether the task ran
-   * @throws E if the task throws it. An exception from the task does not change the member's role
-   */
-  default <E extends Exception> boolean runIfActive(String group, LeaseTask<E> task) throws E {
-    throw new UnsupportedOperationException("runIfActive");
-  }
-
-  /**
-   * Runs the task once, on the calling thread, if the member {@linkplain #owns(String, int) owns}
-   * the slot. The guarantees are those of {@link #runIfActive(String, LeaseTask)}.
-   *
-   * @param <E> the checked exception that the task may throw
-   * @param group the group's name
-   * @param slot the slot, counted from 0
-   * @param task the work to do
-   * @return whether the task ran
-   * @throws E if the task throws it
-   */
-  default <E extends Exception> boolean runIfActive(String group, int slot, LeaseTask<E> task)
-      throws E {
-    throw new UnsupportedOperationException("runIfActive");
-  }
-
-  /** Calls {@link #resign(String, String)} without a reason. */
-  default void resign(String group) {
-    resign(group, "");
-  }
-
-  /**
-   * Releases the member's leases in the group gracefully, and returns immediately.
-   *
-   * <p>The agent calls {@code onPassive} once the tasks of {@link #runIfActive} have returned. It
-   * renews the lease until {@code onPassive} has returned, for up to the group's {@code
-   * demote-deadline}. The member is not a candidate for 1 s. If the service has crashed, call
-   * {@link #fail} instead.
-   *
-   * @param group the group's name
-   * @param reason a human-readable reason, such as the exit code and last output of a supervised
-   *     process. It is recorded with the handover, truncated to 512 characters
-   */
-  void resign(String group, String reason);
-
-  /**
-   * Reports that the service has crashed or failed, and gives up every lease held in the group.
-   * Returns immediately. The agent then calls {@code onPassive} with {@link Cause#FAILED}, and that
-   * call has until the lease expires.
-   *
-   * <p>Unlike {@link #resign}, this is a failover: it runs the failover hooks, and counts in the
-   * metrics and against the flap budget. The member is not a candidate for 1 s to 30 s. Does
-   * nothing if no lease is held, or if {@code onPassive} is already due.
-   *
-   * @param group the group's name
-   * @param reason a human-readable reason for the history; truncated to 512 characters
-   */
-  default void fail(String group, String reason) {
-    resign(group, reason);
-  }
-
-  /** Calls {@link #setReadiness(String, Readiness, String)} without a reason. */
-  default void setReadiness(String group, Readiness readiness) {
-    setReadiness(group, readiness, "");
-  }
-
-  /**
-   * Reports whether the service can take a lease. An active member that becomes {@link
-   * Readiness#UNHEALTHY} keeps its lease until a healthier member is available to take it.
-   *
-   * @param group the group's name
-   * @param readiness the new readiness
-   * @param reason a human-readable reason, such as the check that failed; truncated to 512
-   *     characters
-   */
-  void setReadiness(String group, Readiness readiness, String reason);
-
-  /**
-   * Reports how much of the service's data this member has, such as a replication offset. The
-   * cluster prefers the candidate with the higher position. A member that lags by more than the
-   * group's spec allows is not a candidate. The value is sent with the next keepalive, so this
-   * method never blocks.
-   *
-   * @param group the group's name
-   * @param position the position in a unit of the service's choice, or 0 if it is unknown
-   * @throws IllegalArgumentException if the position is negative
-   */
-  void position(String group, long position);
-
-  /**
-   * Reports how far the service has caught up, for display to operators. The value is sent with the
-   * next keepalive, so this method never blocks.
-   *
-   * @param group the group's name
-   * @param fraction the completed fraction, from 0 to 1
-   * @throws IllegalArgumentException if the fraction is out of range
-   */
-  void resyncing(String group, double fraction);
-
-  /**
-   * Records a heartbeat of the named loop. A call takes only nanoseconds, so the loop can make one
-   * in every iteration.
-   *
-   * @param group the group's name
-   * @param loop the name that was registered with {@link AgentBuilder#progress}
-   * @throws IllegalArgumentException if no loop of that name is registered
-   */
-  void progress(String group, String loop);
-
-  /**
-   * Returns the group's named locks, which all of its members share regardless of their roles.
-   * {@link #close} waits until held locks are released.
-   *
-   * @param group the group's name
-   */
-  default Locks locks(String group) {
-    throw new UnsupportedOperationException("locks");
-  }
-
-  /**
-   * Returns the group's jobs, which run once per due time on any of its members, regardless of
-   * their roles. {@link #close} waits for running jobs.
-   *
-   * @param group the group's name
-   */
-  default Jobs jobs(String group) {
-    throw new UnsupportedOperationException("jobs");
-  }
-
-  /**
-   * Returns the group's active members, ordered by slot, according to the agent's latest view of
-   * the group.
-   *
-   * @param group the group's name
-   */
-  List<ActiveMember> activeMembers(String group);
 
   /**
    * Registers an observer for all of the agent's groups. The observer receives the current state
@@ -338,9 +96,9 @@ public interface Agent extends AutoCloseable {
 
   /**
    * Returns a human-readable description of what prevents the agent from working, or its members
-   * from becoming active. For example, no coordinator responds, {@link #ready} was not called, a
-   * check fails, {@code onActive} threw, or an operator has drained the member. The same text
-   * appears in the log and in the NOTE column of {@code baton members}.
+   * from becoming active. For example, no coordinator responds, {@link GroupHandle#ready} was not
+   * called, a check fails, {@code onActive} threw, or an operator has drained the member. The same
+   * text appears in the log and in the NOTE column of {@code baton members}.
    *
    * @return the problem, or empty if none is known, as for a healthy passive member
    */
@@ -405,128 +163,199 @@ public interface Agent extends AutoCloseable {
         });
   }
 
-  // ------------------------------------------------------------------ single-group shorthands
+  // ------------------------------------------------------------------ replaced by GroupHandle
 
-  /** Calls {@link #role(String)} for the agent's only group. */
+  /** Same as {@code group(group).role()}. */
+  Role role(String group);
+
+  /** Same as {@code group(group).lease()}. */
+  Optional<Lease> lease(String group);
+
+  /** Same as {@code group(group).leases()}. */
+  List<Lease> leases(String group);
+
+  /** Same as {@code group(group).lease(slot)}. */
+  Optional<Lease> lease(String group, int slot);
+
+  /** Same as {@code group(group).owns(slot)}. */
+  default boolean owns(String group, int slot) {
+    return lease(group, slot).isPresent();
+  }
+
+  /** Same as {@code group(group).assertOwns(slot)}. */
+  default Lease assertOwns(String group, int slot) {
+    return lease(group, slot).orElseThrow(() -> new NotActiveException(group, slot, 0));
+  }
+
+  /** Same as {@code group(group).ownerOf(key)}. */
+  Optional<ActiveMember> ownerOf(String group, String key);
+
+  /** Same as {@code group(group).awaitActive(timeout)}. */
+  Optional<Lease> awaitActive(String group, Duration timeout) throws InterruptedException;
+
+  /** Same as {@code group(group).runWhileActive(task)}. */
+  void runWhileActive(String group, ActiveTask task) throws InterruptedException;
+
+  /** Same as {@code group(group).runIfActive(task)}. */
+  default <E extends Exception> boolean runIfActive(String group, LeaseTask<E> task) throws E {
+    throw new UnsupportedOperationException("runIfActive");
+  }
+
+  /** Same as {@code group(group).runIfActive(slot, task)}. */
+  default <E extends Exception> boolean runIfActive(String group, int slot, LeaseTask<E> task)
+      throws E {
+    throw new UnsupportedOperationException("runIfActive");
+  }
+
+  /** Same as {@code group(group).resign()}. */
+  default void resign(String group) {
+    resign(group, "");
+  }
+
+  /** Same as {@code group(group).resign(reason)}. */
+  void resign(String group, String reason);
+
+  /** Same as {@code group(group).fail(reason)}. */
+  default void fail(String group, String reason) {
+    resign(group, reason);
+  }
+
+  /** Same as {@code group(group).setReadiness(readiness, "")}. */
+  default void setReadiness(String group, Readiness readiness) {
+    setReadiness(group, readiness, "");
+  }
+
+  /** Same as {@code group(group).setReadiness(readiness, reason)}. */
+  void setReadiness(String group, Readiness readiness, String reason);
+
+  /** Same as {@code group(group).position(position)}. */
+  void position(String group, long position);
+
+  /** Same as {@code group(group).resyncing(fraction)}. */
+  void resyncing(String group, double fraction);
+
+  /** Same as {@code group(group).progress(loop)}. */
+  void progress(String group, String loop);
+
+  /** Same as {@code group(group).locks()}. */
+  default Locks locks(String group) {
+    throw new UnsupportedOperationException("locks");
+  }
+
+  /** Same as {@code group(group).jobs()}. */
+  default Jobs jobs(String group) {
+    throw new UnsupportedOperationException("jobs");
+  }
+
+  /** Same as {@code group(group).activeMembers()}. */
+  List<ActiveMember> activeMembers(String group);
+
+  /** Same as {@code group().role()}. */
   default Role role() {
     return role(onlyGroup());
   }
 
-  /** Calls {@link #lease(String)} for the agent's only group. */
+  /** Same as {@code group().lease()}. */
   default Optional<Lease> lease() {
     return lease(onlyGroup());
   }
 
-  /** Calls {@link #leases(String)} for the agent's only group. */
+  /** Same as {@code group().leases()}. */
   default List<Lease> leases() {
     return leases(onlyGroup());
   }
 
-  /** Calls {@link #owns(String, int)} for the agent's only group. */
+  /** Same as {@code group().owns(slot)}. */
   default boolean owns(int slot) {
     return owns(onlyGroup(), slot);
   }
 
-  /** Calls {@link #assertOwns(String, int)} for the agent's only group. */
+  /** Same as {@code group().assertOwns(slot)}. */
   default Lease assertOwns(int slot) {
     return assertOwns(onlyGroup(), slot);
   }
 
-  /** Calls {@link #ownerOf(String, String)} for the agent's only group. */
+  /** Same as {@code group().ownerOf(key)}. */
   default Optional<ActiveMember> ownerOf(String key) {
     return ownerOf(onlyGroup(), key);
   }
 
-  /** Calls {@link #awaitActive(String, Duration)} for the agent's only group. */
+  /** Same as {@code group().awaitActive(timeout)}. */
   default Optional<Lease> awaitActive(Duration timeout) throws InterruptedException {
     return awaitActive(onlyGroup(), timeout);
   }
 
-  /** Calls {@link #runWhileActive(String, ActiveTask)} for the agent's only group. */
+  /** Same as {@code group().runWhileActive(task)}. */
   default void runWhileActive(ActiveTask task) throws InterruptedException {
     runWhileActive(onlyGroup(), task);
   }
 
-  /** Calls {@link #runIfActive(String, LeaseTask)} for the agent's only group. */
+  /** Same as {@code group().runIfActive(task)}. */
   default <E extends Exception> boolean runIfActive(LeaseTask<E> task) throws E {
     return runIfActive(onlyGroup(), task);
   }
 
-  /** Calls {@link #runIfActive(String, int, LeaseTask)} for the agent's only group. */
+  /** Same as {@code group().runIfActive(slot, task)}. */
   default <E extends Exception> boolean runIfActive(int slot, LeaseTask<E> task) throws E {
     return runIfActive(onlyGroup(), slot, task);
   }
 
-  /** Calls {@link #locks(String)} for the agent's only group. */
+  /** Same as {@code group().locks()}. */
   default Locks locks() {
     return locks(onlyGroup());
   }
 
-  /** Calls {@link #jobs(String)} for the agent's only group. */
+  /** Same as {@code group().jobs()}. */
   default Jobs jobs() {
     return jobs(onlyGroup());
   }
 
-  /** Calls {@link #resign(String)} for the agent's only group. */
+  /** Same as {@code group().resign()}. */
   default void resign() {
     resign(onlyGroup());
   }
 
-  /** Reports {@link Readiness#READY} in the agent's only group: the service can take a lease. */
+  /** Same as {@code group().ready()}. */
   default void ready() {
     setReadiness(onlyGroup(), Readiness.READY);
   }
 
-  /**
-   * Reports {@link Readiness#SYNCING} in the agent's only group: the service is catching up and
-   * cannot take a lease.
-   */
+  /** Same as {@code group().syncing()}. */
   default void syncing() {
     setReadiness(onlyGroup(), Readiness.SYNCING);
   }
 
-  /**
-   * Reports {@link Readiness#UNHEALTHY} in the agent's only group: the service is broken and cannot
-   * take a lease.
-   *
-   * @param reason a human-readable reason; truncated to 512 characters
-   */
+  /** Same as {@code group().unhealthy(reason)}. */
   default void unhealthy(String reason) {
     setReadiness(onlyGroup(), Readiness.UNHEALTHY, reason);
   }
 
-  /** Calls {@link #unhealthy(String)} without a reason. */
+  /** Same as {@code group().unhealthy("")}. */
   default void unhealthy() {
     unhealthy("");
   }
 
-  /** Calls {@link #position(String, long)} for the agent's only group. */
+  /** Same as {@code group().position(position)}. */
   default void position(long position) {
     position(onlyGroup(), position);
   }
 
-  /** Calls {@link #resyncing(String, double)} for the agent's only group. */
+  /** Same as {@code group().resyncing(fraction)}. */
   default void resyncing(double fraction) {
     resyncing(onlyGroup(), fraction);
   }
 
-  /** Calls {@link #progress(String, String)} for the agent's only group. */
+  /** Same as {@code group().progress(loop)}. */
   default void progress(String loop) {
     progress(onlyGroup(), loop);
   }
 
-  /**
-   * Returns the group's active member, according to the agent's latest view of the group. If
-   * several are active, returns the first of {@link #activeMembers}.
-   *
-   * @param group the group's name
-   * @return the active member, or empty if there is none
-   */
+  /** Same as {@code group(group).activeMember()}. */
   default Optional<ActiveMember> activeMember(String group) {
     return activeMembers(group).stream().findFirst();
   }
 
-  /** Calls {@link #activeMember(String)} for the agent's only group. */
+  /** Same as {@code group().activeMember()}. */
   default Optional<ActiveMember> activeMember() {
     return activeMember(onlyGroup());
   }
@@ -534,9 +363,7 @@ public interface Agent extends AutoCloseable {
   private String onlyGroup() {
     if (groups().size() != 1) {
       throw new IllegalStateException(
-          "the agent belongs to "
-              + groups().size()
-              + " groups; use the method that takes a group name");
+          "the agent belongs to " + groups().size() + " groups; name one with group(name)");
     }
     return groups().iterator().next();
   }

@@ -5,11 +5,6 @@ import java.time.Duration;
 /**
  * One grant of the right to be active for a slot. A lease that has ended never becomes valid again.
  *
- * <p>Validity is not cached: every check compares the lease's deadline with a clock that keeps
- * counting while the machine is suspended. No check can account for time that passes between the
- * check and the action, as in a long GC pause. A resource that must be safe against that too has to
- * compare the {@link #epoch}.
- *
  * <p>All methods are thread-safe and non-blocking.
  */
 public interface Lease extends Grant {
@@ -19,10 +14,21 @@ public interface Lease extends Grant {
   /** Returns the slot within the group, which is 0 in an active-passive group. */
   int slot();
 
+  @Override
+  default String resource() {
+    return slot() == 0 ? group() : group() + "/" + slot();
+  }
+
   /** Returns the fencing token. Epochs are unique and increasing across the whole cluster. */
   @Override
   long epoch();
 
+  /**
+   * Returns whether the lease is currently valid. {@linkplain AgentBuilder#activeDuringRelease By
+   * default} it stays valid while a release waits for the tasks of {@code runIfActive}. It becomes
+   * invalid a grace period before such a task is interrupted: up to 1 s if a stop is forced, and
+   * two fifths of the margin if the lease expires or is lost.
+   */
   @Override
   default boolean isValid() {
     return isActive();
@@ -34,6 +40,12 @@ public interface Lease extends Grant {
    * @throws NotActiveException if the lease is not valid. The exception is {@linkplain
    *     NotActiveException#isUnconfirmed unconfirmed} if {@link #isHeld} is still true
    */
+  @Override
+  default void assertValid() {
+    assertActive();
+  }
+
+  /** Same as {@link #assertValid}. */
   void assertActive();
 
   /**
@@ -43,12 +55,7 @@ public interface Lease extends Grant {
    */
   void assertHeld();
 
-  /**
-   * Returns whether the lease is currently valid. {@linkplain AgentBuilder#activeDuringRelease By
-   * default} it stays valid while a release waits for the tasks of {@code runIfActive}. It becomes
-   * invalid a grace period before such a task is interrupted: up to 1 s if a stop is forced, and
-   * two fifths of the margin if the lease expires or is lost.
-   */
+  /** Same as {@link #isValid}. */
   boolean isActive();
 
   /**
@@ -74,6 +81,7 @@ public interface Lease extends Grant {
    * <p>The result becomes false again if the handover is aborted before {@code onPassive} has
    * begun. It is also true once the lease has ended, for whatever reason.
    */
+  @Override
   default boolean isReleaseRequested() {
     return false;
   }

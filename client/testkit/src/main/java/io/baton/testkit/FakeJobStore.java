@@ -60,6 +60,16 @@ final class FakeJobStore implements JobStore {
     }
 
     @Override
+    public String resource() {
+      return locks.resourceOf(name);
+    }
+
+    @Override
+    public boolean isReleaseRequested() {
+      return closed || finished;
+    }
+
+    @Override
     public long epoch() {
       return epoch;
     }

@@ -58,7 +58,7 @@ public final class FakeJobs implements Jobs {
 
   /** Creates a fake whose clock is stopped at the given time. */
   public FakeJobs(Instant now) {
-    this(now, new FakeLocks());
+    this(now, new FakeLocks(FakeLocks.NAME));
   }
 
   FakeJobs(Instant now, FakeLocks locks) {

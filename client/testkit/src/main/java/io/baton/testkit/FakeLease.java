@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * from {@link FakeAgent#activate}. This class is thread-safe.
  */
 public final class FakeLease implements Lease {
+  static final Duration DEFAULT_DEMOTE_DEADLINE = Duration.ofSeconds(10);
   private static final Duration REMAINING = Duration.ofSeconds(5);
 
   private final String group;
@@ -19,7 +20,7 @@ public final class FakeLease implements Lease {
   private volatile boolean confirmed = true;
   private volatile boolean ended;
   private volatile boolean releaseRequested;
-  private volatile Duration demoteDeadline = Duration.ofSeconds(10);
+  private volatile Duration demoteDeadline = DEFAULT_DEMOTE_DEADLINE;
   private volatile @Nullable Duration remainingToStop;
 
   /** Creates a valid, confirmed lease. */

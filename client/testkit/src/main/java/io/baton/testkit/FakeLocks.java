@@ -2,6 +2,8 @@ package io.baton.testkit;
 
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.identity.MemberIds;
+import io.baton.agent.internal.lock.GroupLocks;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LockRequest;
 import io.baton.agent.lock.Locks;
@@ -18,18 +20,29 @@ import org.jspecify.annotations.Nullable;
  * on first use, so that a test without locks starts no threads. This class is thread-safe.
  */
 final class FakeLocks implements Locks {
-  private static final String NAME = "fake-agent-locks";
+  /** The member id of the real agent, and its group if no other name is valid. */
+  static final String NAME = "fake-agent-locks";
 
   /** The locks of running jobs by name. They are empty until the agent is started. */
   private final Map<String, Optional<HeldLock>> jobLocks = new HashMap<>();
 
+  private final String group;
   private @Nullable Agent agent;
   private boolean closed;
+
+  FakeLocks(String group) {
+    String valid = MemberIds.normalize(group); // a real agent does not accept every name
+    this.group = valid.isEmpty() ? NAME : valid;
+  }
+
+  String resourceOf(String name) {
+    return GroupLocks.resourceOf(group, name);
+  }
 
   private synchronized Locks locks() {
     if (agent == null) {
       agent =
-          Agent.builder().local(true).group(NAME).member(NAME).readiness(Readiness.READY).start();
+          Agent.builder().local(true).group(group).member(NAME).readiness(Readiness.READY).start();
       Locks started = agent.locks();
       jobLocks.replaceAll((name, none) -> started.tryLock(name));
       if (closed) {

@@ -36,14 +36,15 @@ final class FakeRole {
   private final TaskGate gate = new TaskGate();
   private final List<RoleListener> listeners = new ArrayList<>();
   private final List<Runnable> observers = new CopyOnWriteArrayList<>();
-  private @Nullable Grant current;
+  private @Nullable Term current;
   private @Nullable String forcedStop;
   private long epoch;
+  private Duration demoteDeadline = FakeLease.DEFAULT_DEMOTE_DEADLINE;
   private boolean activeDuringRelease = ExternalSwitch.ACTIVE_DURING_RELEASE.isOn();
   private volatile boolean closed;
 
   /** A lease from the call of {@code onActive} to the call of {@code onPassive}. */
-  private static final class Grant {
+  private static final class Term {
     final FakeLease lease;
     final CompletableFuture<Void> stopped = new CompletableFuture<>();
     boolean started;
@@ -54,7 +55,7 @@ final class FakeRole {
 
     @Nullable Cause stopCause;
 
-    Grant(FakeLease lease) {
+    Term(FakeLease lease) {
       this.lease = lease;
     }
   }
@@ -75,6 +76,17 @@ final class FakeRole {
 
   synchronized void activeDuringRelease(boolean active) {
     activeDuringRelease = active;
+  }
+
+  synchronized void demoteDeadline(Duration time) {
+    demoteDeadline = time;
+    if (current != null) {
+      current.lease.demoteDeadline(time);
+    }
+  }
+
+  synchronized Duration demoteDeadline() {
+    return current == null ? demoteDeadline : current.lease.demoteDeadline();
   }
 
   synchronized Optional<String> forcedStop() {
@@ -107,53 +119,54 @@ final class FakeRole {
       throw new IllegalStateException(
           closed ? "the agent is closed" : "the agent is already active");
     }
-    Grant grant = new Grant(new FakeLease(group, 0, ++epoch));
-    current = grant;
+    Term term = new Term(new FakeLease(group, 0, ++epoch));
+    term.lease.demoteDeadline(demoteDeadline);
+    current = term;
     try {
-      callListeners(listener -> listener.onActive(grant.lease));
+      callListeners(listener -> listener.onActive(term.lease));
     } catch (RuntimeException | Error e) {
       current = null;
-      grant.stopped.complete(null);
+      term.stopped.complete(null);
       throw e;
     }
-    grant.started = true;
+    term.started = true;
     publish();
-    advanceStop(grant);
-    return grant.lease;
+    advanceStop(term);
+    return term.lease;
   }
 
   synchronized void passivate(Cause cause) {
-    Grant grant = current;
-    if (grant == null || !grant.started) {
+    Term term = current;
+    if (term == null || !term.started) {
       return;
     }
     current = null;
     forcedStop = null;
-    grant.lease.end();
-    gate.interruptEndless(grant.lease);
+    term.lease.end();
+    gate.interruptEndless(term.lease);
     try {
       publish();
       callListeners(
           listener -> {
             try {
-              listener.onPassive(grant.lease, cause);
+              listener.onPassive(term.lease, cause);
             } catch (ForcedStopException e) {
               forcedStop = e.getMessage();
             }
           });
     } finally {
-      grant.stopped.complete(null);
+      term.stopped.complete(null);
     }
   }
 
   synchronized void releaseRequested(boolean requested) {
-    Grant grant = current;
-    if (grant == null) {
+    Term term = current;
+    if (term == null) {
       throw new IllegalStateException("the agent holds no lease; call activate() first");
     }
-    grant.lease.releaseRequested(requested || grant.stopCause != null);
+    term.lease.releaseRequested(requested || term.stopCause != null);
     if (requested) {
-      gate.interruptEndless(grant.lease);
+      gate.interruptEndless(term.lease);
     }
     publish();
   }
@@ -167,20 +180,20 @@ final class FakeRole {
     }
   }
 
-  private void stop(Grant grant, Cause cause, Duration forceAfter) {
-    if (grant.stopCause == null) {
-      grant.stopCause = cause;
+  private void stop(Term term, Cause cause, Duration forceAfter) {
+    if (term.stopCause == null) {
+      term.stopCause = cause;
     }
-    grant.lease.releaseRequested(true);
-    if (cause == Cause.FAILED || !activeDuringRelease || grant.finiteTasks == 0) {
-      grant.lease.end();
+    term.lease.releaseRequested(true);
+    if (cause == Cause.FAILED || !activeDuringRelease || term.finiteTasks == 0) {
+      term.lease.end();
     }
-    gate.interruptEndless(grant.lease);
-    if (grant.finiteTasks > 0) {
-      after(forceAfter, () -> force(grant.lease));
+    gate.interruptEndless(term.lease);
+    if (term.finiteTasks > 0) {
+      after(forceAfter, () -> force(term.lease));
       publish();
     } else {
-      awaitTasks(grant, EXIT_TIMEOUT); // only an interrupted task of runWhileActive can be left
+      awaitTasks(term, EXIT_TIMEOUT); // only an interrupted task of runWhileActive can be left
     }
   }
 
@@ -190,52 +203,49 @@ final class FakeRole {
   }
 
   synchronized void close() {
-    Grant grant = closed ? null : current;
-    Duration deadline = grant == null ? Duration.ZERO : grant.lease.demoteDeadline();
+    Term term = closed ? null : current;
+    Duration deadline = term == null ? Duration.ZERO : term.lease.demoteDeadline();
     var unused = closeAsync(deadline);
-    if (grant != null && grant.finiteTasks > 0) {
-      awaitTasks(grant, deadline.plus(EXIT_TIMEOUT));
+    if (term != null && term.finiteTasks > 0) {
+      awaitTasks(term, deadline.plus(EXIT_TIMEOUT));
     }
   }
 
   synchronized CompletableFuture<Void> closeAsync(Duration forceAfter) {
-    Grant grant = current;
+    Term term = current;
     boolean first = !closed;
     closed = true;
     notifyAll();
-    if (grant != null && first) {
-      stop(grant, Cause.CLOSING, forceAfter);
+    if (term != null && first) {
+      stop(term, Cause.CLOSING, forceAfter);
     }
-    return grant == null ? CompletableFuture.completedFuture(null) : grant.stopped;
+    return term == null ? CompletableFuture.completedFuture(null) : term.stopped;
   }
 
   /** Waits unless the caller is a task, so that the exceptions of listeners reach the caller. */
-  private void awaitTasks(Grant grant, Duration timeout) {
-    grant.waiters++;
+  private void awaitTasks(Term term, Duration timeout) {
+    term.waiters++;
     try {
-      await(() -> gate.isInTask() || !gate.hasTask(grant.lease), timeout);
+      await(() -> gate.isInTask() || !gate.hasTask(term.lease), timeout);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      grant.waiters--;
+      term.waiters--;
     }
-    advanceStop(grant);
+    advanceStop(term);
   }
 
-  private synchronized void advanceStop(Grant grant) {
+  private synchronized void advanceStop(Term term) {
     notifyAll();
-    Cause cause = grant.stopCause;
-    if (cause != null
-        && grant.equals(current)
-        && grant.waiters == 0
-        && !gate.hasTask(grant.lease)) {
+    Cause cause = term.stopCause;
+    if (cause != null && term.equals(current) && term.waiters == 0 && !gate.hasTask(term.lease)) {
       passivate(cause);
     }
   }
 
   // ------------------------------------------------------------------ tasks
 
-  private record Running(Grant grant, TaskGate.Task task) {}
+  private record Running(Term term, TaskGate.Task task) {}
 
   <E extends Exception> boolean runUnder(Optional<Lease> lease, LeaseTask<E> task) throws E {
     Running running = lease.isEmpty() ? null : enter(lease.get(), false);
@@ -267,7 +277,7 @@ final class FakeRole {
   private void runEndless(Running running, ActiveTask task) {
     Cause cause = Cause.RESIGNED;
     try {
-      task.run(running.grant().lease);
+      task.run(running.term().lease);
     } catch (InterruptedException e) {
       // The gate clears its own interrupt. Any other one ends the next wait.
       Thread.currentThread().interrupt();
@@ -279,25 +289,25 @@ final class FakeRole {
   }
 
   private synchronized @Nullable Running enter(Lease lease, boolean endless) {
-    Grant grant = current;
-    TaskGate.Task task = grant == null ? null : gate.enter(lease, endless);
-    if (grant == null || task == null) {
+    Term term = current;
+    TaskGate.Task task = term == null ? null : gate.enter(lease, endless);
+    if (term == null || task == null) {
       return null;
     }
-    grant.finiteTasks += endless ? 0 : 1;
-    return new Running(grant, task);
+    term.finiteTasks += endless ? 0 : 1;
+    return new Running(term, task);
   }
 
   private synchronized void exitFinite(Running running) {
     gate.exit(running.task());
-    running.grant().finiteTasks--;
-    advanceStop(running.grant());
+    running.term().finiteTasks--;
+    advanceStop(running.term());
   }
 
   private synchronized void exitEndless(Running running, Cause cause) {
     boolean askedToStop = gate.exit(running.task());
     if (askedToStop) {
-      advanceStop(running.grant());
+      advanceStop(running.term());
     } else {
       stop(cause);
     }

@@ -9,6 +9,8 @@ import static org.awaitility.Awaitility.await;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.Cause;
+import io.baton.agent.Grant;
+import io.baton.agent.GroupHandle;
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.Readiness;
@@ -19,6 +21,7 @@ import io.baton.agent.job.JobTask;
 import io.baton.agent.job.JobsUnavailableException;
 import io.baton.agent.job.RunResult.Status;
 import io.baton.agent.lock.HeldLock;
+import io.baton.agent.lock.LockLostException;
 import io.baton.agent.lock.LocksUnavailableException;
 import java.io.IOException;
 import java.time.Duration;
@@ -62,6 +65,18 @@ final class AgentContractTest {
     @Override
     void close() {
       cluster.close();
+    }
+
+    @Test
+    void aPassiveMemberKnowsTheDemoteDeadline() {
+      cluster.createGroup(
+          "slow", TestGroup.activePassive().deadlines(TIMEOUT, Duration.ofMinutes(2)));
+      try (Agent passive = cluster.agent("slow", "a").readiness(Readiness.SYNCING).start()) {
+        GroupHandle group = passive.group("slow");
+
+        await().atMost(TIMEOUT).until(group::demoteDeadline, Duration.ofMinutes(2)::equals);
+        assertThat(group.role()).isEqualTo(Role.PASSIVE);
+      }
     }
   }
 
@@ -350,6 +365,46 @@ final class AgentContractTest {
       assertThat(job.get()).isEqualTo(Status.SUCCEEDED);
       assertThatThrownBy(() -> runJob(run -> {})).isInstanceOf(JobsUnavailableException.class);
       assertThat(agent.awaitActive(Duration.ofDays(1))).isEmpty();
+    }
+
+    @Test
+    void aLeaseALockAndARunNameTheirFenceRowsAndSeeTheShutdown() throws Exception {
+      GroupHandle group = agent.group();
+      BlockingQueue<Grant> grants = new LinkedBlockingQueue<>();
+      activate();
+      Future<Boolean> task = threads.submit(() -> group.runIfActive(lease -> work(lease, grants)));
+      expect("started");
+      Future<Status> job = threads.submit(() -> runJob(run -> work(run, grants)));
+      expect("started");
+      HeldLock lock = group.locks().tryLock("export").orElseThrow();
+      grants.add(lock);
+      assertThat(grants)
+          .noneMatch(Grant::isReleaseRequested)
+          .extracting(Grant::resource)
+          .containsExactly("reports", "reports/locks/report", "reports/locks/export");
+
+      CompletableFuture<Void> closed = agent.closeAsync(TIMEOUT);
+
+      awaitThat(() -> grants.stream().allMatch(Grant::isReleaseRequested));
+      assertThat(grants).allMatch(Grant::isValid).allSatisfy(Grant::assertValid);
+      mayReturn.countDown();
+      lock.close();
+      closed.get();
+      assertThat(task.get()).isTrue();
+      assertThat(job.get()).isEqualTo(Status.SUCCEEDED);
+      for (Grant grant : grants) {
+        assertThat(grant.isValid()).isFalse();
+        assertThat(grant.isReleaseRequested()).isTrue();
+        assertThat(grant.remaining()).isZero();
+        assertThatThrownBy(grant::assertValid)
+            .isInstanceOf(
+                grant instanceof Lease ? NotActiveException.class : LockLostException.class);
+      }
+    }
+
+    private void work(Grant grant, BlockingQueue<Grant> grants) throws Exception {
+      grants.add(grant);
+      work();
     }
 
     @Test

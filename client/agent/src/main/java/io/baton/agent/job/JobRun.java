@@ -39,6 +39,17 @@ public interface JobRun extends Grant {
   long epoch();
 
   @Override
+  default String resource() {
+    throw new UnsupportedOperationException(
+        getClass().getName() + " does not implement resource()");
+  }
+
+  @Override
+  default boolean isReleaseRequested() {
+    return !isValid();
+  }
+
+  @Override
   default boolean isValid() {
     return isHeld();
   }
@@ -47,7 +58,7 @@ public interface JobRun extends Grant {
   @Override
   Duration remaining();
 
-  /** Returns whether the run's lock is currently valid. */
+  /** Same as {@link #isValid}. */
   default boolean isHeld() {
     return !remaining().isZero();
   }
@@ -57,6 +68,12 @@ public interface JobRun extends Grant {
    *
    * @throws LockLostException if the lock is not valid
    */
+  @Override
+  default void assertValid() {
+    assertHeld();
+  }
+
+  /** Same as {@link #assertValid}. */
   default void assertHeld() {
     if (!isHeld()) {
       throw new LockLostException(name(), epoch());

@@ -25,11 +25,22 @@ public interface HeldLock extends Grant, AutoCloseable {
   long epoch();
 
   @Override
+  default String resource() {
+    throw new UnsupportedOperationException(
+        getClass().getName() + " does not implement resource()");
+  }
+
+  @Override
+  default boolean isReleaseRequested() {
+    return !isValid();
+  }
+
+  @Override
   default boolean isValid() {
     return isHeld();
   }
 
-  /** Returns whether the lock is currently valid. */
+  /** Same as {@link #isValid}. */
   boolean isHeld();
 
   /**
@@ -47,6 +58,12 @@ public interface HeldLock extends Grant, AutoCloseable {
    *
    * @throws LockLostException if the lock is not valid
    */
+  @Override
+  default void assertValid() {
+    assertHeld();
+  }
+
+  /** Same as {@link #assertValid}. */
   default void assertHeld() {
     if (!isHeld()) {
       throw new LockLostException(name(), epoch());

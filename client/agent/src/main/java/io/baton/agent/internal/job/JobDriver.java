@@ -122,6 +122,16 @@ public final class JobDriver {
   private record ClaimedRun(String name, Instant dueTime, int attempt, JobStore.Claim claim)
       implements JobRun {
     @Override
+    public String resource() {
+      return claim.resource();
+    }
+
+    @Override
+    public boolean isReleaseRequested() {
+      return claim.isReleaseRequested();
+    }
+
+    @Override
     public long epoch() {
       return claim.epoch();
     }

@@ -27,6 +27,12 @@ public interface JobStore {
 
   /** A granted claim on a due time. */
   interface Claim {
+    /** Returns the {@linkplain io.baton.agent.Grant#resource resource} of the job's lock. */
+    String resource();
+
+    /** Returns whether the claim is lost, or the agent is closing. */
+    boolean isReleaseRequested();
+
     long epoch();
 
     /** Returns how long the claim stays valid without another renewal. */

@@ -79,6 +79,16 @@ public final class ClusterJobStore implements JobStore {
 
   private record GrantedClaim(LockGrant grant) implements Claim {
     @Override
+    public String resource() {
+      return grant.resource();
+    }
+
+    @Override
+    public boolean isReleaseRequested() {
+      return grant.isReleaseRequested();
+    }
+
+    @Override
     public long epoch() {
       return grant.epoch();
     }

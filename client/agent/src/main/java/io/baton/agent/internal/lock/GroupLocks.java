@@ -28,6 +28,14 @@ public final class GroupLocks implements Locks {
     this.group = group;
   }
 
+  /**
+   * Returns the {@linkplain io.baton.agent.Grant#resource resource} of a lock or job. Fences store
+   * it in users' databases, so its format must not change.
+   */
+  public static String resourceOf(String group, String name) {
+    return group + "/locks/" + name;
+  }
+
   @Override
   public Optional<HeldLock> acquire(LockRequest request) throws InterruptedException {
     long startNanos = System.nanoTime();

@@ -134,6 +134,16 @@ final class LockGrant implements HeldLock {
   }
 
   @Override
+  public String resource() {
+    return GroupLocks.resourceOf(group, name());
+  }
+
+  @Override
+  public boolean isReleaseRequested() {
+    return engine.isClosing() || !isValid();
+  }
+
+  @Override
   public long epoch() {
     return claim.epoch();
   }

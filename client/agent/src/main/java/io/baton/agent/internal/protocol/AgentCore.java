@@ -374,6 +374,11 @@ public final class AgentCore {
     return Optional.ofNullable(member(group).current()).map(GroupMembership::assignment);
   }
 
+  /** Returns the group's last known demote deadline, also between memberships. */
+  public long demoteNanos(String group) {
+    return member(group).demoteNanos();
+  }
+
   /** Returns whether the agent has a current membership in the group. */
   public boolean isJoined(String group) {
     return member(group).current() != null;

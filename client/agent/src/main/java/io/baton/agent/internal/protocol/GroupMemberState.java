@@ -31,6 +31,7 @@ final class GroupMemberState {
   private final LockClaims claims;
   private final OutageTracker outage = new OutageTracker();
   private @Nullable Assignment earlyAssignment;
+  private long demoteNanos = GroupMembership.DEFAULT_DEMOTE_NANOS;
   private boolean closing;
   private long lastRequestNumber;
 
@@ -43,6 +44,10 @@ final class GroupMemberState {
     this.promises = new GivenPromises(context.durations());
     this.reportedState = new ReportedState(config.readiness());
     this.claims = new LockClaims(config.group());
+  }
+
+  long demoteNanos() {
+    return demoteNanos;
   }
 
   /** Records the start of the process. */
@@ -103,6 +108,7 @@ final class GroupMemberState {
     if (membership != memberships.current() || assignment.ended() != null) {
       return;
     }
+    demoteNanos = membership.demoteNanos();
     if (reportedState.checks(assignment.checks())) {
       context.effects().checksChanged(config.group(), assignment.checks());
     }

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * it, their shared local deadline (protocol rule 11), and the reports about them.
  */
 final class GroupMembership {
+  /** The demote deadline until an assignment has arrived. */
+  static final long DEFAULT_DEMOTE_NANOS = 10 * NanoTimes.SECOND;
+
   /**
    * How long the report of a release is delayed. A service that stops within this time needs one
    * report and one round instead of two.
@@ -39,7 +42,7 @@ final class GroupMembership {
   private boolean relyingOnPeers;
   private long deadline = NanoTimes.DISTANT_PAST;
   private long promoteNanos = 30 * NanoTimes.SECOND;
-  private long demoteNanos = 10 * NanoTimes.SECOND;
+  private long demoteNanos = DEFAULT_DEMOTE_NANOS;
   private @Nullable Assignment latestAssignment;
   private boolean ended;
   private boolean lost;

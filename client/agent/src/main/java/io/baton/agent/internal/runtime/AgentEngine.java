@@ -186,6 +186,10 @@ public final class AgentEngine {
     return core.assignment(group);
   }
 
+  synchronized long demoteNanos(String group) {
+    return core.demoteNanos(group);
+  }
+
   /**
    * Sets an action that runs under the lock after each input. Must be called before {@link #start}.
    */

@@ -1,0 +1,289 @@
+package io.baton.agent;
+
+import io.baton.agent.job.Jobs;
+import io.baton.agent.lock.Locks;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An agent's membership in one group. Get it from {@link Agent#group()}, or by name if the agent
+ * belongs to several groups. A handle needs no start and no close, and works for as long as its
+ * agent is open.
+ *
+ * <pre>{@code
+ * GroupHandle group = agent.group();
+ * group.ready();                                // compete for the lease
+ * group.runIfActive(lease -> sendReminders());  // only on the active member
+ * }</pre>
+ *
+ * <ul>
+ *   <li>Leader election: {@link #runWhileActive} for a loop, {@link #runIfActive(LeaseTask)} for a
+ *       timer, and {@link #resign()} to step down.
+ *   <li>Distributed locks and scheduled jobs, in any role: {@link #locks} and {@link #jobs}.
+ *   <li>Discovery: {@link #activeMember}, or {@link #ownerOf} in a sharded group.
+ *   <li>Health: {@link #ready}, {@link #syncing} and {@link #unhealthy}.
+ * </ul>
+ *
+ * <p>All methods are thread-safe.
+ */
+public interface GroupHandle {
+  /** Returns the group's name. */
+  String name();
+
+  /**
+   * Returns the group's current {@code demote-deadline}, which is how long a graceful stop may
+   * take. Every member knows it, whatever its role. It is 10 s until the member has first joined,
+   * and keeps its last value while the member is disconnected.
+   */
+  Duration demoteDeadline();
+
+  /**
+   * Returns the member's current role in the group.
+   *
+   * <p>The role can change at any moment, so do not use it to guard work: {@code if (role() ==
+   * ACTIVE) work();} lets two members work at once after a switchover. Use {@link
+   * #runIfActive(LeaseTask)} instead, because a handover waits for that task.
+   */
+  default Role role() {
+    return lease().isPresent() ? Role.ACTIVE : Role.PASSIVE;
+  }
+
+  /**
+   * Returns the lease that the member holds in the group.
+   *
+   * @return the lease, or empty unless the role is {@link Role#ACTIVE}
+   */
+  Optional<Lease> lease();
+
+  /**
+   * Returns the member's currently valid leases in the group, ordered by slot. A member of a
+   * sharded group can hold several.
+   *
+   * <p>Like the methods that take a slot, this method indicates whether new work may begin. It
+   * therefore omits leases that are {@linkplain Lease#isReleaseRequested being released}, and
+   * leases that no coordinator has confirmed in time, even if {@link Lease#isHeld} is still true.
+   */
+  List<Lease> leases();
+
+  /**
+   * Returns the member's lease for a slot. A call takes about 2 µs.
+   *
+   * @param slot the slot, counted from 0
+   * @return the lease, or empty unless it is currently valid ({@link Lease#isValid}) and not being
+   *     released
+   */
+  Optional<Lease> lease(int slot);
+
+  /**
+   * Returns whether the member has a lease for the slot that is currently valid ({@link
+   * Lease#isValid}) and not being released.
+   *
+   * @param slot the slot, counted from 0
+   */
+  default boolean owns(int slot) {
+    return lease(slot).isPresent();
+  }
+
+  /**
+   * Verifies that the member {@linkplain #owns(int) owns} the slot.
+   *
+   * @param slot the slot, counted from 0
+   * @return the slot's lease, which is currently valid and not being released
+   * @throws NotActiveException if the member does not own the slot. The exception is {@linkplain
+   *     NotActiveException#isUnconfirmed unconfirmed} if {@link Lease#isHeld} is still true
+   */
+  Lease assertOwns(int slot);
+
+  /**
+   * Returns the member that serves a key of a sharded group, which is the active member of
+   * {@linkplain Slots#of the key's slot}.
+   *
+   * <p>The result comes from the agent's latest view of the group, and slots can move at any time.
+   * The receiver of a request must therefore verify that it owns the slot, with {@link
+   * #assertOwns}.
+   *
+   * @param key the key to route
+   * @return the owner, or empty if no member serves the slot
+   */
+  Optional<ActiveMember> ownerOf(String key);
+
+  /**
+   * Blocks until the member's role in the group is {@link Role#ACTIVE}.
+   *
+   * @param timeout the maximum time to wait
+   * @return the lease, or empty if the timeout expired or the agent was closed
+   * @throws InterruptedException if the thread is interrupted while it waits
+   */
+  Optional<Lease> awaitActive(Duration timeout) throws InterruptedException;
+
+  /**
+   * Runs the task on the calling thread each time the member becomes active, and blocks until the
+   * agent is closed.
+   *
+   * <p>The agent interrupts the thread as soon as the lease ends or its release is requested. No
+   * other member gets the lease until the task has returned or the lease has expired. If a handover
+   * is aborted, the task runs again, under the same epoch or a new one.
+   *
+   * <p>If the task returns, the agent releases the lease. If the task throws, the agent releases
+   * the lease too, and the member is not a candidate for 1 s to 30 s. A {@link NotActiveException}
+   * does not count as a failure: the lease is released, and the member is a candidate again after 1
+   * s.
+   *
+   * @param task the work to do while the member is active
+   * @throws InterruptedException if something other than the agent interrupted the thread. The
+   *     lease has been released
+   * @throws IllegalStateException if another thread is in this method for the same group, or if the
+   *     caller is itself a task of the group
+   */
+  void runWhileActive(ActiveTask task) throws InterruptedException;
+
+  /**
+   * Runs the task once, on the calling thread, if the member is active. This is the method to call
+   * from a timer.
+   *
+   * <p>No other member gets the lease until the task has returned or the lease has expired, and no
+   * task starts once the lease is being released. Tasks may run concurrently, and may be nested.
+   *
+   * <p>A planned handover, {@link #resign} and {@link Agent#close} wait for the task before they
+   * call {@code onPassive}. The lease stays valid and is renewed meanwhile. A long task can poll
+   * {@link Lease#isReleaseRequested} to finish early. The thread is interrupted if the stop is
+   * forced (by default at the group's {@code demote-deadline}), or if the lease expires. {@link
+   * Lease#isValid} becomes false a grace period earlier.
+   *
+   * @param <E> the checked exception that the task may throw
+   * @param task the work to do
+   * @return whether the task ran
+   * @throws E if the task throws it. An exception from the task does not change the member's role
+   */
+  <E extends Exception> boolean runIfActive(LeaseTask<E> task) throws E;
+
+  /**
+   * Runs the task once, on the calling thread, if the member {@linkplain #owns(int) owns} the slot.
+   * The guarantees are those of {@link #runIfActive(LeaseTask)}.
+   *
+   * @param <E> the checked exception that the task may throw
+   * @param slot the slot, counted from 0
+   * @param task the work to do
+   * @return whether the task ran
+   * @throws E if the task throws it
+   */
+  <E extends Exception> boolean runIfActive(int slot, LeaseTask<E> task) throws E;
+
+  /** Calls {@link #resign(String)} without a reason. */
+  default void resign() {
+    resign("");
+  }
+
+  /**
+   * Releases the member's leases in the group gracefully, and returns immediately.
+   *
+   * <p>The agent calls {@code onPassive} once the tasks of {@link #runIfActive} have returned. It
+   * renews the lease until {@code onPassive} has returned, for up to the group's {@code
+   * demote-deadline}. The member is not a candidate for 1 s. If the service has crashed, call
+   * {@link #fail} instead.
+   *
+   * @param reason a human-readable reason, such as the exit code and last output of a supervised
+   *     process. It is recorded with the handover, truncated to 512 characters
+   */
+  void resign(String reason);
+
+  /**
+   * Reports that the service has crashed or failed, and gives up every lease held in the group.
+   * Returns immediately. The agent then calls {@code onPassive} with {@link Cause#FAILED}, and that
+   * call has until the lease expires.
+   *
+   * <p>Unlike {@link #resign}, this is a failover: it runs the failover hooks, and counts in the
+   * metrics and against the flap budget. The member is not a candidate for 1 s to 30 s. Does
+   * nothing if no lease is held, or if {@code onPassive} is already due.
+   *
+   * @param reason a human-readable reason for the history; truncated to 512 characters
+   */
+  void fail(String reason);
+
+  /** Reports {@link Readiness#READY}: the service can take a lease. */
+  default void ready() {
+    setReadiness(Readiness.READY, "");
+  }
+
+  /** Reports {@link Readiness#SYNCING}: the service is catching up, and cannot take a lease. */
+  default void syncing() {
+    setReadiness(Readiness.SYNCING, "");
+  }
+
+  /**
+   * Reports {@link Readiness#UNHEALTHY}: the service is broken, and cannot take a lease.
+   *
+   * @param reason a human-readable reason; truncated to 512 characters
+   */
+  default void unhealthy(String reason) {
+    setReadiness(Readiness.UNHEALTHY, reason);
+  }
+
+  /**
+   * Reports whether the service can take a lease. An active member that becomes {@link
+   * Readiness#UNHEALTHY} keeps its lease until a healthier member is available to take it.
+   *
+   * @param readiness the new readiness
+   * @param reason a human-readable reason, such as the check that failed; truncated to 512
+   *     characters
+   */
+  void setReadiness(Readiness readiness, String reason);
+
+  /**
+   * Reports how much of the service's data this member has, such as a replication offset. The
+   * cluster prefers the candidate with the higher position. A member that lags by more than the
+   * group's spec allows is not a candidate. The value is sent with the next keepalive, so this
+   * method never blocks.
+   *
+   * @param position the position in a unit of the service's choice, or 0 if it is unknown
+   * @throws IllegalArgumentException if the position is negative
+   */
+  void position(long position);
+
+  /**
+   * Reports how far the service has caught up, for display to operators. The value is sent with the
+   * next keepalive, so this method never blocks.
+   *
+   * @param fraction the completed fraction, from 0 to 1
+   * @throws IllegalArgumentException if the fraction is out of range
+   */
+  void resyncing(double fraction);
+
+  /**
+   * Records a heartbeat of the named loop. A call takes only nanoseconds, so the loop can make one
+   * in every iteration.
+   *
+   * @param loop the name that was registered with {@link AgentBuilder#progress}
+   * @throws IllegalArgumentException if no loop of that name is registered
+   */
+  void progress(String loop);
+
+  /**
+   * Returns the group's named locks, which all of its members share regardless of their roles.
+   * {@link Agent#close} waits until held locks are released.
+   */
+  Locks locks();
+
+  /**
+   * Returns the group's jobs, which run once per due time on any of its members, regardless of
+   * their roles. {@link Agent#close} waits for running jobs.
+   */
+  Jobs jobs();
+
+  /**
+   * Returns the group's active members, ordered by slot, according to the agent's latest view of
+   * the group.
+   */
+  List<ActiveMember> activeMembers();
+
+  /**
+   * Returns the group's active member, according to the agent's latest view of the group. If
+   * several are active, returns the first of {@link #activeMembers}.
+   *
+   * @return the active member, or empty if there is none
+   */
+  default Optional<ActiveMember> activeMember() {
+    return activeMembers().stream().findFirst();
+  }
+}

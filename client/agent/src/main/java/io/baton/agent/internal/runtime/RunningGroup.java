@@ -1,0 +1,161 @@
+package io.baton.agent.internal.runtime;
+
+import io.baton.agent.ActiveMember;
+import io.baton.agent.ActiveTask;
+import io.baton.agent.GroupHandle;
+import io.baton.agent.Lease;
+import io.baton.agent.LeaseTask;
+import io.baton.agent.NotActiveException;
+import io.baton.agent.Readiness;
+import io.baton.agent.internal.job.GroupJobs;
+import io.baton.agent.internal.lock.ClusterJobStore;
+import io.baton.agent.internal.lock.GroupLocks;
+import io.baton.agent.job.Jobs;
+import io.baton.agent.lock.Locks;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@link GroupHandle} by delegating to an {@link AgentEngine}. Thread-safe. */
+final class RunningGroup implements GroupHandle {
+  private final AgentEngine engine;
+  private final AgentShutdown shutdown;
+  private final GroupRuntime runtime;
+  private final String name;
+  private @Nullable Locks locks;
+  private @Nullable Jobs jobs;
+
+  RunningGroup(AgentEngine engine, AgentShutdown shutdown, GroupRuntime runtime) {
+    this.engine = engine;
+    this.shutdown = shutdown;
+    this.runtime = runtime;
+    this.name = runtime.settings().group();
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public Duration demoteDeadline() {
+    return Duration.ofNanos(engine.demoteNanos(name));
+  }
+
+  @Override
+  public Optional<Lease> lease() {
+    return runtime.active().held().map(lease -> lease);
+  }
+
+  @Override
+  public List<Lease> leases() {
+    return List.copyOf(runtime.heldLeases());
+  }
+
+  @Override
+  public Optional<Lease> lease(int slot) {
+    return runtime.heldLeases(slot).map(lease -> lease);
+  }
+
+  @Override
+  public Lease assertOwns(int slot) {
+    HeldLease lease = runtime.leaseOf(slot);
+    if (lease == null) {
+      throw new NotActiveException(name, slot, 0);
+    }
+    lease.assertValid();
+    return lease;
+  }
+
+  @Override
+  public Optional<ActiveMember> ownerOf(String key) {
+    return runtime.membersView().ownerOf(key);
+  }
+
+  @Override
+  public Optional<Lease> awaitActive(Duration timeout) throws InterruptedException {
+    long timeoutNanos = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
+    return runtime.active().await(timeoutNanos).map(lease -> lease);
+  }
+
+  @Override
+  public void runWhileActive(ActiveTask task) throws InterruptedException {
+    new TaskLoop(
+            runtime,
+            engine.log(),
+            (lease, failed, detail) ->
+                engine.drive((c, now) -> c.resign(now, name, lease.epoch(), failed, detail)))
+        .run(name, task);
+  }
+
+  @Override
+  public <E extends Exception> boolean runIfActive(LeaseTask<E> task) throws E {
+    return runtime.runUnder(runtime.active().held().orElse(null), task);
+  }
+
+  @Override
+  public <E extends Exception> boolean runIfActive(int slot, LeaseTask<E> task) throws E {
+    return runtime.runUnder(runtime.heldLeases(slot).orElse(null), task);
+  }
+
+  @Override
+  public void resign(String reason) {
+    engine.drive((c, now) -> c.resign(now, name, false, reason));
+  }
+
+  @Override
+  public void fail(String reason) {
+    engine.drive((c, now) -> c.fail(now, name, reason));
+  }
+
+  @Override
+  public void setReadiness(Readiness readiness, String reason) {
+    String reported = runtime.settings().reasonFor(readiness, reason);
+    engine.updateReadiness(name, evaluator -> evaluator.serviceReadiness(readiness, reported));
+  }
+
+  @Override
+  public void progress(String loop) {
+    engine.healthOf(name).recordHeartbeat(loop);
+  }
+
+  @Override
+  public void position(long position) {
+    engine.position(name, position);
+  }
+
+  @Override
+  public void resyncing(double fraction) {
+    engine.resyncing(name, fraction);
+  }
+
+  @Override
+  public synchronized Locks locks() {
+    if (locks == null) {
+      locks = new GroupLocks(engine, name);
+    }
+    return locks;
+  }
+
+  @Override
+  public synchronized Jobs jobs() {
+    if (jobs == null) {
+      GroupJobs created = new GroupJobs(new ClusterJobStore(engine, name));
+      shutdown.whenClosed(created::shutDown);
+      jobs = created;
+    }
+    return jobs;
+  }
+
+  @Override
+  public List<ActiveMember> activeMembers() {
+    return runtime.membersView().active();
+  }
+
+  @Override
+  public String toString() {
+    return "member " + runtime.settings().member() + " of group " + name;
+  }
+}

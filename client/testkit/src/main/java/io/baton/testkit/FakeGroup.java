@@ -1,0 +1,163 @@
+package io.baton.testkit;
+
+import io.baton.agent.ActiveMember;
+import io.baton.agent.ActiveTask;
+import io.baton.agent.Cause;
+import io.baton.agent.GroupHandle;
+import io.baton.agent.Lease;
+import io.baton.agent.LeaseTask;
+import io.baton.agent.NotActiveException;
+import io.baton.agent.Readiness;
+import io.baton.agent.internal.health.ProgressRules;
+import io.baton.agent.job.Jobs;
+import io.baton.agent.lock.Locks;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The handle of a {@link FakeAgent}'s group. It records what the service reports. Thread-safe. */
+final class FakeGroup implements GroupHandle {
+  private final String name;
+  private final String member;
+  private final FakeRole role;
+  private final Locks locks;
+  private final Jobs jobs;
+  private volatile @Nullable Set<String> loops;
+  private volatile long position;
+  private Readiness readiness = Readiness.SYNCING;
+  private String readinessReason = "";
+
+  FakeGroup(String name, String member, FakeRole role, Locks locks, Jobs jobs) {
+    this.name = name;
+    this.member = member;
+    this.role = role;
+    this.locks = locks;
+    this.jobs = jobs;
+  }
+
+  void loops(Set<String> names) {
+    loops = names;
+  }
+
+  synchronized Readiness readiness() {
+    return readiness;
+  }
+
+  synchronized Optional<String> problem() {
+    return readiness == Readiness.UNHEALTHY ? Optional.of(readinessReason) : Optional.empty();
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public Duration demoteDeadline() {
+    return role.demoteDeadline();
+  }
+
+  @Override
+  public Optional<Lease> lease() {
+    return role.lease();
+  }
+
+  @Override
+  public Optional<Lease> lease(int slot) {
+    return lease().filter(held -> slot == 0 && held.isValid());
+  }
+
+  @Override
+  public List<Lease> leases() {
+    return lease(0).stream().toList();
+  }
+
+  @Override
+  public Lease assertOwns(int slot) {
+    return lease(slot).orElseThrow(() -> new NotActiveException(name, slot, 0));
+  }
+
+  @Override
+  public Optional<ActiveMember> ownerOf(String key) {
+    return activeMember();
+  }
+
+  @Override
+  public Optional<Lease> awaitActive(Duration timeout) throws InterruptedException {
+    return role.awaitActive(timeout);
+  }
+
+  @Override
+  public void runWhileActive(ActiveTask task) throws InterruptedException {
+    role.runWhileActive(task);
+  }
+
+  @Override
+  public <E extends Exception> boolean runIfActive(LeaseTask<E> task) throws E {
+    return role.runUnder(lease(), task);
+  }
+
+  @Override
+  public <E extends Exception> boolean runIfActive(int slot, LeaseTask<E> task) throws E {
+    return role.runUnder(lease(slot), task);
+  }
+
+  @Override
+  public void resign(String reason) {
+    role.stop(Cause.RESIGNED);
+  }
+
+  @Override
+  public void fail(String reason) {
+    role.stop(Cause.FAILED);
+  }
+
+  @Override
+  public synchronized void setReadiness(Readiness value, String reason) {
+    readiness = value;
+    readinessReason = reason;
+  }
+
+  long position() {
+    return position;
+  }
+
+  @Override
+  public void position(long value) {
+    ProgressRules.checkPosition(value);
+    position = value;
+  }
+
+  @Override
+  public void resyncing(double fraction) {
+    ProgressRules.checkFraction(fraction);
+  }
+
+  @Override
+  public void progress(String loop) {
+    Set<String> known = loops;
+    if (known != null && !known.contains(loop)) {
+      throw ProgressRules.unknownLoop(loop);
+    }
+  }
+
+  @Override
+  public Locks locks() {
+    return locks;
+  }
+
+  @Override
+  public Jobs jobs() {
+    return jobs;
+  }
+
+  @Override
+  public List<ActiveMember> activeMembers() {
+    return lease().stream()
+        .map(held -> new ActiveMember(0, held.epoch(), member, "", Map.of(), true))
+        .toList();
+  }
+}
