@@ -9,12 +9,14 @@ import io.baton.fence.jdbc.Fence;
 import io.baton.spring.FencedApplications.Guarded;
 import java.sql.SQLException;
 import java.util.UUID;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -90,5 +92,18 @@ final class FenceSetupTest {
             () ->
                 assertThat(output)
                     .contains("another cluster", "delete the row 'reports' from baton_fence"));
+  }
+
+  @Test
+  void startupFailsIfTheFenceIsEnabledOnlyAfterItsConditionsWereEvaluated() {
+    Consumer<GenericApplicationContext> asWithAot =
+        beans ->
+            beans.addBeanFactoryPostProcessor(
+                factory ->
+                    TestPropertyValues.of("baton.fence.enabled=true")
+                        .applyTo(beans.getEnvironment()));
+
+    assertThatThrownBy(() -> applications.instances.start("a", asWithAot))
+        .hasStackTraceContaining("also set the property for the process-aot step");
   }
 }

@@ -11,6 +11,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
@@ -18,10 +19,10 @@ import org.springframework.context.SmartLifecycle;
 /** Prepares the fence table at startup, claims epochs, and recognizes the fence's failures. */
 final class JdbcFencing implements TransactionFencing, SmartLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(JdbcFencing.class);
+  private static final int MYSQL_READ_ONLY = 1290;
 
   private final List<DatabaseFences> databases;
   private final boolean createTable;
-  private volatile boolean prepared;
   private volatile boolean running;
 
   JdbcFencing(List<DatabaseFences> databases, boolean createTable) {
@@ -36,7 +37,7 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
   @Override
   public void start() {
     try {
-      prepare();
+      onEveryDatabase(database -> database.prepare(createTable));
     } catch (SQLException e) {
       if (!isConnectionFailure(e)) {
         throw new ConfigurationException(
@@ -58,36 +59,52 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
         || String.valueOf(e.getSQLState()).startsWith("08");
   }
 
-  private void prepare() throws SQLException {
-    if (prepared) {
-      return;
-    }
+  private interface Step {
+    void run(DatabaseFences database) throws SQLException;
+  }
+
+  /** Skips the read replicas among a routing data source's targets, to which nobody can write. */
+  private void onEveryDatabase(Step step) throws SQLException {
     for (DatabaseFences database : databases) {
-      if (createTable) {
-        database.any().createTable();
+      List<DatabaseFences> targets = database.targets();
+      int refusals = 0;
+      for (DatabaseFences target : targets.isEmpty() ? List.of(database) : targets) {
+        try {
+          step.run(target);
+        } catch (SQLException e) {
+          if (!isReadOnly(e) || ++refusals >= targets.size()) {
+            throw e;
+          }
+        }
       }
-      database.any().verify();
-      LOG.info("Fencing the transactions of guarded methods on {}", database.beanName());
     }
-    prepared = true;
+  }
+
+  private static boolean isReadOnly(SQLException e) {
+    return "25006".equals(e.getSQLState()) || e.getErrorCode() == MYSQL_READ_ONLY;
   }
 
   @Override
   public void claim(FencingToken token) throws SQLException {
-    prepare();
-    for (DatabaseFences database : databases) {
-      try {
-        database.of(token).claim(token.epoch());
-      } catch (FencedException e) {
-        LOG.warn(
-            "Cannot claim the fence on {}: {}. If this repeats, another cluster (such as a"
-                + " development server) has used this database. Once none of that cluster's members"
-                + " is running, delete the row '{}' from baton_fence and restart this application",
-            database.beanName(),
-            e.getMessage(),
-            token.resource());
-        throw e;
-      }
+    onEveryDatabase(
+        database -> {
+          database.prepare(createTable);
+          claim(database, token);
+        });
+  }
+
+  private static void claim(DatabaseFences database, FencingToken token) throws SQLException {
+    try {
+      database.of(token).claim(token.epoch());
+    } catch (FencedException e) {
+      LOG.warn(
+          "Cannot claim the fence on {}: {}. If this repeats, another cluster (such as a"
+              + " development server) has used this database. Once none of that cluster's members"
+              + " is running, delete the row '{}' from baton_fence and restart this application",
+          database.beanName(),
+          e.getMessage(),
+          token.resource());
+      throw e;
     }
   }
 
@@ -110,6 +127,7 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
       }
     }
     return databases.stream()
+        .flatMap(each -> Stream.concat(Stream.of(each), each.targets().stream()))
         .<RuntimeException>flatMap(each -> each.of(token).explain(failure, token.epoch()).stream())
         .findFirst();
   }

@@ -1,0 +1,70 @@
+package io.baton.spring.internal.fence;
+
+import io.baton.spring.internal.ConfigurationException;
+import java.lang.reflect.Method;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Finds the databases behind a routing data source. Each has a fence table of its own. */
+final class RoutedTargets {
+  private static final boolean SPRING_JDBC =
+      ClassUtils.isPresent(
+          "org.springframework.jdbc.datasource.DelegatingDataSource",
+          RoutedTargets.class.getClassLoader());
+
+  private RoutedTargets() {}
+
+  /** Returns the present targets with names for messages, or none if the bean does not route. */
+  static Map<DataSource, String> of(String beanName, DataSource bean) {
+    Map<DataSource, String> targets = new HashMap<>();
+    if (SPRING_JDBC) {
+      Router.collect(beanName, bean, false, targets);
+    }
+    return targets;
+  }
+
+  /** This class is loaded only if spring-jdbc is present. */
+  private static final class Router {
+    static void collect(
+        String name, DataSource source, boolean routed, Map<DataSource, String> targets) {
+      DataSource inner = source;
+      while (inner instanceof DelegatingDataSource wrapper
+          && wrapper.getTargetDataSource() != null) {
+        inner = wrapper.getTargetDataSource();
+      }
+      if (inner instanceof AbstractRoutingDataSource router) {
+        requireListedTargets(name, router);
+        router
+            .getResolvedDataSources()
+            .forEach((key, target) -> collect(name + "[" + key + "]", target, true, targets));
+        DataSource fallback = router.getResolvedDefaultDataSource();
+        if (fallback != null) {
+          collect(name + "[default]", fallback, true, targets);
+        }
+      } else if (routed) {
+        targets.putIfAbsent(source, name);
+      }
+    }
+
+    private static void requireListedTargets(String name, AbstractRoutingDataSource router) {
+      Method choice =
+          ReflectionUtils.findMethod(
+              AopProxyUtils.ultimateTargetClass(router), "determineTargetDataSource");
+      if (Objects.requireNonNull(choice).getDeclaringClass() != AbstractRoutingDataSource.class) {
+        throw new ConfigurationException(
+            "baton.fence.enabled",
+            "the DataSource "
+                + name
+                + " overrides determineTargetDataSource, so its databases are unknown, and cannot all be fenced",
+            "List them with setTargetDataSources, and choose one in determineCurrentLookupKey.");
+      }
+    }
+  }
+}
