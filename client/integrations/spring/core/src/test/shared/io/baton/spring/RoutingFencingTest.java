@@ -8,16 +8,23 @@ import io.baton.fence.jdbc.Fence;
 import io.baton.spring.FencedApplications.Guarded;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.target.SingletonTargetSource;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
@@ -31,6 +38,7 @@ final class RoutingFencingTest {
   private final DataSource tenant =
       new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
   private final Map<Object, Object> targets = new HashMap<>(Map.of("acme", tenant));
+  private final List<Router> routers = new ArrayList<>();
 
   static class Router extends AbstractRoutingDataSource {
     @Override
@@ -55,9 +63,72 @@ final class RoutingFencingTest {
               router.setTargetDataSources(targets);
               router.setDefaultTargetDataSource(applications.database());
               router.afterPropertiesSet();
-              return new LazyConnectionDataSourceProxy(router);
+              routers.add(router);
+              return foreignWrapper(new LazyConnectionDataSourceProxy(router));
             },
             definition -> definition.setPrimary(true));
+  }
+
+  /** Wraps a data source without Spring's base class, as a statement logger does. */
+  private static DataSource foreignWrapper(DataSource target) {
+    return ProxyFactory.getProxy(DataSource.class, new SingletonTargetSource(target));
+  }
+
+  private DataSource addTenant(String name) {
+    DataSource added =
+        new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+    new JdbcTemplate(added).execute("CREATE TABLE payment (id VARCHAR(40))");
+    targets.put(name, added);
+    routers.forEach(Router::initialize);
+    return added;
+  }
+
+  @Test
+  void aTenantThatIsAddedLaterIsFencedToo() {
+    ApplicationContext a = applications.start(routing(Router::new));
+    JdbcTemplate routed = new JdbcTemplate(a.getBean(DataSource.class));
+    List<DataSource> added = new ArrayList<>();
+    Runnable pausedJob =
+        () -> {
+          added.add(addTenant("early"));
+          TENANT.set("early");
+          routed.update("INSERT INTO payment VALUES ('in time')");
+          applications.supersede();
+          added.add(addTenant("late"));
+          TENANT.set("late");
+          routed.update("INSERT INTO payment VALUES ('late')");
+        };
+
+    assertThatThrownBy(() -> a.getBean(Guarded.class).run(pausedJob))
+        .isInstanceOf(FencedException.class);
+
+    assertThat(added)
+        .flatMap(
+            each -> new JdbcTemplate(each).queryForList("SELECT id FROM payment", String.class))
+        .containsExactly("in time");
+  }
+
+  @Test
+  void aSchemaWithAFenceTableOfItsOwnIsRefused() {
+    new JdbcTemplate(tenant)
+        .execute(
+            "CREATE SCHEMA other; CREATE TABLE other.payment (id VARCHAR(40));"
+                + " CREATE TABLE other.baton_fence (resource VARCHAR(255), epoch BIGINT, holder VARCHAR(255))");
+    ApplicationContext a = applications.start(routing(Router::new));
+    ConnectionCallback<Integer> write =
+        connection -> {
+          connection.setSchema("OTHER");
+          try (Statement statement = connection.createStatement()) {
+            return statement.executeUpdate("INSERT INTO payment VALUES ('unclaimed')");
+          }
+        };
+    TENANT.set("acme");
+
+    assertThatThrownBy(
+            () ->
+                a.getBean(Guarded.class)
+                    .run(() -> new JdbcTemplate(a.getBean(DataSource.class)).execute(write)))
+        .hasStackTraceContaining("Let all schemas share one table");
   }
 
   @Test
@@ -82,21 +153,24 @@ final class RoutingFencingTest {
   }
 
   @Test
-  void aReadReplicaAmongTheTargetsDoesNotPreventAPromotion() {
+  void aReadReplicaAmongTheTargetsDoesNotPreventAPromotionEvenWhileItIsDown() {
+    AtomicReference<String> state = new AtomicReference<>("25006");
     targets.put(
         "replica",
         new DriverManagerDataSource() {
           @Override
           public Connection getConnection() throws SQLException {
-            throw new SQLException("cannot execute UPDATE in a read-only transaction", "25006");
+            throw new SQLException("the replica is read-only, or down", state.get());
           }
         });
-
     applications.start(routing(Router::new));
+    state.set("08001");
+
+    applications.supersede();
 
     assertThat(
             new JdbcTemplate(tenant).queryForList("SELECT holder FROM baton_fence", String.class))
-        .containsExactly("a");
+        .containsExactly("b");
   }
 
   @Test

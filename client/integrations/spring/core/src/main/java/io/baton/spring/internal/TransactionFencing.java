@@ -9,7 +9,13 @@ public interface TransactionFencing {
   TransactionFencing DISABLED =
       new TransactionFencing() {
         @Override
-        public void claim(FencingToken token) {}
+        public void requireReachable(boolean failFast) {}
+
+        @Override
+        public void claim(FencingToken token, boolean failFast) {}
+
+        @Override
+        public void claimForCaller(FencingToken token) {}
 
         @Override
         public void coverEnclosingTransaction(FencingToken token) {}
@@ -20,8 +26,22 @@ public interface TransactionFencing {
         }
       };
 
-  /** Records the epoch in the database. After this, no earlier epoch can commit. */
-  void claim(FencingToken token) throws SQLException;
+  /**
+   * Throws unless the fenced databases are reachable.
+   *
+   * @param failFast whether to wait only for a second, instead of the connection pool's timeout
+   */
+  void requireReachable(boolean failFast) throws SQLException;
+
+  /**
+   * Records the epoch in the databases. After this, no earlier epoch can commit.
+   *
+   * @param failFast whether to give up within seconds if a database is unreachable
+   */
+  void claim(FencingToken token, boolean failFast) throws SQLException;
+
+  /** Claims the epoch of a lock for a caller that may be in a transaction, and covers that. */
+  void claimForCaller(FencingToken token) throws SQLException;
 
   /**
    * If the caller is inside a transaction, fences that transaction's commit. JPA may defer a

@@ -2,7 +2,6 @@ package io.baton.spring.internal.fence;
 
 import io.baton.shedlock.BatonLockProvider;
 import io.baton.spring.internal.ConfiguredGroups;
-import io.baton.spring.internal.ExtendedProperties;
 import io.baton.spring.internal.TransactionFencing;
 import java.util.List;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
@@ -41,13 +40,16 @@ public final class FenceConfiguration {
         Binder.get(environment)
             .bind("baton.fence.data-sources", Bindable.listOf(String.class))
             .orElse(List.of());
-    return new FencedDataSources(beans, names, () -> beans.getBean(ConfiguredGroups.class));
+    boolean createTable =
+        Binder.get(environment).bind("baton.fence.create-table", Boolean.class).orElse(true);
+    return new FencedDataSources(
+        beans, names, () -> beans.getBean(ConfiguredGroups.class), createTable);
   }
 
   @Bean
   @Lazy(false)
-  JdbcFencing batonJdbcFencing(FencedDataSources dataSources, ExtendedProperties properties) {
-    return new JdbcFencing(dataSources.all(), properties.fence().createTable());
+  JdbcFencing batonJdbcFencing(FencedDataSources dataSources) {
+    return new JdbcFencing(dataSources.all());
   }
 
   @Configuration(proxyBeanMethods = false)

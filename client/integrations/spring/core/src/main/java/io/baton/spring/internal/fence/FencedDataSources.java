@@ -2,6 +2,7 @@ package io.baton.spring.internal.fence;
 
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
+import io.baton.spring.internal.FenceScope;
 import java.lang.reflect.Modifier;
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -29,15 +30,18 @@ final class FencedDataSources implements BeanPostProcessor, PriorityOrdered {
   private final ConfigurableListableBeanFactory beans;
   private final List<String> configured;
   private final Supplier<ConfiguredGroups> groups;
+  private final boolean createTable;
   private final Map<String, DatabaseFences> wrapped = new ConcurrentHashMap<>();
 
   FencedDataSources(
       ConfigurableListableBeanFactory beans,
       List<String> configured,
-      Supplier<ConfiguredGroups> groups) {
+      Supplier<ConfiguredGroups> groups,
+      boolean createTable) {
     this.beans = beans;
     this.configured = configured;
     this.groups = groups;
+    this.createTable = createTable;
   }
 
   /**
@@ -54,12 +58,15 @@ final class FencedDataSources implements BeanPostProcessor, PriorityOrdered {
     if (!(bean instanceof DataSource database) || !selected().contains(name)) {
       return bean;
     }
-    DatabaseFences fences = new DatabaseFences(name, database, groups);
+    DatabaseFences fences = new DatabaseFences(name, database, groups, createTable);
     wrapped.put(name, fences);
     ProxyFactory proxy = new ProxyFactory(bean);
     proxy.setProxyTargetClass(!Modifier.isFinal(bean.getClass().getModifiers()));
     MethodInterceptor fencing =
         call -> {
+          if (call.getMethod().getReturnType() == Connection.class) {
+            fences.claimInAddedTargets(FenceScope.tokens());
+          }
           Object result = call.proceed();
           return result instanceof Connection connection
               ? FencedConnection.wrap(connection, fences)

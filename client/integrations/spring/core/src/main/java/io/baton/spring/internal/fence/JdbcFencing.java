@@ -6,12 +6,12 @@ import io.baton.spring.internal.FencingToken;
 import io.baton.spring.internal.TransactionFencing;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
@@ -19,15 +19,15 @@ import org.springframework.context.SmartLifecycle;
 /** Prepares the fence table at startup, claims epochs, and recognizes the fence's failures. */
 final class JdbcFencing implements TransactionFencing, SmartLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(JdbcFencing.class);
-  private static final int MYSQL_READ_ONLY = 1290;
+
+  private static final Duration LONGER_THAN_POOL_TIMEOUT = Duration.ofMinutes(1);
 
   private final List<DatabaseFences> databases;
-  private final boolean createTable;
+
   private volatile boolean running;
 
-  JdbcFencing(List<DatabaseFences> databases, boolean createTable) {
+  JdbcFencing(List<DatabaseFences> databases) {
     this.databases = databases;
-    this.createTable = createTable;
   }
 
   /**
@@ -37,7 +37,9 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
   @Override
   public void start() {
     try {
-      onEveryDatabase(database -> database.prepare(createTable));
+      for (DatabaseFences database : databases) {
+        database.prepare();
+      }
     } catch (SQLException e) {
       if (!isConnectionFailure(e)) {
         throw new ConfigurationException(
@@ -54,57 +56,34 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
     running = true;
   }
 
-  private static boolean isConnectionFailure(SQLException e) {
+  static boolean isConnectionFailure(SQLException e) {
     return e instanceof SQLTransientConnectionException
         || String.valueOf(e.getSQLState()).startsWith("08");
   }
 
-  private interface Step {
-    void run(DatabaseFences database) throws SQLException;
-  }
-
-  /** Skips the read replicas among a routing data source's targets, to which nobody can write. */
-  private void onEveryDatabase(Step step) throws SQLException {
+  @Override
+  public void requireReachable(boolean failFast) throws SQLException {
     for (DatabaseFences database : databases) {
-      List<DatabaseFences> targets = database.targets();
-      int refusals = 0;
-      for (DatabaseFences target : targets.isEmpty() ? List.of(database) : targets) {
-        try {
-          step.run(target);
-        } catch (SQLException e) {
-          if (!isReadOnly(e) || ++refusals >= targets.size()) {
-            throw e;
-          }
-        }
-      }
+      database.requireReachable(failFast ? DatabaseFences.QUICKLY : LONGER_THAN_POOL_TIMEOUT);
     }
   }
 
-  private static boolean isReadOnly(SQLException e) {
-    return "25006".equals(e.getSQLState()) || e.getErrorCode() == MYSQL_READ_ONLY;
+  @Override
+  public void claim(FencingToken token, boolean failFast) throws SQLException {
+    for (DatabaseFences database : databases) {
+      database.claim(token, failFast);
+    }
   }
 
   @Override
-  public void claim(FencingToken token) throws SQLException {
-    onEveryDatabase(
-        database -> {
-          database.prepare(createTable);
-          claim(database, token);
-        });
-  }
-
-  private static void claim(DatabaseFences database, FencingToken token) throws SQLException {
-    try {
-      database.of(token).claim(token.epoch());
-    } catch (FencedException e) {
-      LOG.warn(
-          "Cannot claim the fence on {}: {}. If this repeats, another cluster (such as a"
-              + " development server) has used this database. Once none of that cluster's members"
-              + " is running, delete the row '{}' from baton_fence and restart this application",
-          database.beanName(),
-          e.getMessage(),
-          token.resource());
-      throw e;
+  public void claimForCaller(FencingToken token) throws SQLException {
+    coverEnclosingTransaction(token);
+    for (DatabaseFences database : databases) {
+      // Inside a transaction, the first check claims the epoch, so that no second connection is
+      // needed. That would reach only one target of a router.
+      if (!EnclosingTransaction.exists() || database.routes()) {
+        database.claim(token, false);
+      }
     }
   }
 
@@ -127,8 +106,7 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
       }
     }
     return databases.stream()
-        .flatMap(each -> Stream.concat(Stream.of(each), each.targets().stream()))
-        .<RuntimeException>flatMap(each -> each.of(token).explain(failure, token.epoch()).stream())
+        .<RuntimeException>flatMap(each -> each.explain(failure, token).stream())
         .findFirst();
   }
 

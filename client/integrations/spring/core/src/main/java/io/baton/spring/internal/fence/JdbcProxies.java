@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.Statement;
 import java.util.List;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
@@ -46,7 +47,11 @@ final class JdbcProxies implements RuntimeHintsRegistrar {
   @Override
   public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
     List.<Class<?>>of(
-            Connection.class, Statement.class, PreparedStatement.class, CallableStatement.class)
+            DataSource.class,
+            Connection.class,
+            Statement.class,
+            PreparedStatement.class,
+            CallableStatement.class)
         .forEach(type -> hints.proxies().registerJdkProxy(type));
   }
 }

@@ -2,12 +2,13 @@ package io.baton.spring.internal.fence;
 
 import io.baton.spring.internal.ConfigurationException;
 import java.lang.reflect.Method;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -21,35 +22,48 @@ final class RoutedTargets {
 
   private RoutedTargets() {}
 
-  /** Returns the present targets with names for messages, or none if the bean does not route. */
+  /**
+   * Returns the present targets with names for messages, or the bean itself if it does not route.
+   */
   static Map<DataSource, String> of(String beanName, DataSource bean) {
     Map<DataSource, String> targets = new HashMap<>();
     if (SPRING_JDBC) {
-      Router.collect(beanName, bean, false, targets);
+      Router.collect(beanName, bean, targets);
+    } else {
+      targets.put(bean, beanName);
     }
     return targets;
   }
 
   /** This class is loaded only if spring-jdbc is present. */
   private static final class Router {
-    static void collect(
-        String name, DataSource source, boolean routed, Map<DataSource, String> targets) {
-      DataSource inner = source;
-      while (inner instanceof DelegatingDataSource wrapper
-          && wrapper.getTargetDataSource() != null) {
-        inner = wrapper.getTargetDataSource();
-      }
-      if (inner instanceof AbstractRoutingDataSource router) {
-        requireListedTargets(name, router);
-        router
-            .getResolvedDataSources()
-            .forEach((key, target) -> collect(name + "[" + key + "]", target, true, targets));
-        DataSource fallback = router.getResolvedDefaultDataSource();
-        if (fallback != null) {
-          collect(name + "[default]", fallback, true, targets);
-        }
-      } else if (routed) {
+    static void collect(String name, DataSource source, Map<DataSource, String> targets) {
+      AbstractRoutingDataSource router = behind(source);
+      if (router == null) {
         targets.putIfAbsent(source, name);
+        return;
+      }
+      requireListedTargets(name, router);
+      router
+          .getResolvedDataSources()
+          .forEach((key, target) -> collect(name + "[" + key + "]", target, targets));
+      DataSource fallback = router.getResolvedDefaultDataSource();
+      if (fallback != null) {
+        collect(name + "[default]", fallback, targets);
+      }
+    }
+
+    /** Looks through wrappers, such as a lazy proxy or a statement logger. */
+    private static @Nullable AbstractRoutingDataSource behind(DataSource source) {
+      if (source instanceof AbstractRoutingDataSource router) {
+        return router;
+      }
+      try {
+        return source.isWrapperFor(AbstractRoutingDataSource.class)
+            ? source.unwrap(AbstractRoutingDataSource.class)
+            : null;
+      } catch (SQLException | UnsupportedOperationException opaque) {
+        return null;
       }
     }
 

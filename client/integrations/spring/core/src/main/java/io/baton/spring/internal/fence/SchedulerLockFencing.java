@@ -44,13 +44,7 @@ final class SchedulerLockFencing extends AbstractBeanFactoryAwareAdvisingPostPro
     FencingToken token = FencingToken.of(groups.get().defaultGroup().group(), lock);
     FenceScope scope = FenceScope.enter(token);
     try (scope) {
-      // Inside a transaction, the first fence check claims the epoch, so that no second connection
-      // is needed.
-      if (EnclosingTransaction.exists()) {
-        fencing.get().coverEnclosingTransaction(token);
-      } else {
-        claim(token);
-      }
+      claim(token);
       return invocation.proceed();
     } catch (Exception e) {
       throw fencing.get().explain(e, token).<Exception>map(fenced -> fenced).orElse(e);
@@ -59,7 +53,7 @@ final class SchedulerLockFencing extends AbstractBeanFactoryAwareAdvisingPostPro
 
   private void claim(FencingToken token) {
     try {
-      fencing.get().claim(token);
+      fencing.get().claimForCaller(token);
     } catch (SQLException e) {
       throw new IllegalStateException("cannot claim the fence of " + token.resource(), e);
     }

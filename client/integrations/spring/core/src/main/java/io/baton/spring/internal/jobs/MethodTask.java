@@ -42,7 +42,7 @@ final class MethodTask implements JobTask {
   public void run(JobRun run) throws Exception {
     FencingToken token = FencingToken.of(group, run);
     try {
-      fencing.claim(token);
+      fencing.claim(token, /* failFast= */ false);
       callInScope(run, token);
     } catch (RuntimeException e) {
       // Spring wraps checked exceptions, but the outcome depends on the original type.

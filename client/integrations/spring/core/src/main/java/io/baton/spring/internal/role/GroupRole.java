@@ -63,7 +63,7 @@ final class GroupRole implements RoleListener {
       throw new IllegalStateException("the application has not started yet");
     }
     promoted = lease;
-    fencing.get().claim(FencingToken.of(lease));
+    fencing.get().claim(FencingToken.of(lease), /* failFast= */ false);
     LeaseScope scope = LeaseScope.enter(lease);
     try (scope) {
       for (RoleMethod method : all.onActive()) {
