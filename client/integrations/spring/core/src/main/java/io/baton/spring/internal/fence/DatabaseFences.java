@@ -31,6 +31,9 @@ final class DatabaseFences {
 
   private static final Logger LOG = LoggerFactory.getLogger(JdbcFencing.class);
 
+  /** The target in which this thread is claiming an epoch. */
+  private static final ThreadLocal<DataSource> CLAIMING = new ThreadLocal<>();
+
   private record Claim(long epoch, Set<TargetDatabase> targets) {}
 
   private interface Step {
@@ -42,7 +45,6 @@ final class DatabaseFences {
   private final Supplier<ConfiguredGroups> groups;
   private final boolean createTable;
   private final FenceThreads threads = new FenceThreads();
-  private final ThreadLocal<DataSource> claiming = new ThreadLocal<>();
   private final Map<String, Fence> fences = new ConcurrentHashMap<>();
   private final Map<String, Claim> claims = new ConcurrentHashMap<>();
   private final Map<DataSource, TargetDatabase> known = new ConcurrentHashMap<>();
@@ -91,7 +93,7 @@ final class DatabaseFences {
     InvocationHandler handler =
         (proxy, method, arguments) ->
             JdbcProxies.forward(
-                proxy, Objects.requireNonNullElse(claiming.get(), database), method, arguments);
+                proxy, Objects.requireNonNullElse(CLAIMING.get(), database), method, arguments);
     return JdbcProxies.create(DataSource.class, handler);
   }
 
@@ -141,7 +143,7 @@ final class DatabaseFences {
 
   private void claimIn(TargetDatabase target, FencingToken token) throws SQLException {
     target.prepare(createTable);
-    claiming.set(target.source());
+    CLAIMING.set(target.source());
     try {
       of(token).claim(token.epoch());
     } catch (FencedException e) {
@@ -154,7 +156,7 @@ final class DatabaseFences {
           token.resource());
       throw e;
     } finally {
-      claiming.remove();
+      CLAIMING.remove();
     }
   }
 
