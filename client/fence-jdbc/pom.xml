@@ -21,6 +21,13 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <!-- For GrantFence. No other class may refer to the agent: programs under "baton run" lack it. -->
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-agent</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
     <!-- For EpochFilter, in services that have servlets anyway. -->
     <dependency>
       <groupId>jakarta.servlet</groupId>

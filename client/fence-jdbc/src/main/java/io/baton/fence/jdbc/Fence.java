@@ -20,9 +20,12 @@ import javax.sql.DataSource;
  * <pre>{@code
  * Fence fence = new Fence(dataSource, "scheduler", memberId);
  * fence.createTable();
- * fence.claim(lease.epoch()); // in onActive
- * fence.inTransaction(lease.epoch(), connection -> store(connection, job));
+ * fence.claim(epoch); // before the work begins
+ * fence.inTransaction(epoch, connection -> store(connection, job));
  * }</pre>
+ *
+ * <p>This class takes an epoch as a number, such as {@code BATON_EPOCH} under {@code baton run}. A
+ * program with an embedded agent passes its lease, lock or run to a {@link GrantFence} instead.
  *
  * <p>If a transaction of an earlier epoch is still open after a grace period (the {@code
  * gracePeriod} parameter), the claim terminates its session. Waits and terminations are logged to

@@ -1,5 +1,6 @@
 package io.baton.grpc;
 
+import io.baton.agent.Grant;
 import io.baton.fence.EpochGate;
 import io.baton.fence.EpochHeader;
 import io.grpc.CallOptions;
@@ -19,7 +20,7 @@ import java.util.function.Supplier;
  *
  * <pre>{@code
  * // In the active member:
- * stub = stub.withInterceptors(Epochs.sending("orders", () -> OptionalLong.of(lease.epoch())));
+ * stub = stub.withInterceptors(Epochs.sending(lease));
  *
  * // In the called service:
  * serverBuilder.intercept(Epochs.checking(EpochGate.inFile("orders", epochFile)));
@@ -35,7 +36,18 @@ public final class Epochs {
   private Epochs() {}
 
   /**
-   * Returns a client interceptor that adds the current epoch to each call.
+   * Returns a client interceptor that adds the epoch of a lease, lock or run to each call. The
+   * called service's gate must have the name of the grant's {@linkplain Grant#resource resource},
+   * which for a header must be ASCII text without a comma.
+   */
+  public static ClientInterceptor sending(Grant grant) {
+    OptionalLong epoch = OptionalLong.of(grant.epoch());
+    return sending(grant.resource(), () -> epoch);
+  }
+
+  /**
+   * Returns a client interceptor that adds the current epoch to each call, for a channel that
+   * outlives a lease.
    *
    * @param resource the name of the fenced resource, usually the group's name
    * @param epoch supplies the epoch of the current lease at the start of each call; if it returns

@@ -2,7 +2,11 @@ package io.baton.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.agent.Agent;
+import io.baton.agent.Lease;
 import io.baton.fence.EpochGate;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
@@ -14,6 +18,7 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -56,6 +61,10 @@ final class EpochsTest {
 
   private Status.Code callWithEpoch(long number) {
     epoch.set(number == 0 ? OptionalLong.empty() : OptionalLong.of(number));
+    return call(channel);
+  }
+
+  private static Status.Code call(Channel channel) {
     try {
       var unused =
           HealthGrpc.newBlockingStub(channel).check(HealthCheckRequest.getDefaultInstance());
@@ -71,6 +80,21 @@ final class EpochsTest {
     assertThat(callWithEpoch(9)).isEqualTo(Status.Code.OK);
     assertThat(callWithEpoch(7)).isEqualTo(Status.Code.FAILED_PRECONDITION);
     assertThat(callWithEpoch(9)).isEqualTo(Status.Code.OK);
+  }
+
+  @Test
+  void aLeaseIsServedUntilALaterEpochHasCalled() throws InterruptedException {
+    try (Agent agent = Agent.builder().local(true).group("orders").member("a").start()) {
+      agent.group().ready();
+      Lease lease = agent.group().awaitActive(Duration.ofMinutes(1)).orElseThrow();
+      Channel leased = ClientInterceptors.intercept(channel, Epochs.sending(lease));
+      assertThat(call(leased)).isEqualTo(Status.Code.OK);
+
+      assertThat(callWithEpoch(lease.epoch() + 1)).isEqualTo(Status.Code.OK);
+
+      epoch.set(OptionalLong.empty());
+      assertThat(call(leased)).isEqualTo(Status.Code.FAILED_PRECONDITION);
+    }
   }
 
   @Test
