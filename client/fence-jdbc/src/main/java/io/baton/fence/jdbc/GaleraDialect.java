@@ -47,6 +47,16 @@ final class GaleraDialect extends MysqlDialect {
     return true;
   }
 
+  /**
+   * Does nothing. The mark is a user lock, which Galera does not support, and which MariaDB 10.6.13
+   * and 10.11.3 reject on a node. It serves only release 0.2.0, which cannot fence on Galera.
+   */
+  @Override
+  public void mark(Connection connection, FenceToken token) {}
+
+  @Override
+  public void unmark(Connection connection, FenceToken token) {}
+
   @Override
   public FenceRow read(Sql sql, String resource) throws SQLException {
     FenceRow row = sql.row(resource, "");

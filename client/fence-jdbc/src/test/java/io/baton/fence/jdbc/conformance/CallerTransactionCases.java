@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariConfig;
 import io.baton.fence.FencedException;
 import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.SQLTimeoutException;
 import java.sql.Savepoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +47,7 @@ interface CallerTransactionCases extends Cases {
   }
 
   @Test
-  default void aClaimNeitherCommitsNorDropsTheCallersEarlierWrites() throws Exception {
+  default void aClaimNeitherCommitsNorSilentlyDropsTheCallersEarlierWrites() throws Exception {
     db().openTransaction(db().member("a"), 17);
     Member successor = db().member(db().pool(1), "b");
     Connection connection = db().closeLater(successor.begin());
@@ -93,23 +91,5 @@ interface CallerTransactionCases extends Cases {
     connection.commit();
 
     assertThat(db().rows(17)).isEqualTo(1);
-  }
-
-  @Test
-  default void anUncommittedClaimIsTerminatedOnlyByAHigherEpoch() throws Exception {
-    db().member("a").claim(5);
-    Member pending = db().member(db().pool(1), "b");
-    Connection open = db().closeLater(pending.begin());
-    Fixture.append(open, 17);
-    pending.check(open, 17);
-
-    assertThatThrownBy(() -> db().member("c").claim(9)).isInstanceOf(FencedException.class);
-    assertThatThrownBy(() -> db().hastyMember(db().pool(1), "b").claim(17))
-        .isInstanceOf(SQLTimeoutException.class)
-        .hasMessageContaining("(epoch 17, ");
-    Fixture.append(open, 17);
-
-    db().member("d").claim(23);
-    assertThatThrownBy(open::commit).isInstanceOf(SQLException.class);
   }
 }

@@ -4,8 +4,10 @@ package io.baton.fence.jdbc.conformance;
 abstract class Conformance extends ServerSuite
     implements EpochCases,
         TerminationCases,
+        WaitingCases,
         PoolCases,
         CallerTransactionCases,
+        UncommittedClaimCases,
         LostClaimCases,
         DueTimeCases,
         SetupCases,

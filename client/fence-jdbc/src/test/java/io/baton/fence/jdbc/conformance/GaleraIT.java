@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.baton.fence.FencedException;
 import io.baton.fence.jdbc.Fence;
+import io.baton.fence.jdbc.FencedWork;
 import io.baton.fence.jdbc.servers.Account;
 import io.baton.fence.jdbc.servers.GaleraCluster;
 import io.baton.fence.jdbc.servers.Server;
@@ -16,8 +17,6 @@ import io.baton.testing.Tier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
-import java.util.function.Function;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The suite on a Galera cluster, with successive members on different nodes. A claim then never
- * waits for a transaction, because Galera aborts that. The cases about waiting expect this instead.
+ * waits for a transaction, because Galera aborts that. {@link GaleraOneWriterIT} has the cases
+ * about waiting.
  */
 @Tag(Tier.SOAK)
 @Tag(Area.DATABASES)
@@ -60,82 +60,65 @@ final class GaleraIT extends ServerSuite
 
   @Test
   void workThatIgnoresItsAbortCommitsNothing() throws Exception {
-    Member former = db().member("a");
     Member successor = db().member("b");
 
-    assertThatThrownBy(
-            () ->
-                former.inTransaction(
-                    17,
-                    connection -> {
-                      successor.claim(23);
-                      cluster.awaitReplication();
-                      assertThat(catchThrowable(() -> Fixture.append(connection, 17))).isNotNull();
-                      return Fixture.append(connection, 17);
-                    }))
-        .isInstanceOf(FencedException.class);
+    assertFencedWhile(
+        connection -> {
+          successor.claim(23);
+          cluster.awaitReplication();
+          assertThat(catchThrowable(() -> Fixture.append(connection, 17))).isNotNull();
+          return Fixture.append(connection, 17);
+        });
+  }
 
+  @Test
+  void aFrozenTransactionIsAbortedAndItsCallerSeesFencedException() throws Exception {
+    Member successor = db().member("b");
+
+    assertFencedWhile(
+        connection -> {
+          Fixture.append(connection, 17);
+          successor.write(23);
+          return true;
+        });
+
+    assertThat(db().rows(23)).isEqualTo(1);
+  }
+
+  private void assertFencedWhile(FencedWork<Boolean, Exception> work) throws SQLException {
+    Member former = db().member("a");
+    assertThatThrownBy(() -> former.inTransaction(17, work)).isInstanceOf(FencedException.class);
     assertThat(db().rows(17)).isZero();
   }
 
   @Test
-  @Override
-  public void aFrozenTransactionIsTerminatedAndItsCallerSeesFencedException() throws Exception {
-    Member former = db().member("a");
-    Member successor = db().member("b");
-
-    assertThatThrownBy(
-            () ->
-                former.inTransaction(
-                    17,
-                    connection -> {
-                      Fixture.append(connection, 17);
-                      successor.write(23);
-                      return true;
-                    }))
-        .isInstanceOf(FencedException.class);
-
-    assertThat(List.of(db().rows(17), db().rows(23))).containsExactly(0, 1);
-  }
-
-  @Test
-  @Override
-  public void aTransactionThatEndsWithinTheGracePeriodCommits() throws Exception {
-    assertSupersedesAtOnce(
-        pool -> Member.current(pool, Fixture.RESOURCE, "b", Duration.ofDays(1), Fence.TIMEOUT),
-        db().owner);
-  }
-
-  @Test
-  @Override
-  public void aSuccessorWithItsOwnUserNamesTheMissingPrivilege() throws Exception {
-    assertSupersedesAtOnce(
-        pool -> db().member(pool, "b"),
-        cluster.newUser(db().owner, "SELECT, INSERT, UPDATE, DELETE"));
-  }
-
-  private void assertSupersedesAtOnce(Function<DataSource, Member> successor, Account user)
-      throws SQLException {
+  void aClaimAbortsAnOpenTransactionWithoutAGracePeriodOrPrivileges() throws Exception {
+    Account user = cluster.newUser(db().owner, "SELECT, INSERT, UPDATE, DELETE");
     Connection open = db().openTransaction(db().member("a"), 17);
     cluster.awaitReplication();
+    DataSource pool = db().pool(Fixture.settings(user, 1));
 
-    successor.apply(db().pool(Fixture.settings(user, 1))).claim(23);
+    Member.current(pool, Fixture.RESOURCE, "b", Duration.ofDays(1), Fence.TIMEOUT).claim(23);
 
     assertThatThrownBy(open::commit).isInstanceOf(SQLException.class);
     assertThat(db().rows(17)).isZero();
   }
 
+  /** Galera does not support user locks, and MariaDB 10.6.13 and 10.11.3 reject them. */
   @Test
-  @Override
-  public void anInterruptEndsTheWait() throws Exception {
-    cluster.routeTo(1);
-    TerminationCases.super.anInterruptEndsTheWait();
+  void aFencedTransactionTakesNoUserLock() throws Exception {
+    db().member("a")
+        .inTransaction(
+            17,
+            connection -> {
+              assertThat(Fixture.query(connection, "SELECT RELEASE_ALL_LOCKS()")).isEqualTo("0");
+              return true;
+            });
   }
 
-  /** Other nodes cannot see the uncommitted claim, so even a lower epoch aborts its transaction. */
+  /** Other nodes cannot see the uncommitted claim. */
   @Test
-  @Override
-  public void anUncommittedClaimIsTerminatedOnlyByAHigherEpoch() throws Exception {
+  void evenALowerEpochAbortsAnUncommittedClaimWhoseRetryThenWins() throws Exception {
     db().member("a").claim(5);
     Member pending = db().member(db().pool(1), "b");
     Connection open = db().closeLater(pending.begin());

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 final class GaleraOneWriterIT extends ServerSuite
     implements EpochCases,
         TerminationCases,
+        WaitingCases,
         CallerTransactionCases,
+        UncommittedClaimCases,
         LostClaimCases,
         DueTimeCases,
         SetupCases,
@@ -35,7 +37,7 @@ final class GaleraOneWriterIT extends ServerSuite
   /** Terminating the predecessor would commit those writes, so the fence rolls them back first. */
   @Test
   @Override
-  public void aClaimNeitherCommitsNorDropsTheCallersEarlierWrites() throws Exception {
+  public void aClaimNeitherCommitsNorSilentlyDropsTheCallersEarlierWrites() throws Exception {
     db().openTransaction(db().member("a"), 17);
     Member successor = db().member(db().pool(1), "b");
     Connection connection = db().closeLater(successor.begin());

@@ -20,7 +20,8 @@ final class Mysql57IT extends ServerSuite
         LostClaimCases,
         DueTimeCases,
         ManualSqlCases,
-        CallerTransactionCases {
+        CallerTransactionCases,
+        UncommittedClaimCases {
   @Override
   Server startServer() throws Exception {
     return new MariadbServer(
