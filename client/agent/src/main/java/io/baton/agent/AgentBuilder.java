@@ -63,6 +63,7 @@ public final class AgentBuilder {
   private EmergencyHook emergencyHook = lease -> {};
   private boolean haltWhenStuck;
   private boolean expectRestart;
+  private boolean forOneCommand;
   private @Nullable Boolean activeDuringRelease;
   private @Nullable Boolean locksFailFast;
   private boolean shutdownHook;
@@ -569,6 +570,16 @@ public final class AgentBuilder {
   }
 
   /**
+   * Sets whether this process exists only to run one job or to hold one lock, as a program that
+   * cron starts does. Off by default. From feature level 4 on, its members then write no history,
+   * are not listed as former members or in group watches, and never become active.
+   */
+  public AgentBuilder forOneCommand(boolean enabled) {
+    forOneCommand = enabled;
+    return this;
+  }
+
+  /**
    * Sets whether the process is expected to restart soon after the agent is closed.
    *
    * @deprecated use {@link #expectRestart}
@@ -616,6 +627,7 @@ public final class AgentBuilder {
             local ? Duration.ZERO : margin,
             closeTimeout,
             expectRestart,
+            forOneCommand,
             activeDuringRelease != null
                 ? activeDuringRelease
                 : ExternalSwitch.ACTIVE_DURING_RELEASE.isOn(),

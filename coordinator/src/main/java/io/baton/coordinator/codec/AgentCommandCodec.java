@@ -27,7 +27,10 @@ record AgentCommandCodec(LogRequest.Builder request)
   @Override
   public LogRequest.Builder openSession(AgentCommand.OpenSession command) {
     return request.setOpenSession(
-        OpenSessionCommand.newBuilder().setAgent(command.agent()).setAccount(command.account()));
+        OpenSessionCommand.newBuilder()
+            .setAgent(command.agent())
+            .setAccount(command.account())
+            .setForOneCommand(command.forOneCommand()));
   }
 
   @Override
@@ -183,7 +186,9 @@ record AgentCommandCodec(LogRequest.Builder request)
     return switch (request.getCommandCase()) {
       case OPEN_SESSION ->
           new AgentCommand.OpenSession(
-              request.getOpenSession().getAgent(), request.getOpenSession().getAccount());
+              request.getOpenSession().getAgent(),
+              request.getOpenSession().getAccount(),
+              request.getOpenSession().getForOneCommand());
       case CLOSE_SESSION -> new AgentCommand.CloseSession(request.getCloseSession().getSession());
       case REPORT_CRASH -> new AgentCommand.ReportCrash(request.getReportCrash());
       case JOIN -> join(request.getJoin());

@@ -155,23 +155,34 @@ public final class EntityCodec {
   }
 
   private static ChronicleImage encode(HistoryRetention retention) {
-    ChronicleImage.Builder image = ChronicleImage.newBuilder().setGroup(retention.group());
+    ChronicleImage.Builder image =
+        ChronicleImage.newBuilder()
+            .setGroup(retention.group())
+            .setDay(retention.day())
+            .addAllJobProblems(retention.jobProblems());
     for (HistoryRetention.Page page : retention.pages()) {
       image.addPages(
           ChronicleImage.Page.newBuilder()
               .setRevision(page.revision())
               .setEvents(page.events())
-              .setLastMillis(page.lastMillis()));
+              .setLastMillis(page.lastMillis())
+              .setLane(page.lane().code()));
     }
     return image.build();
   }
 
-  private static HistoryRetention decode(ChronicleImage image) {
+  private static HistoryRetention decode(ChronicleImage image) throws CorruptDataException {
+    List<HistoryRetention.Page> pages = new ArrayList<>();
+    for (ChronicleImage.Page page : image.getPagesList()) {
+      pages.add(
+          new HistoryRetention.Page(
+              page.getRevision(),
+              page.getEvents(),
+              page.getLastMillis(),
+              HistoryCodec.lane(page.getLane())));
+    }
     return new HistoryRetention(
-        image.getGroup(),
-        image.getPagesList().stream()
-            .map(p -> new HistoryRetention.Page(p.getRevision(), p.getEvents(), p.getLastMillis()))
-            .toList());
+        image.getGroup(), pages, image.getDay(), image.getJobProblemsList());
   }
 
   private static WaitImage encode(PendingDelay wait) {

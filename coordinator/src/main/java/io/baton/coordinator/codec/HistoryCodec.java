@@ -6,6 +6,7 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.disk.v1.CandidateImage;
 import io.baton.disk.v1.EventImage;
 import java.nio.ByteBuffer;
@@ -40,6 +41,7 @@ public final class HistoryCodec {
             .setSession(event.session())
             .setActor(SharedTypeCodec.encode(event.actor()))
             .setCandidatesOmitted(event.candidatesOmitted())
+            .setLane(event.lane().code())
             .addAllDetails(SharedTypeCodec.encode(event.details()));
     EventTypeCodec.encode(event.type(), image);
     ChangeCause cause = event.cause();
@@ -97,6 +99,17 @@ public final class HistoryCodec {
         candidates,
         image.getCandidatesOmitted(),
         SharedTypeCodec.decode(image.getDetailsList()),
-        image.hasHandover() ? SharedTypeCodec.decode(image.getHandover()) : null);
+        image.hasHandover() ? SharedTypeCodec.decode(image.getHandover()) : null,
+        lane(image.getLane()));
+  }
+
+  /** Returns the lane with the given {@link HistoryLane#code}. */
+  public static HistoryLane lane(int code) throws CorruptDataException {
+    for (HistoryLane lane : HistoryLane.values()) {
+      if (lane.code() == code) {
+        return lane;
+      }
+    }
+    throw new CorruptDataException("unknown lane " + code + " of the retained history");
   }
 }

@@ -3,6 +3,7 @@ package io.baton.coordinator.memory;
 import io.baton.coordinator.service.EventStore;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.coordinator.state.model.HistoryRetention;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -71,16 +72,19 @@ public final class InMemoryStore implements EventStore {
       long compactedRevision) {
     for (Map.Entry<Entity.Key, Optional<Entity>> each : touched.entrySet()) {
       Optional<Entity> value = each.getValue();
-      if (value.isPresent()) {
-        entities.put(each.getKey(), value.get());
-      } else {
-        entities.remove(each.getKey());
-      }
-      if (each.getKey().kind() == Entity.Kind.CHRONICLE) {
-        pruneRetained(each.getKey().name(), value);
+      Entity before =
+          value.isPresent()
+              ? entities.put(each.getKey(), value.get())
+              : entities.remove(each.getKey());
+      if (before instanceof HistoryRetention retention) {
+        pruneRetained(retention);
       }
     }
-    newRetained.forEach(event -> retained.put(event.revision(), event));
+    for (HistoryEvent event : newRetained) {
+      if (event.revision() >= firstRetained(event.group(), event.lane())) {
+        retained.put(event.revision(), event);
+      }
+    }
     if (!newEvents.isEmpty()) {
       events.addAll(newEvents);
       while (compacted < events.size() && events.get(compacted).revision() <= compactedRevision) {
@@ -89,10 +93,18 @@ public final class InMemoryStore implements EventStore {
     }
   }
 
-  private void pruneRetained(String group, Optional<Entity> retention) {
-    long oldest =
-        retention.map(c -> ((HistoryRetention) c).oldest().revision()).orElse(Long.MAX_VALUE);
-    retained.headMap(oldest).values().removeIf(event -> event.group().equals(group));
+  private void pruneRetained(HistoryRetention before) {
+    for (HistoryRetention.Page page : before.oldestOfEachLane()) {
+      retained
+          .subMap(page.revision(), firstRetained(before.group(), page.lane()))
+          .values()
+          .removeIf(event -> event.lane() == page.lane() && event.group().equals(before.group()));
+    }
+  }
+
+  private long firstRetained(String group, HistoryLane lane) {
+    return HistoryRetention.firstRevision(
+        (HistoryRetention) entities.get(HistoryRetention.keyOf(group)), lane);
   }
 
   @Override

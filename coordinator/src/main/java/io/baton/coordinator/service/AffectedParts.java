@@ -120,7 +120,7 @@ final class AffectedParts {
 
     void add(String id) {
       Member member = from.member(id);
-      if (member == null) {
+      if (member == null || member.isForOneCommand()) {
         gone.add(id);
         budget.takeFixedSizeItem();
       } else {

@@ -90,18 +90,21 @@ final class AgentStreamRegistry {
     }
     highestStreamNumbers.put(open.agentId(), open.streamNumber());
     if (open.session() == 0) {
-      openSession(connection, open.account());
+      openSession(connection, open);
     } else {
       resume(connection);
     }
     return connection;
   }
 
-  private void openSession(AgentConnection connection, String account) {
-    boolean storesAccounts = core.state().cluster().featureLevel() >= FeatureLevel.THIRD;
+  private void openSession(AgentConnection connection, OpenRequest open) {
+    int level = core.state().cluster().featureLevel();
     CommandRequest request =
         CommandRequest.of(
-            new AgentCommand.OpenSession(connection.agentId(), storesAccounts ? account : ""));
+            new AgentCommand.OpenSession(
+                connection.agentId(),
+                level >= FeatureLevel.THIRD ? open.account() : "",
+                level >= FeatureLevel.FOURTH && open.forOneCommand()));
     core.propose(
         List.of(request),
         List.of(
@@ -209,7 +212,7 @@ final class AgentStreamRegistry {
    * entries.
    */
   void closeEndedSessions(RoundResult result) {
-    for (HistoryEvent event : result.events()) {
+    for (HistoryEvent event : result.allEvents()) {
       if (event.type() == HistoryEvent.Type.SESSION_ENDED
           || event.type() == HistoryEvent.Type.SESSION_SUPERSEDED) {
         String agent = agentBySession.remove(event.session());

@@ -69,7 +69,8 @@ final class GroupViewCursor {
       if (budget.isFull()) {
         break;
       }
-      if (!member.id().equals(afterMember)) {
+      // No event would tell the watcher that a member for one command has left.
+      if (!member.id().equals(afterMember) && !member.isForOneCommand()) {
         members.add(
             new GroupViewUpdate.MemberEntry(
                 member, PlacementExplanation.isDrained(state, group, member)));

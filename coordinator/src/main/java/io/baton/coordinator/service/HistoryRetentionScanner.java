@@ -28,8 +28,8 @@ final class HistoryRetentionScanner {
   }
 
   /**
-   * Returns a command to delete the oldest page of each group in which even that page's newest
-   * event is past the retention period.
+   * Returns a command to delete the oldest page of each lane in which even that page's newest event
+   * is past the retention period.
    */
   List<Command> due(ClusterState state, long leaseNanos) {
     if (leaseNanos - lastScanNanos < SCAN_INTERVAL_NANOS) {
@@ -39,9 +39,10 @@ final class HistoryRetentionScanner {
     long now = wallMillis.getAsLong();
     List<Command> due = new ArrayList<>();
     for (HistoryRetention retention : state.historyRetentions().values()) {
-      HistoryRetention.Page oldest = retention.oldest();
-      if (now - oldest.lastMillis() > retentionMillis(state.group(retention.group()))) {
-        due.add(new LeaderCommand.Forget(retention.group(), oldest.revision()));
+      for (HistoryRetention.Page oldest : retention.oldestOfEachLane()) {
+        if (now - oldest.lastMillis() > retentionMillis(state.group(retention.group()))) {
+          due.add(new LeaderCommand.Forget(retention.group(), oldest.revision()));
+        }
       }
     }
     return due;

@@ -77,7 +77,7 @@ final class LeaderTasks {
         massExpiryDetector.renewed(renewal.session());
       }
     }
-    for (HistoryEvent event : result.events()) {
+    for (HistoryEvent event : result.allEvents()) {
       if (event.type() == HistoryEvent.Type.SESSION_ENDED) {
         massExpiryDetector.ended(event.session(), event.cause() == ChangeCause.SESSION_EXPIRED);
       }

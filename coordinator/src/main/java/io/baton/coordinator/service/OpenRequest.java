@@ -8,16 +8,22 @@ package io.baton.coordinator.service;
  * @param clusterId the id of the cluster that the agent expects, or an empty string if it accepts
  *     any
  * @param account the account whose quota the new session counts against, or empty if there is none
+ * @param forOneCommand whether the agent exists to run one command
  */
 public record OpenRequest(
-    String agentId, long streamNumber, long session, String clusterId, String account) {
-  /** Creates the request as the agent sent it. An agent does not choose its account. */
+    String agentId,
+    long streamNumber,
+    long session,
+    String clusterId,
+    String account,
+    boolean forOneCommand) {
+  /** Creates the request of an ordinary agent without an account. */
   public OpenRequest(String agentId, long streamNumber, long session, String clusterId) {
-    this(agentId, streamNumber, session, clusterId, "");
+    this(agentId, streamNumber, session, clusterId, "", false);
   }
 
   /** Returns a copy with the account of the authenticated caller. */
   public OpenRequest withAccount(String name) {
-    return new OpenRequest(agentId, streamNumber, session, clusterId, name);
+    return new OpenRequest(agentId, streamNumber, session, clusterId, name, forOneCommand);
   }
 }

@@ -73,7 +73,7 @@ final class PendingProgress {
   void applied(RoundResult result) {
     inFlight.remove(result.round().id());
     if (!lost.isEmpty()) {
-      for (HistoryEvent event : result.events()) {
+      for (HistoryEvent event : result.allEvents()) {
         if (event.type() == HistoryEvent.Type.SESSION_ENDED) {
           lost.remove(event.session());
         }

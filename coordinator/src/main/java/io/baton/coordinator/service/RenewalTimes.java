@@ -72,7 +72,7 @@ final class RenewalTimes {
         recordRenewal(renewal.session(), renewal.renewalNumber(), leaseNanos);
       }
     }
-    for (HistoryEvent event : result.events()) {
+    for (HistoryEvent event : result.allEvents()) {
       observe(event, state, leaseNanos);
     }
     result.touched().forEach((key, value) -> trackDelay(key, state, leaseNanos));

@@ -123,7 +123,7 @@ final class ClusterChanges {
   }
 
   void historyForgotten(ClusterEvent.HistoryForgotten event) {
-    changes.discardOldestPage(event.group());
+    changes.discardPage(event.group(), event.pageRevision());
   }
 
   /**

@@ -4,7 +4,6 @@ import io.baton.coordinator.state.model.Account;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.model.HistoryRetention;
 import java.util.List;
 
 /** An event that changes cluster-wide state. */
@@ -167,16 +166,15 @@ public sealed interface ClusterEvent extends Event {
     }
   }
 
-  /** Discards the oldest page of the retained history of a group, or of the cluster. */
-  record HistoryForgotten(String group) implements ClusterEvent {
+  /** Discards an expired page of the retained history of a group, or of the cluster. */
+  record HistoryForgotten(String group, long pageRevision) implements ClusterEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
-      HistoryRetention retention = before.historyRetentions().get(group);
-      long oldest = retention == null ? 0 : retention.oldest().revision();
+
       return HistoryEventBuilder.of(HistoryEvent.Type.HISTORY_FORGOTTEN)
           .group(group)
           .cause(ChangeCause.DEADLINE_PASSED)
-          .detail("from_revision", Long.toString(oldest));
+          .detail("from_revision", Long.toString(pageRevision));
     }
 
     @Override

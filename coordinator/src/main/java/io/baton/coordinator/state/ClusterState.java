@@ -152,6 +152,7 @@ public final class ClusterState {
         renewals,
         outcomes,
         changes.history(),
+        changes.allEvents(),
         changes.retainedEvents(),
         changes.touched(),
         changes.changedAssignments(),

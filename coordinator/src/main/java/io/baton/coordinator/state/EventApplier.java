@@ -57,7 +57,9 @@ final class EventApplier {
 
   /** Assigns the event its revision, adds it to the history, and applies it to the state. */
   void applyEvent(Event event) {
-    if (event.isRecorded()) {
+    if (event instanceof MemberEvent change && change.isForOneCommand(state)) {
+      changes.note(event);
+    } else if (event.isRecorded()) {
       changes.record(event);
     }
     event.applyTo(this);

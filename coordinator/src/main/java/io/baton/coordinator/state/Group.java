@@ -123,7 +123,9 @@ public final class Group {
     } else {
       members.remove(member.id());
       formerMembers.remove(member.id());
-      formerMembers.put(member.id(), member);
+      if (!member.isForOneCommand()) {
+        formerMembers.put(member.id(), member);
+      }
     }
   }
 

@@ -93,7 +93,7 @@ final class HistoryEventBuilder {
         member,
         slot,
         type == HistoryEvent.Type.LEASE_GRANTED ? revision : epoch,
-        type == HistoryEvent.Type.SESSION_OPENED ? revision : session,
+        type == HistoryEvent.Type.SESSION_OPENED && session == 0 ? revision : session,
         cause,
         actor,
         candidates,

@@ -3,8 +3,10 @@ package io.baton.coordinator.state;
 import io.baton.coordinator.state.model.DrainRecord;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.LockEpoch;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.OneCommandIds;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.SessionInfo;
 import io.baton.coordinator.state.model.Slot;
@@ -37,9 +39,19 @@ final class MemberChanges {
   }
 
   void sessionOpened(MemberEvent.SessionOpened event) {
-    Session session = new Session(state.revision(), event.agent(), event.account());
+    Session session = new Session(takeId(event.oneCommandId()), event.agent(), event.account());
     state.put(session);
     changes.touch(SessionInfo.keyOf(session.id()));
+  }
+
+  /** Returns the id of a new session or membership. */
+  private long takeId(long oneCommandId) {
+    if (oneCommandId == 0) {
+      return state.revision();
+    }
+    state.locks().put(new LockEpoch(OneCommandIds.lockEpoch(oneCommandId)));
+    changes.touch(LockEpoch.KEY);
+    return oneCommandId;
   }
 
   void sessionSuperseded(MemberEvent.SessionSuperseded event) {
@@ -56,7 +68,9 @@ final class MemberChanges {
   void memberJoined(MemberEvent.MemberJoined event) {
     Group group = state.requireGroup(event.group());
     Member before = group.formerMember(event.member());
-    boolean first = group.members().isEmpty() && group.formerMembers().isEmpty();
+    boolean first =
+        group.formerMembers().isEmpty()
+            && group.members().values().stream().allMatch(Member::isForOneCommand);
     Member member =
         new Member(
             event.group(),
@@ -64,7 +78,7 @@ final class MemberChanges {
             event.session(),
             event.incarnation(),
             event.directory(),
-            state.revision(),
+            takeId(event.oneCommandId()),
             event.address(),
             event.metadata(),
             event.site(),
@@ -77,7 +91,7 @@ final class MemberChanges {
             event.handlesReleaseRequests());
     changes.put(group, member);
     replication.onMemberJoined(group);
-    if (first || ReplicationChanges.isRestarting(group)) {
+    if (!member.isForOneCommand() && (first || ReplicationChanges.isRestarting(group))) {
       startGatherDelay(group.info());
     }
     state.requireSession(event.session()).join(event.group(), event.member());

@@ -5,6 +5,7 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.OneCommandIds;
 import java.util.Map;
 
 /** An event that changes a session or a member. */
@@ -17,10 +18,34 @@ public sealed interface MemberEvent extends Event {
     applyTo(applier.members());
   }
 
-  record SessionOpened(String agent, String account) implements MemberEvent {
+  /**
+   * Returns whether this event concerns a process that exists for one command. It then takes no
+   * revision, and stays out of the history.
+   */
+  default boolean isForOneCommand(ClusterState before) {
+    return false;
+  }
+
+  private static boolean isForOneCommand(ClusterState before, String group, String member) {
+    Member known = before.requireGroup(group).member(member);
+    return known != null && known.isForOneCommand();
+  }
+
+  /**
+   * Opens a session.
+   *
+   * @param oneCommandId one of the {@link OneCommandIds}, or 0 if the event's revision is the id
+   */
+  record SessionOpened(String agent, String account, long oneCommandId) implements MemberEvent {
+    @Override
+    public boolean isForOneCommand(ClusterState before) {
+      return oneCommandId != 0;
+    }
+
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.SESSION_OPENED)
+          .session(oneCommandId)
           .cause(ChangeCause.REQUESTED)
           .detail("agent", agent);
     }
@@ -32,6 +57,11 @@ public sealed interface MemberEvent extends Event {
   }
 
   record SessionSuperseded(long session) implements MemberEvent {
+    @Override
+    public boolean isForOneCommand(ClusterState before) {
+      return OneCommandIds.contains(session);
+    }
+
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.SESSION_SUPERSEDED)
@@ -47,6 +77,11 @@ public sealed interface MemberEvent extends Event {
 
   record SessionEnded(long session, ChangeCause cause) implements MemberEvent {
     @Override
+    public boolean isForOneCommand(ClusterState before) {
+      return OneCommandIds.contains(session);
+    }
+
+    @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.SESSION_ENDED).session(session).cause(cause);
     }
@@ -57,6 +92,11 @@ public sealed interface MemberEvent extends Event {
     }
   }
 
+  /**
+   * Begins a membership.
+   *
+   * @param oneCommandId one of the {@link OneCommandIds}, or 0 if the event's revision is the id
+   */
   record MemberJoined(
       String group,
       String member,
@@ -67,8 +107,14 @@ public sealed interface MemberEvent extends Event {
       Map<String, String> metadata,
       MemberLocation site,
       MemberReadiness readiness,
-      boolean handlesReleaseRequests)
+      boolean handlesReleaseRequests,
+      long oneCommandId)
       implements MemberEvent {
+    @Override
+    public boolean isForOneCommand(ClusterState before) {
+      return oneCommandId != 0;
+    }
+
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.MEMBER_JOINED)
@@ -89,6 +135,11 @@ public sealed interface MemberEvent extends Event {
 
   record MemberGone(String group, String member, ChangeCause cause) implements MemberEvent {
     @Override
+    public boolean isForOneCommand(ClusterState before) {
+      return MemberEvent.isForOneCommand(before, group, member);
+    }
+
+    @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       Member known = before.requireGroup(group).member(member);
       return HistoryEventBuilder.of(HistoryEvent.Type.MEMBER_GONE)
@@ -106,6 +157,11 @@ public sealed interface MemberEvent extends Event {
 
   record ReadinessChanged(String group, String member, MemberReadiness readiness, String detail)
       implements MemberEvent {
+    @Override
+    public boolean isForOneCommand(ClusterState before) {
+      return MemberEvent.isForOneCommand(before, group, member);
+    }
+
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.READINESS_CHANGED)

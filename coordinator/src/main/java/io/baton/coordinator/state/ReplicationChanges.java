@@ -40,7 +40,7 @@ final class ReplicationChanges {
    */
   static boolean isRestarting(Group group) {
     return ReplicationMode.of(group.info().spec()) == ReplicationMode.ASYNCHRONOUS
-        && group.members().size() == 1
+        && group.members().values().stream().filter(m -> !m.isForOneCommand()).limit(2).count() == 1
         && !group.hasLeases();
   }
 

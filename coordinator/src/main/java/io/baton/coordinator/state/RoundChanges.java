@@ -37,6 +37,7 @@ public final class RoundChanges {
   private final ClusterState state;
   private final long atMillis;
   private final List<HistoryEvent> history = new ArrayList<>();
+  private final List<HistoryEvent> allEvents = new ArrayList<>();
   private final List<HistoryEvent> retainedEvents = new ArrayList<>();
   private final TreeSet<Entity.Key> touched = new TreeSet<>();
   private final TreeSet<MembershipRef> changedAssignments = new TreeSet<>();
@@ -81,14 +82,23 @@ public final class RoundChanges {
     ClusterInfo next = state.cluster().next(event.firstRevision());
     HistoryEvent historyEvent =
         event.toHistoryEvent(state).buildAt(next.revision(), atMillis, actor);
-    history.add(historyEvent);
     put(next);
     if (isLevel2OrHigher()
         && HistoryRetention.isRetained(historyEvent, state.group(historyEvent.group()))) {
       HistoryRetention retention = state.historyRetentions().get(historyEvent.group());
+      if (next.featureLevel() >= FeatureLevel.FOURTH) {
+        historyEvent = historyEvent.inLane(HistoryRetention.laneOf(historyEvent, retention));
+      }
       put(retention == null ? HistoryRetention.begin(historyEvent) : retention.add(historyEvent));
       retainedEvents.add(historyEvent);
     }
+    history.add(historyEvent);
+    allEvents.add(historyEvent);
+  }
+
+  /** Reports an event that stays out of the history to the coordinator's own bookkeeping. */
+  void note(Event event) {
+    allEvents.add(event.toHistoryEvent(state).buildAt(state.revision(), atMillis, actor));
   }
 
   // ------------------------------------------------------------------ entities to write
@@ -108,10 +118,10 @@ public final class RoundChanges {
     touched.add(retention.key());
   }
 
-  /** Discards the oldest page of a group's retained history. */
-  void discardOldestPage(String group) {
+  /** Discards the page of a group's retained history that begins at a revision. */
+  void discardPage(String group, long revision) {
     HistoryRetention retention = state.historyRetentions().get(group);
-    HistoryRetention remaining = retention == null ? null : retention.withoutOldestPage();
+    HistoryRetention remaining = retention == null ? null : retention.withoutPage(revision);
     if (remaining != null) {
       put(remaining);
     } else if (retention != null) {
@@ -130,7 +140,7 @@ public final class RoundChanges {
             .toList();
     if (removed.size() > StateLimits.REMOVED_GROUPS_KEPT) {
       removed.stream()
-          .min(Comparator.comparingLong(each -> each.newest().lastMillis()))
+          .min(Comparator.comparingLong(HistoryRetention::lastGeneralMillis))
           .ifPresent(this::drop);
     }
   }
@@ -308,6 +318,10 @@ public final class RoundChanges {
 
   List<HistoryEvent> history() {
     return Collections.unmodifiableList(history);
+  }
+
+  List<HistoryEvent> allEvents() {
+    return Collections.unmodifiableList(allEvents);
   }
 
   List<HistoryEvent> retainedEvents() {

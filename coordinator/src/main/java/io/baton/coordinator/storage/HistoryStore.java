@@ -5,6 +5,7 @@ import io.baton.coordinator.codec.HistoryCodec;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.coordinator.state.model.HistoryRetention;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,14 +37,13 @@ final class HistoryStore {
   private final RecentEvents events = new RecentEvents();
   private final RecentEvents retained = new RecentEvents();
 
-  /** The revision of each group's oldest retained event. Older events have expired. */
-  private final Map<String, Long> oldestRetained = new HashMap<>();
+  /** The extent of each group's retained history. Events outside it have expired. */
+  private final Map<String, HistoryRetention> retentions;
 
   /**
-   * The revision of each group's oldest retained event in the database. Guarded by the database's
-   * lock.
+   * The extent of each group's retained history in the database. Guarded by the database's lock.
    */
-  private final Map<String, Long> oldestSaved;
+  private final Map<String, HistoryRetention> savedRetentions;
 
   /**
    * The revision up to which events have been deleted from the database. Guarded by the database's
@@ -59,10 +59,8 @@ final class HistoryStore {
   HistoryStore(LiveDatabase db, ClusterState state) {
     this.db = db;
     this.compacted = state.cluster().compactedRevision();
-    state
-        .historyRetentions()
-        .forEach((group, each) -> oldestRetained.put(group, each.oldest().revision()));
-    this.oldestSaved = new HashMap<>(oldestRetained);
+    this.retentions = new HashMap<>(state.historyRetentions());
+    this.savedRetentions = new HashMap<>(retentions);
   }
 
   /** Adds the changes of one log entry. */
@@ -93,18 +91,18 @@ final class HistoryStore {
 
   private void updateRetention(String group, Optional<Entity> retention) {
     if (retention.isPresent()) {
-      oldestRetained.put(group, ((HistoryRetention) retention.get()).oldest().revision());
+      retentions.put(group, (HistoryRetention) retention.get());
     } else {
-      oldestRetained.remove(group);
+      retentions.remove(group);
     }
   }
 
   private boolean isRetained(HistoryEvent event) {
-    return event.revision() >= oldestOf(event.group());
+    return event.revision() >= oldestOf(event.group(), event.lane());
   }
 
-  private long oldestOf(String group) {
-    return oldestRetained.getOrDefault(group, Long.MAX_VALUE);
+  private long oldestOf(String group, HistoryLane lane) {
+    return HistoryRetention.firstRevision(retentions.get(group), lane);
   }
 
   // ------------------------------------------------------------------ reading
@@ -163,24 +161,24 @@ final class HistoryStore {
   /** Captures the changes that the database does not have yet. Does no disk I/O. */
   UnsavedChanges captureUnsaved() {
     retained.removeIf(event -> !isRetained(event));
-    return new UnsavedChanges(events.all(), retained.all(), Map.copyOf(oldestRetained), compacted);
+    return new UnsavedChanges(events.all(), retained.all(), Map.copyOf(retentions), compacted);
   }
 
   /** The changes that were missing from the database at one point in time. */
   final class UnsavedChanges {
     private final List<HistoryEvent> events;
     private final List<HistoryEvent> retained;
-    private final Map<String, Long> oldestRetained;
+    private final Map<String, HistoryRetention> retentions;
     private final long compacted;
 
     private UnsavedChanges(
         List<HistoryEvent> events,
         List<HistoryEvent> retained,
-        Map<String, Long> oldestRetained,
+        Map<String, HistoryRetention> retentions,
         long compacted) {
       this.events = events;
       this.retained = retained;
-      this.oldestRetained = oldestRetained;
+      this.retentions = retentions;
       this.compacted = compacted;
     }
 
@@ -202,10 +200,12 @@ final class HistoryStore {
           encoded.put(event.revision(), bytes);
           writer.put(db.history, HistoryCodec.encodeKey(event.revision()), bytes);
         }
-        for (Map.Entry<String, Long> before : oldestSaved.entrySet()) {
-          long now = oldestRetained.getOrDefault(before.getKey(), Long.MAX_VALUE);
-          if (now > before.getValue()) {
-            RetainedEvents.deleteBelow(db, writer, before.getKey(), now);
+        for (HistoryRetention before : savedRetentions.values()) {
+          for (HistoryRetention.Page page : before.oldestOfEachLane()) {
+            long now = HistoryRetention.firstRevision(retentions.get(before.group()), page.lane());
+            if (now > page.revision()) {
+              RetainedEvents.delete(db, writer, before.group(), page.lane(), page.revision(), now);
+            }
           }
         }
         for (HistoryEvent event : retained) {
@@ -214,8 +214,8 @@ final class HistoryStore {
               db, writer, event, cached != null ? cached : HistoryCodec.encode(event));
         }
       }
-      oldestSaved.clear();
-      oldestSaved.putAll(oldestRetained);
+      savedRetentions.clear();
+      savedRetentions.putAll(retentions);
       savedRevision =
           Math.max(savedRevision, Math.max(lastRevision(events), lastRevision(retained)));
     }

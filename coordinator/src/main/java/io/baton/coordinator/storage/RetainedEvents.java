@@ -3,18 +3,20 @@ package io.baton.coordinator.storage;
 import io.baton.coordinator.codec.CorruptDataException;
 import io.baton.coordinator.codec.HistoryCodec;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.ToLongFunction;
+import java.util.function.ToLongBiFunction;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
  * Stores the retained history, which outlives the compaction of recent events. Each event is stored
- * under its revision, and has an index entry with an empty value under its group and revision.
+ * under its revision, and has an index entry under its group and revision. The value of the entry
+ * is the code of the event's lane, or empty for the general lane.
  */
 final class RetainedEvents {
   private static final byte BY_REVISION = 1;
@@ -27,22 +29,36 @@ final class RetainedEvents {
   static void put(LiveDatabase db, BatchWriter writer, HistoryEvent event, byte[] bytes)
       throws RocksDBException {
     writer.put(db.retained, key(event.revision()), bytes);
-    writer.put(db.retained, key(event.group(), event.revision()), EMPTY_VALUE);
+    writer.put(db.retained, key(event.group(), event.revision()), indexValue(event.lane()));
   }
 
-  /** Deletes a group's events below a revision. */
-  static void deleteBelow(LiveDatabase db, BatchWriter writer, String group, long below)
+  private static byte[] indexValue(HistoryLane lane) {
+    return lane == HistoryLane.GENERAL ? EMPTY_VALUE : new byte[] {(byte) lane.code()};
+  }
+
+  private static HistoryLane lane(byte[] indexValue) throws CorruptDataException {
+    return indexValue.length == 0 ? HistoryLane.GENERAL : HistoryCodec.lane(indexValue[0]);
+  }
+
+  /**
+   * Deletes a group's events in one lane, from {@code first} (inclusive) to {@code end}
+   * (exclusive).
+   */
+  static void delete(
+      LiveDatabase db, BatchWriter writer, String group, HistoryLane lane, long first, long end)
       throws RocksDBException {
     try (RocksIterator iterator = db.iterate(db.retained)) {
-      iterator.seek(key(group, 0));
+      iterator.seek(key(group, first));
       for (; hasPrefix(iterator, prefix(group)); iterator.next()) {
         byte[] entry = iterator.key();
         long revision = revision(entry);
-        if (revision >= below) {
+        if (revision >= end) {
           break;
         }
-        writer.delete(db.retained, entry);
-        writer.delete(db.retained, key(revision));
+        if (Arrays.equals(iterator.value(), indexValue(lane))) {
+          writer.delete(db.retained, entry);
+          writer.delete(db.retained, key(revision));
+        }
       }
       iterator.status();
     }
@@ -52,11 +68,16 @@ final class RetainedEvents {
    * Returns events in ascending order, from {@code first} (inclusive) to {@code end} (exclusive).
    *
    * @param group the group's name, or empty for all groups
-   * @param oldest returns the revision of a group's oldest retained event. Older events are
-   *     skipped, because they may be deleted concurrently
+   * @param oldest returns the revision of the oldest retained event of a group's lane. Older events
+   *     are skipped, because they may be deleted concurrently
    */
   static List<HistoryEvent> from(
-      LiveDatabase db, String group, long first, long end, ToLongFunction<String> oldest, int limit)
+      LiveDatabase db,
+      String group,
+      long first,
+      long end,
+      ToLongBiFunction<String, HistoryLane> oldest,
+      int limit)
       throws RocksDBException, CorruptDataException {
     List<HistoryEvent> events = new ArrayList<>();
     byte[] prefix = group.isEmpty() ? new byte[] {BY_REVISION} : prefix(group);
@@ -78,7 +99,11 @@ final class RetainedEvents {
    * {@link #from}.
    */
   static List<HistoryEvent> backFrom(
-      LiveDatabase db, String group, long last, ToLongFunction<String> oldest, int limit)
+      LiveDatabase db,
+      String group,
+      long last,
+      ToLongBiFunction<String, HistoryLane> oldest,
+      int limit)
       throws RocksDBException, CorruptDataException {
     List<HistoryEvent> events = new ArrayList<>();
     byte[] prefix = group.isEmpty() ? new byte[] {BY_REVISION} : prefix(group);
@@ -105,15 +130,15 @@ final class RetainedEvents {
       LiveDatabase db,
       RocksIterator iterator,
       String group,
-      ToLongFunction<String> oldest,
+      ToLongBiFunction<String, HistoryLane> oldest,
       List<HistoryEvent> events)
       throws RocksDBException, CorruptDataException {
     if (group.isEmpty()) {
       HistoryEvent event = HistoryCodec.decode(iterator.value());
-      if (event.revision() >= oldest.applyAsLong(event.group())) {
+      if (event.revision() >= oldest.applyAsLong(event.group(), event.lane())) {
         events.add(event);
       }
-    } else if (revision(iterator.key()) >= oldest.applyAsLong(group)) {
+    } else if (revision(iterator.key()) >= oldest.applyAsLong(group, lane(iterator.value()))) {
       long revision = revision(iterator.key());
       byte[] value = db.db.get(db.retained, key(revision));
       if (value == null) {

@@ -18,6 +18,7 @@ final class Agent {
   long streamNumber;
   long keepalive;
   boolean handlesReleaseRequests;
+  boolean forOneCommand;
   private long session;
   private long joinId;
 
@@ -33,7 +34,8 @@ final class Agent {
 
   RecordingStream connect(MemoryCoordinator server, long number, long openSession) {
     stream = new RecordingStream();
-    connection = server.node.open(new OpenRequest(id, number, openSession, ""), stream);
+    connection =
+        server.node.open(new OpenRequest(id, number, openSession, "", "", forOneCommand), stream);
     return stream;
   }
 

@@ -44,7 +44,9 @@ final class JobMessagesTest {
       raiseLevel(level);
       cluster
           .node()
-          .open(new OpenRequest("agent-" + level, 1, 0, "", "team"), new RecordingStream());
+          .open(
+              new OpenRequest("agent-" + level, 1, 0, "").withAccount("team"),
+              new RecordingStream());
       cluster.commit();
     }
     assertThat(cluster.leader().state().sessions())

@@ -60,7 +60,9 @@ public final class AgentMessageCodec {
         FieldValidation.requiredText("open.agent_id", open.getAgentId()),
         FieldValidation.positive("open.stream_number", open.getStreamNumber()),
         FieldValidation.number("open.session", open.getSession()),
-        FieldValidation.text("open.cluster_id", open.getClusterId(), StateLimits.MAX_TEXT_CHARS));
+        FieldValidation.text("open.cluster_id", open.getClusterId(), StateLimits.MAX_TEXT_CHARS),
+        "",
+        open.getForOneCommand());
   }
 
   /** Decodes any message after the first. */

@@ -26,8 +26,15 @@ public sealed interface AgentCommand extends Command {
    * Opens a session.
    *
    * @param account the account whose quotas apply to the session, or empty if there is none
+   * @param forOneCommand whether the session and its members stay out of the history; available
+   *     from feature level 4
    */
-  record OpenSession(String agent, String account) implements AgentCommand {
+  record OpenSession(String agent, String account, boolean forOneCommand) implements AgentCommand {
+    /** Creates the command for an ordinary session. */
+    public OpenSession(String agent, String account) {
+      this(agent, account, false);
+    }
+
     /** Creates the command for a session without an account. */
     public OpenSession(String agent) {
       this(agent, "");
@@ -35,6 +42,9 @@ public sealed interface AgentCommand extends Command {
 
     @Override
     public int neededLevel() {
+      if (forOneCommand) {
+        return FeatureLevel.FOURTH;
+      }
       return account.isEmpty() ? FeatureLevel.FIRST : FeatureLevel.THIRD;
     }
 

@@ -12,6 +12,10 @@ import java.util.Set;
  *
  * @param renewals one result for each renewal of the round, in order
  * @param outcomes one outcome for each request of the round, in order
+ * @param events the events of the history
+ * @param allEvents {@code events} and, in the order of application, the changes to sessions and
+ *     members that exist for one command. Those have no revision of their own, and must not leave
+ *     the coordinator
  * @param lasting the subset of {@code events} that belongs to the retained history
  * @param touched the new value of each changed entity, or empty if the entity was removed. A new
  *     renewal number does not count as a change
@@ -24,6 +28,7 @@ public record RoundResult(
     List<RenewalResult> renewals,
     List<Outcome> outcomes,
     List<HistoryEvent> events,
+    List<HistoryEvent> allEvents,
     List<HistoryEvent> lasting,
     Map<Entity.Key, Optional<Entity>> touched,
     Set<MembershipRef> orders,

@@ -16,6 +16,7 @@ import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.OneCommandIds;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -40,9 +41,14 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
 
   @Override
   public Decision openSession(AgentCommand.OpenSession command) {
+    long oneCommandId = command.forOneCommand() ? nextOneCommandId() : 0;
     return Decision.accept(
-        new Outcome.Opened(state.revision() + 1),
-        List.of(new MemberEvent.SessionOpened(command.agent(), command.account())));
+        new Outcome.Opened(command.forOneCommand() ? oneCommandId : state.revision() + 1),
+        List.of(new MemberEvent.SessionOpened(command.agent(), command.account(), oneCommandId)));
+  }
+
+  private long nextOneCommandId() {
+    return OneCommandIds.of(state.locks().nextEpoch(0));
   }
 
   @Override
@@ -130,6 +136,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
       events.addAll(LeaseTerminations.endSession(state, old, ChangeCause.PROVEN_DEAD));
     }
     events.addAll(agreements.joined(command));
+    long oneCommandId = OneCommandIds.contains(command.session()) ? nextOneCommandId() : 0;
     events.add(
         new MemberEvent.MemberJoined(
             command.group(),
@@ -141,8 +148,18 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
             command.metadata(),
             command.site(),
             readiness(command, group),
-            command.handlesReleaseRequests()));
-    return Decision.accept(new Outcome.Joined(state.revision() + events.size()), locks, events);
+            command.handlesReleaseRequests(),
+            oneCommandId));
+    long joinRevision = oneCommandId != 0 ? oneCommandId : revisionAfter(events);
+    return Decision.accept(new Outcome.Joined(joinRevision), locks, events);
+  }
+
+  private long revisionAfter(List<Event> events) {
+    return state.revision()
+        + events.stream()
+            .filter(
+                event -> !(event instanceof MemberEvent change && change.isForOneCommand(state)))
+            .count();
   }
 
   /**
@@ -150,7 +167,17 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
    * {@code SYNCING}, because it learns of the checks only by joining.
    */
   private static MemberReadiness readiness(AgentCommand.Join command, Group group) {
-    return waitsForChecks(command, group) ? MemberReadiness.SYNCING : command.readiness();
+    return waitsForChecks(command, group) || isBarred(command.session(), command.readiness())
+        ? MemberReadiness.SYNCING
+        : command.readiness();
+  }
+
+  /**
+   * A member that exists for one command is never READY, because its leases would have no holder in
+   * the history.
+   */
+  private static boolean isBarred(long session, MemberReadiness readiness) {
+    return readiness == MemberReadiness.READY && OneCommandIds.contains(session);
   }
 
   private static boolean waitsForChecks(AgentCommand.Join command, Group group) {
@@ -186,7 +213,9 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
               + "; a new process must open a new session");
     }
     List<Event> events =
-        member.readiness() == command.readiness() || waitsForChecks(command, group)
+        member.readiness() == command.readiness()
+                || waitsForChecks(command, group)
+                || isBarred(command.session(), command.readiness())
             ? List.of()
             : List.of(
                 new MemberEvent.ReadinessChanged(
@@ -235,7 +264,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     boolean unchanged =
         member.readiness() == command.readiness()
             && subject(member.readinessDetail()).equals(subject(command.detail()));
-    return unchanged
+    return unchanged || isBarred(command.session(), command.readiness())
         ? Decision.noChange()
         : Decision.accept(
             new MemberEvent.ReadinessChanged(
@@ -349,8 +378,11 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   @Override
   public Decision reportReplica(AgentCommand.ReportReplica command) {
     Member member = state.member(command.session(), command.group(), command.joinRevision());
-    return member == null
-        ? noMembership(command.group())
+    if (member == null) {
+      return noMembership(command.group());
+    }
+    return member.isForOneCommand()
+        ? Decision.noChange()
         : ReplicaDecisions.report(
             state.cluster(), state.requireGroup(command.group()), member, command);
   }

@@ -191,9 +191,12 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   @Override
   public Decision forget(LeaderCommand.Forget command) {
     HistoryRetention retention = state.historyRetentions().get(command.group());
-    return retention == null || retention.oldest().revision() != command.pageRevision()
+    return retention == null
+            || retention.oldestOfEachLane().stream()
+                .noneMatch(page -> page.revision() == command.pageRevision())
         ? Decision.obsolete("the page is not the oldest page of the retained history")
-        : Decision.accept(new ClusterEvent.HistoryForgotten(command.group()));
+        : Decision.accept(
+            new ClusterEvent.HistoryForgotten(command.group(), command.pageRevision()));
   }
 
   @Override

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param epoch the epoch of the affected lease, or 0 if there is none
  * @param session the affected session, or 0 if there is none
  * @param handover the handover that this event completes, or null if there is none
+ * @param lane the part of the retained history that holds this event, if it is retained
  */
 public record HistoryEvent(
     long revision,
@@ -29,10 +30,45 @@ public record HistoryEvent(
     List<Candidate> candidates,
     int candidatesOmitted,
     Map<String, String> details,
-    @Nullable HandoverRecord handover) {
+    @Nullable HandoverRecord handover,
+    HistoryLane lane) {
   public HistoryEvent {
     candidates = List.copyOf(candidates);
     details = java.util.Collections.unmodifiableMap(new TreeMap<>(details));
+  }
+
+  /** Creates an event of the general lane. */
+  public HistoryEvent(
+      long revision,
+      long atMillis,
+      Type type,
+      String group,
+      String member,
+      int slot,
+      long epoch,
+      long session,
+      @Nullable ChangeCause cause,
+      Actor actor,
+      List<Candidate> candidates,
+      int candidatesOmitted,
+      Map<String, String> details,
+      @Nullable HandoverRecord handover) {
+    this(
+        revision,
+        atMillis,
+        type,
+        group,
+        member,
+        slot,
+        epoch,
+        session,
+        cause,
+        actor,
+        candidates,
+        candidatesOmitted,
+        details,
+        handover,
+        HistoryLane.GENERAL);
   }
 
   /** Creates an event that does not complete a handover. */
@@ -65,6 +101,26 @@ public record HistoryEvent(
         candidatesOmitted,
         details,
         null);
+  }
+
+  /** Returns a copy in the given lane. */
+  public HistoryEvent inLane(HistoryLane next) {
+    return new HistoryEvent(
+        revision,
+        atMillis,
+        type,
+        group,
+        member,
+        slot,
+        epoch,
+        session,
+        cause,
+        actor,
+        candidates,
+        candidatesOmitted,
+        details,
+        handover,
+        next);
   }
 
   /** The type of an event. The names are part of the API and must never change. */

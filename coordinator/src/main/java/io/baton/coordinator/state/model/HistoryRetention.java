@@ -13,13 +13,17 @@ import org.jspecify.annotations.Nullable;
  * records which member was active and why, and what operators did, and it survives the compaction
  * of the cluster's recent events.
  *
- * <p>Events are counted in pages. The oldest page is discarded when there are too many pages or
- * when it expires. The events themselves are not part of the state.
+ * <p>Events are counted in pages. Each {@link HistoryLane} has its own pages, and discards its
+ * oldest page when it has too many or when that page expires. The events themselves are not part of
+ * the state.
  *
  * @param group the group, which may have been removed, or empty for the cluster itself
- * @param pages at least one page, oldest first
+ * @param pages at least one page, in the order of their first events
+ * @param day the day, counted from 1970 in UTC, to which {@code jobProblems} refers
+ * @param jobProblems a hash of each problem that {@link HistoryLane#JOB_PROBLEMS} got on that day
  */
-public record HistoryRetention(String group, List<Page> pages) implements Entity {
+public record HistoryRetention(String group, List<Page> pages, long day, List<Long> jobProblems)
+    implements Entity {
   private static final Set<HistoryEvent.Type> NOT_RETAINED =
       EnumSet.of(
           HistoryEvent.Type.SESSION_OPENED,
@@ -36,6 +40,12 @@ public record HistoryRetention(String group, List<Page> pages) implements Entity
 
   public HistoryRetention {
     pages = List.copyOf(pages);
+    jobProblems = List.copyOf(jobProblems);
+  }
+
+  /** Creates the extent of a history without job problems. */
+  public HistoryRetention(String group, List<Page> pages) {
+    this(group, pages, 0, List.of());
   }
 
   /**
@@ -44,7 +54,12 @@ public record HistoryRetention(String group, List<Page> pages) implements Entity
    * @param revision the revision of the first event
    * @param lastMillis the leader's wall-clock time of the last event
    */
-  public record Page(long revision, int events, long lastMillis) {}
+  public record Page(long revision, int events, long lastMillis, HistoryLane lane) {
+    /** Creates a page of the general lane. */
+    public Page(long revision, int events, long lastMillis) {
+      this(revision, events, lastMillis, HistoryLane.GENERAL);
+    }
+  }
 
   /**
    * Returns whether an event belongs to the retained history. A sharded group moves hundreds of
@@ -85,41 +100,104 @@ public record HistoryRetention(String group, List<Page> pages) implements Entity
         && !group.info().operating().hasCounted(handover.session(), handover.epoch());
   }
 
+  /**
+   * Returns the lane of an event from feature level 4 on.
+   *
+   * @param before the group's retained history, or null if there is none yet
+   */
+  public static HistoryLane laneOf(HistoryEvent event, @Nullable HistoryRetention before) {
+    HistoryLane lane = HistoryLane.of(event.type());
+    if (lane != HistoryLane.JOB_PROBLEMS || before == null || before.day != dayOf(event)) {
+      return lane;
+    }
+    return before.jobProblems.contains(problemOf(event))
+            || before.jobProblems.size() >= StateLimits.JOB_PROBLEMS_PER_DAY
+        ? HistoryLane.REPEATED_JOB_PROBLEMS
+        : lane;
+  }
+
+  private static long dayOf(HistoryEvent event) {
+    return event.atMillis() / StateLimits.DAY_MILLIS;
+  }
+
+  /** A collision only makes a problem count as a repetition. */
+  private static long problemOf(HistoryEvent event) {
+    return (event.type().name() + " " + event.details().get("job")).hashCode();
+  }
+
   /** Starts a retained history with its first event. */
   public static HistoryRetention begin(HistoryEvent event) {
-    return new HistoryRetention(
-        event.group(), List.of(new Page(event.revision(), 1, event.atMillis())));
+    return new HistoryRetention(event.group(), List.of()).add(event);
   }
 
   /**
-   * Returns a copy with one more event. The oldest page is dropped if there would be too many
-   * pages.
+   * Returns a copy with one more event. The oldest page of the event's lane is dropped if the lane
+   * would have too many pages.
    */
   public HistoryRetention add(HistoryEvent event) {
     List<Page> next = new ArrayList<>(pages);
-    Page last = next.get(next.size() - 1);
-    if (last.events() < StateLimits.EVENTS_PER_PAGE) {
-      next.set(next.size() - 1, new Page(last.revision(), last.events() + 1, event.atMillis()));
+    List<Page> lane = pagesOf(event.lane());
+    Page last = lane.isEmpty() ? null : lane.get(lane.size() - 1);
+    if (last != null && last.events() < StateLimits.EVENTS_PER_PAGE) {
+      next.set(
+          next.lastIndexOf(last),
+          new Page(last.revision(), last.events() + 1, event.atMillis(), event.lane()));
     } else {
-      next.add(new Page(event.revision(), 1, event.atMillis()));
+      next.add(new Page(event.revision(), 1, event.atMillis(), event.lane()));
+      if (lane.size() >= StateLimits.PAGES_KEPT) {
+        next.remove(lane.get(0));
+      }
     }
-    return new HistoryRetention(
-        group, next.subList(Math.max(0, next.size() - StateLimits.PAGES_KEPT), next.size()));
+    if (event.lane() != HistoryLane.JOB_PROBLEMS) {
+      return new HistoryRetention(group, next, day, jobProblems);
+    }
+    List<Long> problems = new ArrayList<>(day == dayOf(event) ? jobProblems : List.of());
+    problems.add(problemOf(event));
+    return new HistoryRetention(group, next, dayOf(event), problems);
   }
 
-  /** Returns a copy without the oldest page, or null if no page would remain. */
-  public @Nullable HistoryRetention withoutOldestPage() {
-    return pages.size() == 1 ? null : new HistoryRetention(group, pages.subList(1, pages.size()));
+  private List<Page> pagesOf(HistoryLane lane) {
+    return pages.stream().filter(page -> page.lane() == lane).toList();
   }
 
-  /** Returns the oldest page. */
+  /** Returns a copy without the page that begins at a revision, or null if no page would remain. */
+  public @Nullable HistoryRetention withoutPage(long revision) {
+    List<Page> rest = pages.stream().filter(page -> page.revision() != revision).toList();
+    return rest.isEmpty() ? null : new HistoryRetention(group, rest, day, jobProblems);
+  }
+
+  /** Returns the page that begins with the oldest event. */
   public Page oldest() {
     return pages.get(0);
   }
 
-  /** Returns the newest page, which receives the next event unless it is full. */
-  public Page newest() {
-    return pages.get(pages.size() - 1);
+  /** Returns the oldest page of each lane. Only these can be discarded. */
+  public List<Page> oldestOfEachLane() {
+    Set<HistoryLane> seen = EnumSet.noneOf(HistoryLane.class);
+    return pages.stream().filter(page -> seen.add(page.lane())).toList();
+  }
+
+  /**
+   * Returns the time of the last general event, such as the group's removal, or 0 if none is left.
+   */
+  public long lastGeneralMillis() {
+    List<Page> general = pagesOf(HistoryLane.GENERAL);
+    return general.isEmpty() ? 0 : general.get(general.size() - 1).lastMillis();
+  }
+
+  /**
+   * Returns the revision from which the events of a lane are retained, or {@link Long#MAX_VALUE} if
+   * none are.
+   *
+   * @param retention a group's retained history, or null if it has none
+   */
+  public static long firstRevision(@Nullable HistoryRetention retention, HistoryLane lane) {
+    for (Page page : retention == null ? List.<Page>of() : retention.pages) {
+      if (page.lane() == lane) {
+        return page.revision();
+      }
+    }
+    return Long.MAX_VALUE;
   }
 
   @Override

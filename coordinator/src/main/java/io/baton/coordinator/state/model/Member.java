@@ -94,6 +94,15 @@ public record Member(
     return gone == null;
   }
 
+  /**
+   * Returns whether the member exists only to run one command, as those of {@code baton once} and
+   * {@code baton lock} do. It is never READY, which says nothing about its fitness for a job.
+   * Always false for agents before 0.4.0, and for sessions that began below feature level 4.
+   */
+  public boolean isForOneCommand() {
+    return OneCommandIds.contains(session);
+  }
+
   public Member asGone(Gone departure) {
     return copy(
         readiness, readinessDetail, readinessMillis, yieldedRevision, startFailed, departure);

@@ -92,8 +92,14 @@ public final class StateLimits {
   /** The number of events in a page of retained history. A page is discarded as a whole. */
   public static final int EVENTS_PER_PAGE = 100;
 
-  /** The maximum number of pages of retained history for each group. */
+  /** The maximum number of pages in each lane of a group's retained history. */
   public static final int PAGES_KEPT = 20;
+
+  /**
+   * The number of a group's job problems per day that are kept apart from repetitions. The pages of
+   * a lane hold this many for 31 days.
+   */
+  public static final int JOB_PROBLEMS_PER_DAY = 60;
 
   /** The maximum number of removed groups whose retained history is kept. */
   public static final int REMOVED_GROUPS_KEPT = 1_000;

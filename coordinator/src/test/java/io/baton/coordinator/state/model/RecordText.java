@@ -49,9 +49,10 @@ public final class RecordText {
           Map.entry("WithheldFailovers", "Withheld"),
           Map.entry("operating", "standing"));
 
-  /** The default values of record-typed components. */
-  private static final Map<Class<?>, Record> DEFAULTS =
+  /** The default values of components that are records or enums. */
+  private static final Map<Class<?>, Object> DEFAULTS =
       Map.of(
+          HistoryLane.class, HistoryLane.GENERAL,
           MemberLocation.class, MemberLocation.UNKNOWN,
           ReplicationProgress.class, ReplicationProgress.NONE,
           FailoverPolicy.class, FailoverPolicy.DEFAULT,

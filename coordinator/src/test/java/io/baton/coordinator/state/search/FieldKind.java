@@ -30,6 +30,8 @@ enum FieldKind {
           "Handover.record",
           "HistoryRetention.group",
           "HistoryRetention.pages",
+          "HistoryRetention.day",
+          "HistoryRetention.jobProblems",
           "Gone.revision",
           "Gone.atMillis",
           "JobAttempt.member",

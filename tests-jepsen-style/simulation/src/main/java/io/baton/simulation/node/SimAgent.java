@@ -197,7 +197,8 @@ public final class SimAgent implements SimMachine {
             false,
             closeTimeout,
             cluster.upgrades().announcesReturn(id),
-            true),
+            true,
+            false),
         random,
         new SimEffects());
   }

@@ -42,7 +42,8 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
                 .setStreamNumber(message.streamNumber())
                 .setSession(message.session())
                 .setClusterId(message.clusterId())
-                .setSeenRevision(message.seenRevision()))
+                .setSeenRevision(message.seenRevision())
+                .setForOneCommand(message.forOneCommand()))
         .build();
   }
 

@@ -49,7 +49,7 @@ public final class AgentCore {
             config.haltWhenStuck(),
             config.expectsRestart(),
             config.activeDuringRelease());
-    session = new SessionState(config.agentId(), gate);
+    session = new SessionState(config.agentId(), config.forOneCommand(), gate);
     stream = new StreamState(context, session, new LeaderSelector(config.endpoints(), random));
     shutdown = new ShutdownTiming(config.closeNanos());
     for (MemberConfig member : config.members()) {

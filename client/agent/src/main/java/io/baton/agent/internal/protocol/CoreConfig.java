@@ -17,6 +17,7 @@ import java.util.Set;
  * @param closeNanos the close timeout, or {@link #DEFAULT_CLOSE_TIMEOUT}
  * @param expectsRestart whether the process is expected to restart after the agent is closed
  * @param activeDuringRelease whether a lease stays valid while its release waits for tasks
+ * @param forOneCommand whether the session asks to stay out of the history
  */
 public record CoreConfig(
     String agentId,
@@ -26,7 +27,8 @@ public record CoreConfig(
     boolean haltWhenStuck,
     long closeNanos,
     boolean expectsRestart,
-    boolean activeDuringRelease) {
+    boolean activeDuringRelease,
+    boolean forOneCommand) {
   /** The minimum margin. Thread scheduling delays reach tens of milliseconds under load. */
   public static final long MIN_MARGIN_NANOS = 50 * NanoTimes.MILLI;
 
@@ -41,7 +43,7 @@ public record CoreConfig(
       long marginNanos,
       boolean haltWhenStuck,
       long closeNanos) {
-    this(agentId, endpoints, members, marginNanos, haltWhenStuck, closeNanos, false, true);
+    this(agentId, endpoints, members, marginNanos, haltWhenStuck, closeNanos, false, true, false);
   }
 
   public CoreConfig {

@@ -20,8 +20,20 @@ public sealed interface OutboundMessage {
    * @param session the session to resume, or 0 to open a new one
    * @param clusterId the cluster's id, or an empty string before the first Welcome
    */
-  record Open(String agentId, long streamNumber, long session, String clusterId, long seenRevision)
+  record Open(
+      String agentId,
+      long streamNumber,
+      long session,
+      String clusterId,
+      long seenRevision,
+      boolean forOneCommand)
       implements OutboundMessage {
+    /** Creates the message of an ordinary agent. */
+    public Open(
+        String agentId, long streamNumber, long session, String clusterId, long seenRevision) {
+      this(agentId, streamNumber, session, clusterId, seenRevision, false);
+    }
+
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.open(this);

@@ -3,19 +3,22 @@ package io.baton.agent.internal.protocol;
 /** Holds the identity of the agent's session and cluster. */
 final class SessionState {
   private final String agentId;
+  private final boolean forOneCommand;
   private final RevisionGate revisions;
   private String clusterId = "";
   private boolean devCluster;
   private long id;
   private long defaultTtlMillis = 5_000;
 
-  SessionState(String agentId, RevisionGate revisions) {
+  SessionState(String agentId, boolean forOneCommand, RevisionGate revisions) {
+    this.forOneCommand = forOneCommand;
     this.revisions = revisions;
     this.agentId = agentId;
   }
 
   OutboundMessage.Open open(long streamNumber) {
-    return new OutboundMessage.Open(agentId, streamNumber, id, clusterId, revisions.highest());
+    return new OutboundMessage.Open(
+        agentId, streamNumber, id, clusterId, revisions.highest(), forOneCommand);
   }
 
   /** Adopts the session and cluster of a Welcome. */

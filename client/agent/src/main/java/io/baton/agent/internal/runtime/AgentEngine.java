@@ -142,7 +142,8 @@ public final class AgentEngine {
                 settings.haltWhenStuck(),
                 settings.closeNanos(),
                 settings.expectsRestart(),
-                settings.activeDuringRelease()),
+                settings.activeDuringRelease(),
+                settings.forOneCommand()),
             // Only for jitter. Seeding it from the clock makes a run in simulated time repeatable.
             new SplittableRandom(runtime.clock().nanos()),
             effects);

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param margin the safety margin, or zero for the default
  * @param closeTimeout the close timeout, or null for the default
  * @param expectsRestart whether the process is expected to restart after the agent is closed
+ * @param forOneCommand whether the process exists only to run one job or to hold one lock
  * @param activeDuringRelease whether a lease stays valid while its release waits for tasks
  * @param locksFailFast whether an ongoing outage counts against a lock request's response timeout
  * @param peers the peer port's settings, or null if there is no peer port
@@ -40,6 +41,7 @@ public record AgentSettings(
     Duration margin,
     @Nullable Duration closeTimeout,
     boolean expectsRestart,
+    boolean forOneCommand,
     boolean activeDuringRelease,
     boolean locksFailFast,
     EmergencyHook emergencyHook,
@@ -103,6 +105,7 @@ public record AgentSettings(
         WitnessSettings.DEFAULT,
         Duration.ZERO,
         closeTimeout,
+        false,
         false,
         true,
         true,

@@ -62,7 +62,12 @@ public final class CommandMember implements AutoCloseable {
       throws IOException, InterruptedException {
     this.onShutdown = onShutdown;
     this.log = log;
-    agent = agentBuilder.readiness(Readiness.SYNCING).checksWhileActive(true).start();
+    agent =
+        agentBuilder
+            .forOneCommand(true)
+            .readiness(Readiness.SYNCING)
+            .checksWhileActive(true)
+            .start();
     agent
         .groups()
         .forEach(
