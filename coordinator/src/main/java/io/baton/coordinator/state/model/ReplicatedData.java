@@ -190,12 +190,20 @@ public record ReplicatedData(
   }
 
   /**
-   * Returns whether a copy lacks writes that a holder after the {@link #reference} has either
-   * received or accepted, which {@link #loss} does not count.
+   * Returns the lineages after the {@link #reference} whose holders may have served, because they
+   * have either received or accepted writes.
    */
-  public boolean mayLackLaterWrites(ReplicaRecord replica) {
+  public List<Lineage> unprovenLineages() {
     return lineages.after(reference().epoch()).stream()
         .filter(later -> later.highestOffset() > later.forkOffset())
+        .toList();
+  }
+
+  /**
+   * Returns whether a copy lacks writes that {@link #loss} does not count, as they are unproven.
+   */
+  public boolean mayLackLaterWrites(ReplicaRecord replica) {
+    return unprovenLineages().stream()
         .anyMatch(
             later -> SharedLog.certain(replica, later.epoch(), lineages) < later.highestOffset());
   }

@@ -45,6 +45,11 @@ public record SharedLog(long least, long most) {
     return new SharedLog(least, most);
   }
 
+  /** Returns the bounds that hold if it is unknown whether these or the others apply. */
+  public SharedLog or(SharedLog other) {
+    return new SharedLog(Math.min(least, other.least), Math.max(most, other.most));
+  }
+
   /** Returns the offset up to which a copy certainly has the log of a lineage, or -1. */
   public static long certain(ReplicaRecord copy, long epoch, LineageHistory lineages) {
     return of(copy, epoch, lineages).map(SharedLog::least).orElse(-1L);

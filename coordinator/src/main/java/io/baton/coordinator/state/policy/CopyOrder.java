@@ -31,7 +31,8 @@ final class CopyOrder implements Comparator<ReplicaRecord> {
 
   private final ReplicatedData data;
   private final LineageHistory lineages;
-  private final long reference;
+  private final Lineage reference;
+  private final List<Lineage> unproven;
 
   /** How much a copy has of the reference lineage, and where its log ends. */
   private record Rank(SharedLog shared, long lineage, long offset) {
@@ -43,7 +44,8 @@ final class CopyOrder implements Comparator<ReplicaRecord> {
   CopyOrder(ReplicatedData data) {
     this.data = data;
     this.lineages = data.lineages();
-    this.reference = data.reference().epoch();
+    this.reference = data.reference();
+    this.unproven = data.unprovenLineages();
   }
 
   /** Compares two copies as if each had as much of the last primary's log as it can have. */
@@ -84,9 +86,19 @@ final class CopyOrder implements Comparator<ReplicaRecord> {
       lineage = lineages.get(lineage.parent());
       offset = upToFinal(lineage.epoch(), offset);
     }
+    return rank(lineage.epoch(), offset, unconfirmed);
+  }
+
+  private Rank rank(long lineage, long offset, boolean unconfirmed) {
     SharedLog shared =
-        SharedLog.of(lineage.epoch(), offset, unconfirmed, reference, lineages).orElse(UNRELATED);
-    return new Rank(shared, lineage.epoch(), offset);
+        Stream.concat(Stream.of(reference), unproven.stream())
+            .map(
+                last ->
+                    SharedLog.of(lineage, offset, unconfirmed, last.epoch(), lineages)
+                        .orElse(UNRELATED))
+            .reduce(SharedLog::or)
+            .orElseThrow();
+    return new Rank(shared, lineage, offset);
   }
 
   /**
