@@ -41,7 +41,7 @@ public record Lineage(
    * have kept receiving until its promotion.
    */
   long latestForkOffset() {
-    return exact || parent == 0 ? forkOffset : startOffset.orElse(Long.MAX_VALUE);
+    return exact ? forkOffset : startOffset.orElse(Long.MAX_VALUE);
   }
 
   /** Returns whether the holder has started, or is known to have written. */
