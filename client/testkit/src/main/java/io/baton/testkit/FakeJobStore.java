@@ -4,6 +4,7 @@ import io.baton.agent.internal.job.JobStore;
 import io.baton.agent.internal.local.LocalJobRecord;
 import io.baton.agent.internal.protocol.JobRequest;
 import io.baton.agent.internal.protocol.JobResult;
+import io.baton.agent.job.Job;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -25,7 +26,8 @@ final class FakeJobStore implements JobStore {
   }
 
   @Override
-  public Response send(String name, JobRequest request) {
+  public Response send(Job job, JobRequest request) {
+    String name = job.name();
     LocalJobRecord record = records.computeIfAbsent(name, any -> new LocalJobRecord());
     boolean locked = request.action() == JobRequest.Action.CLAIM && locks.tryLockForJob(name);
     boolean granted = record.apply(request, locked, clock.millis());

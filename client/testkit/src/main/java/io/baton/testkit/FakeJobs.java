@@ -161,16 +161,29 @@ public final class FakeJobs implements Jobs {
   }
 
   private JobDriver driver(Job job, JobTask task) {
-    return new JobDriver(store, log, job.clock(clock), run -> runAndRecord(task, run));
+    return new JobDriver(store, log, job.clock(clock), new RecordedTask(task, attempts));
   }
 
-  private void runAndRecord(JobTask task, JobRun run) throws Exception {
-    try {
-      task.run(run);
-      attempts.add(new Attempt(run, Optional.empty()));
-    } catch (Exception | Error e) {
-      attempts.add(new Attempt(run, Optional.of(e)));
-      throw e;
+  private record RecordedTask(JobTask task, List<Attempt> attempts) implements JobTask {
+    @Override
+    public void checkFitness() throws Exception {
+      task.checkFitness();
+    }
+
+    @Override
+    public void prepare(JobRun run) throws Exception {
+      task.prepare(run);
+    }
+
+    @Override
+    public void run(JobRun run) throws Exception {
+      try {
+        task.run(run);
+        attempts.add(new Attempt(run, Optional.empty()));
+      } catch (Exception | Error e) {
+        attempts.add(new Attempt(run, Optional.of(e)));
+        throw e;
+      }
     }
   }
 

@@ -123,6 +123,10 @@ public final class TestCluster implements AutoCloseable {
     return new Machine(clock, AgentRuntime.forTests(clock::nanos));
   }
 
+  TestCoordinator coordinator() {
+    return coordinator;
+  }
+
   // ------------------------------------------------------------------ queries
 
   /** Returns whether the group exists. */

@@ -76,7 +76,8 @@ public interface HeldLock extends Grant, AutoCloseable {
    * method returns. The lock is not released.
    *
    * @return the result of the work
-   * @throws LockLostException if the lock is not valid, in which case the work does not begin
+   * @throws LockLostException if the lock is not valid when the work is to begin, or in place of
+   *     the {@link InterruptedException} with which the work ends after the loss
    * @throws Exception what the work throws
    */
   default <T> T supervise(Callable<T> work) throws Exception {

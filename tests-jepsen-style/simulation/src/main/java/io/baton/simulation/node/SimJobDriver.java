@@ -17,6 +17,7 @@ import io.baton.simulation.platform.SimProcess;
 import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.tracking.JobTracker;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
@@ -80,7 +81,7 @@ final class SimJobDriver {
     // If the agent throws, the step is repeated. Otherwise the wait below replaces this one.
     await(() -> false, this::step);
     agent.claim(
-        LockClaim.Terms.ofJob(job.name(), request),
+        LockClaim.Terms.ofJob(job.name(), request, Long.MAX_VALUE),
         () -> runAfter(0, this::resumeIfReady),
         claim -> {
           agent.locks().track(claim);
@@ -145,7 +146,7 @@ final class SimJobDriver {
     await(
         () -> claim.phase() == Phase.OVER,
         () -> {
-          view.onRunEnded(result, wallMillis());
+          view.onRunEnded(Objects.requireNonNull(claim.terms().job()), result, wallMillis());
           step();
         });
   }

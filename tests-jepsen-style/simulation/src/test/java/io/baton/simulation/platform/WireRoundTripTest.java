@@ -206,7 +206,8 @@ final class WireRoundTripTest {
             List.of(),
             false,
             null,
-            null));
+            null,
+            List.of()));
   }
 
   @ParameterizedTest

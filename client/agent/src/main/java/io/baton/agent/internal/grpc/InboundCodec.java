@@ -138,7 +138,8 @@ public final class InboundCodec {
         assignment.getChecksList().stream().map(InboundCodec::check).toList(),
         assignment.getAcceptsReleasing(),
         assignment.hasReplication() ? ReplicationCodec.decode(assignment.getReplication()) : null,
-        assignment.hasFloatingIpObstacle() ? assignment.getFloatingIpObstacle() : null);
+        assignment.hasFloatingIpObstacle() ? assignment.getFloatingIpObstacle() : null,
+        assignment.getRequestedJobsList());
   }
 
   private static CheckDefinition check(Check check) {

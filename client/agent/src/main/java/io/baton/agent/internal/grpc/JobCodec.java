@@ -23,7 +23,9 @@ final class JobCodec {
                   case SKIP -> JobAction.JOB_ACTION_SKIP;
                 })
             .setDueMillis(request.dueMillis())
-            .setMaxAttempts(request.maxAttempts());
+            .setMaxAttempts(request.maxAttempts())
+            .setRequested(request.requested())
+            .setUnfit(request.unfit());
     JobRequest.Registration registration = request.registration();
     if (registration != null) {
       encoded.setSchedule(
@@ -71,6 +73,7 @@ final class JobCodec {
         new JobStatus.Expected(
             record.getSchedule(), record.getScheduledMillis(), record.getNextDueMillis()),
         record.getMissedDueMillis(),
+        new JobStatus.Orders(record.getSuspended(), record.getRequestedMillis()),
         status.getLeaderMillis());
   }
 }

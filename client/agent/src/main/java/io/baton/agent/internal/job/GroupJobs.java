@@ -8,6 +8,9 @@ import io.baton.agent.job.RunResult;
 import io.baton.agent.job.Schedule;
 import io.baton.agent.job.ScheduledJob;
 import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -21,6 +24,7 @@ public final class GroupJobs implements Jobs {
   private static final int MAX_THREADS = 64;
 
   private final JobStore store;
+  private final Set<ScheduleLoop> loops = ConcurrentHashMap.newKeySet();
   private final JobLog log = new JobLog();
   private final ExecutorService workers = RuntimeThreads.onDemand(MAX_THREADS, "baton-job");
   private final ScheduledExecutorService timer =
@@ -38,8 +42,15 @@ public final class GroupJobs implements Jobs {
   @Override
   public ScheduledJob schedule(Job job, Schedule schedule, JobTask task, Executor executor) {
     ScheduleLoop loop = new ScheduleLoop(driver(job, task), schedule, log, timer, executor);
+    loops.add(loop);
+    loop.whenStopped(() -> loops.remove(loop));
     loop.scheduleStep(0);
     return loop;
+  }
+
+  /** Wakes the jobs that have a run waiting to be claimed. Does not block. */
+  public void onRequested(List<String> names) {
+    loops.stream().filter(loop -> names.contains(loop.name())).forEach(ScheduleLoop::wake);
   }
 
   @Override

@@ -11,8 +11,6 @@ import io.baton.agent.job.Job;
 import io.baton.agent.job.JobRun;
 import io.baton.agent.job.JobTask;
 import io.baton.agent.lock.LockLostException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +28,17 @@ public final class JobDriver {
   private final JobLog log;
   private final Job job;
   private final JobTask task;
+  private final Admission admission;
   private final JobView view = new JobView();
   private AgentProblem problem = NOT_GRANTED;
+  private Stage stage = Stage.CLAIMED;
+
+  /** How far the current attempt has got. */
+  private enum Stage {
+    CLAIMED,
+    PREPARING,
+    WORKING
+  }
 
   /** A finished call of the task, and what the task threw, if anything. */
   public record Attempt(JobRun run, @Nullable Throwable failure) {}
@@ -41,6 +48,7 @@ public final class JobDriver {
     this.log = log;
     this.job = job;
     this.task = task;
+    this.admission = new Admission(job, task, log);
   }
 
   public JobView view() {
@@ -62,8 +70,9 @@ public final class JobDriver {
 
   /** Sends a request. Returns the attempt if the request led to one, and null otherwise. */
   public @Nullable Attempt send(JobRequest request) throws InterruptedException {
+    JobRequest assessed = admission.assess(request);
     long sentMillis = job.clock().millis();
-    JobStore.Response response = store.send(job.name(), request);
+    JobStore.Response response = store.send(job, assessed);
     JobStatus status = response.status();
     problem = Objects.requireNonNullElse(response.problem(), NOT_GRANTED);
     if (status == null) {
@@ -79,71 +88,60 @@ public final class JobDriver {
     if (claim == null) {
       return null;
     }
-    Instant dueTime = Instant.ofEpochMilli(request.dueMillis());
-    return run(new ClaimedRun(job.name(), dueTime, status.lastRun().attempts(), claim));
+    int attempt = request.requested() ? 1 : status.lastRun().attempts();
+    return run(new ClaimedRun(job.name(), request, attempt, claim));
   }
 
   private @Nullable Attempt run(ClaimedRun run) {
-    if (!run.isHeld()) {
-      finish(run, JobResult.NOT_STARTED);
-      return null;
-    }
+    stage = Stage.CLAIMED;
     // This result stands if the task's exception cannot even be described.
     JobResult result = new JobResult(JobOutcome.FAILED, "", true);
     try {
-      task.run(run);
-      result = JobResult.SUCCEEDED;
+      result = run.claim().supervise(() -> work(run), job.haltWhenStuck());
       return new Attempt(run, null);
     } catch (Throwable e) {
-      result = resultOf(e);
-      return new Attempt(run, e);
+      result = resultOf(run, e);
+      if (!result.started() && stage != Stage.CLAIMED) {
+        log.handedBack(run, e);
+      }
+      if (!result.started() && e instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      return result.started() ? new Attempt(run, e) : null;
     } finally {
       boolean held = run.isHeld();
-      finish(run, result);
-      log.ended(run, held);
+      run.claim().finish(result);
+      view.onRunEnded(run.request(), result, job.clock().millis());
+      if (result.started()) {
+        log.ended(run, held);
+      }
     }
   }
 
-  private void finish(ClaimedRun run, JobResult result) {
-    run.claim().finish(result);
-    view.onRunEnded(result, job.clock().millis());
+  private JobResult work(ClaimedRun run) throws Exception {
+    stage = Stage.PREPARING;
+    task.prepare(run);
+    admission.onPrepared();
+    run.assertHeld();
+    stage = Stage.WORKING;
+    task.run(run);
+    return JobResult.SUCCEEDED;
   }
 
-  private static JobResult resultOf(Throwable failure) {
+  private JobResult resultOf(ClaimedRun run, Throwable failure) {
+    if (stage == Stage.CLAIMED) {
+      return JobResult.NOT_STARTED;
+    }
+    String text = failure.toString();
+    String detail = text.substring(0, Math.min(text.length(), MAX_DETAIL_CHARS));
+    if (stage == Stage.PREPARING && admission.onPreparationFailed(run.request().dueMillis())) {
+      return new JobResult(JobOutcome.INTERRUPTED, detail, false);
+    }
+    if (run.claim().hasTimedOut()) {
+      return JobResult.TIMED_OUT;
+    }
     boolean interrupted =
         failure instanceof InterruptedException || failure instanceof LockLostException;
-    String detail = failure.toString();
-    return new JobResult(
-        interrupted ? JobOutcome.INTERRUPTED : JobOutcome.FAILED,
-        detail.substring(0, Math.min(detail.length(), MAX_DETAIL_CHARS)),
-        true);
-  }
-
-  private record ClaimedRun(String name, Instant dueTime, int attempt, JobStore.Claim claim)
-      implements JobRun {
-    @Override
-    public String resource() {
-      return claim.resource();
-    }
-
-    @Override
-    public boolean isReleaseRequested() {
-      return claim.isReleaseRequested();
-    }
-
-    @Override
-    public long epoch() {
-      return claim.epoch();
-    }
-
-    @Override
-    public Duration remaining() {
-      return claim.remaining();
-    }
-
-    @Override
-    public String toString() {
-      return "job " + name + " (due " + dueTime + ", attempt " + attempt + ")";
-    }
+    return new JobResult(interrupted ? JobOutcome.INTERRUPTED : JobOutcome.FAILED, detail, true);
   }
 }

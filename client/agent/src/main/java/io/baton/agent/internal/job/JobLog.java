@@ -22,6 +22,7 @@ public final class JobLog {
   private static final long MAX_SKEW_MILLIS = 5_000;
 
   private final AtomicLong nextFailureWarningNanos = new AtomicLong(System.nanoTime());
+  private final AtomicLong nextFitnessWarningNanos = new AtomicLong(System.nanoTime());
   private final AtomicLong nextClockWarningNanos = new AtomicLong(System.nanoTime());
 
   void requestFailed(Job job, String reason) {
@@ -47,6 +48,19 @@ public final class JobLog {
           job,
           Instant.ofEpochMilli(request.dueMillis()));
     }
+  }
+
+  void unfit(Job job, Exception reason) {
+    if (isDue(nextFitnessWarningNanos, TimeUnit.MINUTES.toNanos(1))) {
+      LOG.warn("leaving {} to other members: {}", job, TerminalText.escape(reason.toString()));
+    }
+  }
+
+  void handedBack(JobRun run, Throwable reason) {
+    LOG.warn(
+        "cannot begin {}, leaving it to other members: {}",
+        run,
+        TerminalText.escape(reason.toString()));
   }
 
   void ended(JobRun run, boolean held) {

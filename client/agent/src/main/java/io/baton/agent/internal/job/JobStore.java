@@ -4,13 +4,15 @@ import io.baton.agent.AgentProblem;
 import io.baton.agent.internal.protocol.JobRequest;
 import io.baton.agent.internal.protocol.JobResult;
 import io.baton.agent.internal.protocol.JobStatus;
+import io.baton.agent.job.Job;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** The run records of one group. The coordinators keep them, or the test kit's fake. */
 public interface JobStore {
   /** Sends a request about a job, and waits a few seconds at most for the response. */
-  Response send(String name, JobRequest request) throws InterruptedException;
+  Response send(Job job, JobRequest request) throws InterruptedException;
 
   /** Returns whether all further requests will fail, because the agent is closing. */
   boolean isClosed();
@@ -37,6 +39,16 @@ public interface JobStore {
 
     /** Returns how long the claim stays valid without another renewal. */
     Duration remaining();
+
+    /** Returns whether the run has exceeded the job's maximum run time. */
+    default boolean hasTimedOut() {
+      return false;
+    }
+
+    /** Does work under the claim; see {@link io.baton.agent.lock.HeldLock#supervise}. */
+    default <T> T supervise(Callable<T> work, boolean haltWhenStuck) throws Exception {
+      return work.call();
+    }
 
     /** Reports the result, and releases the claim. */
     void finish(JobResult result);

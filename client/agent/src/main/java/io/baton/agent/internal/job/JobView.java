@@ -25,12 +25,14 @@ public final class JobView {
   private long lastRequestEndMillis;
   private boolean lastRequestFailed;
   private long backoffMillis;
+  private boolean outdated;
 
   /** Records a response, with the local times at which the request was sent and answered. */
   public void onResponse(
       JobRequest request, JobStatus response, long sentMillis, long receivedMillis) {
     onRequestEnded(request, receivedMillis, false);
     status = response;
+    outdated = false;
     statusAtMillis = receivedMillis;
     // The leader read its clock at some time during the request. Assume the smallest difference
     // that fits, so that a slow response is not mistaken for clock skew.
@@ -54,20 +56,39 @@ public final class JobView {
   }
 
   /** Records the end of this member's own run, which saves reading the record again. */
-  public void onRunEnded(JobResult result, long localMillis) {
+  public void onRunEnded(JobRequest claim, JobResult result, long localMillis) {
     JobStatus before = status;
-    if (before != null) {
+    if (claim.requested()) {
+      outdated = true;
+    } else if (before != null) {
       long now = leaderMillis(localMillis);
       status =
           new JobStatus(
               before.lastRun().ended(result, now),
               before.expected(),
               before.missedDueMillis(),
+              before.orders(),
               now);
     }
     if (result.started()) {
       lastRequest = null;
     }
+  }
+
+  /** Records that the coordinators have a run that waits to be claimed. */
+  public void markOutdated() {
+    outdated = true;
+  }
+
+  /** Returns whether the record is known to have changed since the latest response. */
+  boolean isOutdated() {
+    return outdated;
+  }
+
+  /** Returns the claim for the run that an operator has requested, or null if there is none. */
+  @Nullable JobRequest requestedRun() {
+    long requestedMillis = status == null ? 0 : status.orders().requestedMillis();
+    return requestedMillis == 0 ? null : JobRequest.claimRequested(requestedMillis);
   }
 
   /** Returns the job's record, or null before the first response. */
@@ -110,7 +131,9 @@ public final class JobView {
 
   /** Returns the time until the last run is to be retried, or empty if it is not to be retried. */
   OptionalLong millisUntilRetry(Job job, long localMillis) {
-    if (status == null || !status.lastRun().allowsRetry(job.maxAttempts())) {
+    if (status == null
+        || status.orders().suspended()
+        || !status.lastRun().allowsRetry(job.maxAttempts())) {
       return OptionalLong.empty();
     }
     JobStatus.LastRun last = status.lastRun();

@@ -26,6 +26,12 @@ final class ScheduleLoop implements ScheduledJob {
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private boolean stopping;
   private boolean inStep;
+  private boolean woken;
+
+  /** Identifies the timer that may start the next step. It is 0 while none may. */
+  private long timerNumber;
+
+  private long lastTimerNumber;
 
   ScheduleLoop(
       JobDriver driver,
@@ -40,16 +46,54 @@ final class ScheduleLoop implements ScheduledJob {
     this.executor = executor;
   }
 
+  String name() {
+    return driver.job().name();
+  }
+
+  /** Reads the job's record again as soon as possible, because a run waits to be claimed. */
+  void wake() {
+    synchronized (this) {
+      woken = true;
+      if (timerNumber == 0) {
+        return;
+      }
+      timerNumber = 0;
+    }
+    scheduleStep(0);
+  }
+
   void scheduleStep(long delayMillis) {
+    long number;
+    boolean atOnce;
+    synchronized (this) {
+      number = timerNumber = ++lastTimerNumber;
+      atOnce = woken;
+    }
+    schedule(number, atOnce ? 0 : delayMillis);
+  }
+
+  private void schedule(long number, long delayMillis) {
     try {
-      var unused = timer.schedule(this::submitStep, delayMillis, TimeUnit.MILLISECONDS);
+      var unused = timer.schedule(() -> submitStep(number), delayMillis, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) { // the agent has been closed
       close();
     }
   }
 
-  private void submitStep() {
-    if (stopped.isDone() || driver.isClosed()) {
+  private synchronized boolean takeTimer(long number) {
+    if (timerNumber != number) {
+      return false;
+    }
+    timerNumber = 0;
+    if (woken) {
+      woken = false;
+      driver.view().markOutdated(); // No step is running, so the view has no other user.
+    }
+    return true;
+  }
+
+  private void submitStep(long number) {
+    if (!takeTimer(number) || stopped.isDone() || driver.isClosed()) {
       return;
     }
     try {
@@ -96,6 +140,11 @@ final class ScheduleLoop implements ScheduledJob {
   private synchronized boolean setInStep(boolean value) {
     inStep = value && !stopping;
     return !stopping;
+  }
+
+  /** Runs an action once the job is no longer running on this member. */
+  void whenStopped(Runnable action) {
+    var unused = stopped.thenRun(action);
   }
 
   @Override

@@ -49,6 +49,9 @@ public final class SchedulePlanner {
     if (status == null) {
       return register(NONE, localMillis);
     }
+    if (view.isOutdated()) {
+      return view.send(JobRequest.READ, localMillis);
+    }
     JobStatus.LastRun last = status.lastRun();
     // A claim far in the future came from wrong clocks. Forget it once its record is deleted.
     boolean plausible = claimedMillis <= nowMillis + 2 * MAX_AHEAD_MILLIS;
@@ -105,7 +108,17 @@ public final class SchedulePlanner {
     long untilRefresh = refreshMillis - view.ageMillis(localMillis);
     return untilRefresh <= 0
         ? register(handledMillis, localMillis)
-        : new JobStep.Wait(Math.min(untilDue, untilRefresh));
+        : whileIdle(Math.min(untilDue, untilRefresh), localMillis);
+  }
+
+  /** An operator's request never delays the claim of a due time. */
+  private JobStep whileIdle(long idleMillis, long localMillis) {
+    JobRequest requested = view.requestedRun();
+    JobStep step =
+        requested == null ? new JobStep.Wait(idleMillis) : view.send(requested, localMillis);
+    return step instanceof JobStep.Wait wait
+        ? new JobStep.Wait(Math.min(idleMillis, wait.millis()))
+        : step;
   }
 
   /** Returns whether the record has this schedule, and omits no due time after the given time. */

@@ -52,6 +52,8 @@ public final class SingleRun {
             return result(Status.SUCCEEDED, null);
           } else if (failure instanceof InterruptedException interrupt) {
             throw interrupt;
+          } else if (attempt.run().isRequested()) {
+            return result(Status.FAILED, failure);
           }
         }
       }

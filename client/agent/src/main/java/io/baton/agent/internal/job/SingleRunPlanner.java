@@ -19,6 +19,9 @@ public final class SingleRunPlanner {
   private final long dueMillis;
   private final long startByMillis;
 
+  /** Whether the due time has been claimed or skipped, which lets a suspended job pass it. */
+  private boolean claimed;
+
   public SingleRunPlanner(Job job, @Nullable Schedule schedule, Instant dueTime, JobView view) {
     if (dueTime.isBefore(Instant.ofEpochMilli(1)) || !dueTime.isBefore(DueTimes.END)) {
       throw new IllegalArgumentException(
@@ -38,8 +41,13 @@ public final class SingleRunPlanner {
 
   /** Returns the next step at the given reading of the member's wall clock. */
   public JobStep next(long localMillis) {
+    claimed |= view.lastRequestWas(Action.CLAIM) || view.lastRequestWas(Action.SKIP);
     JobStep step = stepForDueTime(localMillis);
     JobStatus status = view.status();
+    JobRequest requested = view.requestedRun();
+    if (step instanceof JobStep.Done && requested != null && mayClaimRequested()) {
+      return view.send(requested, localMillis);
+    }
     if (step instanceof JobStep.Done
         && status != null
         && dueTimes != null
@@ -54,6 +62,14 @@ public final class SingleRunPlanner {
     return step;
   }
 
+  /** The call neither waits for another member's run, nor for the end of an outage. */
+  private boolean mayClaimRequested() {
+    JobStatus status = view.status();
+    return status != null
+        && status.lastRun().outcome() != JobOutcome.RUNNING
+        && !view.lastRequestFailed();
+  }
+
   private JobStep stepForDueTime(long localMillis) {
     JobStatus status = view.status();
     if (status != null && status.lastRun().dueMillis() > dueMillis) {
@@ -61,6 +77,9 @@ public final class SingleRunPlanner {
     }
     if (status != null && status.lastRun().dueMillis() == dueMillis) {
       return afterClaim(status.lastRun(), localMillis);
+    }
+    if (status != null && status.orders().suspended() && claimed) {
+      return new JobStep.Done(Status.SUSPENDED);
     }
     if (localMillis < dueMillis) {
       return new JobStep.Wait(dueMillis - localMillis);

@@ -71,7 +71,8 @@ final class LocalGroup {
         List.of(),
         true,
         ReplicationView.EMPTY,
-        null);
+        null,
+        List.of());
   }
 
   InboundMessage.GroupView view() {

@@ -89,6 +89,6 @@ public final class LocalJobRecord {
   }
 
   public JobStatus status(long nowMillis) {
-    return new JobStatus(lastRun, expected, missedDueMillis, nowMillis);
+    return new JobStatus(lastRun, expected, missedDueMillis, JobStatus.Orders.NONE, nowMillis);
   }
 }

@@ -8,7 +8,9 @@ import io.baton.agent.internal.protocol.JobResult;
 import io.baton.agent.internal.protocol.JobStatus;
 import io.baton.agent.internal.protocol.LockClaim;
 import io.baton.agent.internal.runtime.AgentEngine;
+import io.baton.agent.job.Job;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /** Sends job requests to the coordinators, each as a request for the lock of the job's name. */
@@ -33,11 +35,13 @@ public final class ClusterJobStore implements JobStore {
   }
 
   @Override
-  public Response send(String name, JobRequest request) throws InterruptedException {
+  public Response send(Job job, JobRequest request) throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    LockGrant grant = new LockGrant(engine, group, LockClaim.Terms.ofJob(name, request));
+    long maxRunNanos = job.maxRunTime().map(LockGrant::nanos).orElse(Long.MAX_VALUE);
+    LockGrant grant =
+        new LockGrant(engine, group, LockClaim.Terms.ofJob(job.name(), request, maxRunNanos));
     LockClaim claim = grant.claim();
     boolean granted = false;
     try {
@@ -96,6 +100,16 @@ public final class ClusterJobStore implements JobStore {
     @Override
     public Duration remaining() {
       return grant.remaining();
+    }
+
+    @Override
+    public boolean hasTimedOut() {
+      return grant.hasExpired();
+    }
+
+    @Override
+    public <T> T supervise(Callable<T> work, boolean haltWhenStuck) throws Exception {
+      return grant.supervise(work, haltWhenStuck);
     }
 
     @Override

@@ -3,10 +3,14 @@ package io.baton.agent.internal.lock;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.LockClaim;
+import io.baton.agent.internal.protocol.SupervisedWork;
 import io.baton.agent.internal.runtime.AgentEngine;
+import io.baton.agent.internal.runtime.TaskGate;
 import io.baton.agent.lock.HeldLock;
+import io.baton.agent.lock.LockLostException;
 import io.baton.agent.lock.LockRequest;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -121,6 +125,11 @@ final class LockGrant implements HeldLock {
     engine.claimResponded(group, refusal == null || refusal.taken() ? null : failure());
   }
 
+  /** Returns whether the lock has reached its maximum hold time. */
+  boolean hasExpired() {
+    return claim.hasReachedMaxHoldTime();
+  }
+
   /** Releases or withdraws the claim, without waiting for the cluster. */
   void releaseAsync() {
     if (claim.phase() != LockClaim.Phase.OVER) {
@@ -156,6 +165,39 @@ final class LockGrant implements HeldLock {
   @Override
   public Duration remaining() {
     return Duration.ofNanos(claim.remainingNanos(engine.clock().nanos()));
+  }
+
+  @Override
+  public <T> T supervise(Callable<T> work) throws Exception {
+    return supervise(work, false);
+  }
+
+  /**
+   * Like {@link #supervise(Callable)}, with the option to halt the process if the work is stuck.
+   */
+  <T> T supervise(Callable<T> work, boolean haltWhenStuck) throws Exception {
+    TaskGate gate = new TaskGate();
+    SupervisedWork supervised =
+        new SupervisedWork(claim, haltWhenStuck, () -> gate.interruptAll(this));
+    TaskGate.Task task = gate.enter(this);
+    try {
+      if (!engine.driveAndGet((core, now) -> core.supervise(now, group, supervised))) {
+        throw new LockLostException(name(), epoch());
+      }
+      return work.call();
+    } catch (InterruptedException e) {
+      throw task.isInterrupted() ? lost(e) : e;
+    } finally {
+      boolean unused = gate.exit(task);
+      engine.drive((core, now) -> core.endSupervision(now, group, supervised));
+    }
+  }
+
+  /** The caller would take this agent's interrupt for one from its own application. */
+  private LockLostException lost(InterruptedException interrupt) {
+    LockLostException lost = new LockLostException(name(), epoch());
+    lost.initCause(interrupt);
+    return lost;
   }
 
   @Override

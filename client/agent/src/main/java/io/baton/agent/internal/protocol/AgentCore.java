@@ -264,6 +264,29 @@ public final class AgentCore {
     return valid;
   }
 
+  /**
+   * Begins to supervise work under a lock or a run, until {@link #endSupervision}. Returns false if
+   * its claim is not valid.
+   */
+  public boolean supervise(AgentInstant at, String group, SupervisedWork work) {
+    beginInput(at);
+    GroupMembership current = member(group).current();
+    boolean valid =
+        current != null && member(group).claims().supervise(work, current.margin(), at.nanos());
+    evaluate();
+    return valid;
+  }
+
+  /** Handles the return of supervised work. */
+  public void endSupervision(AgentInstant at, String group, SupervisedWork work) {
+    try {
+      beginInput(at);
+    } finally {
+      member(group).claims().endSupervision(work);
+    }
+    evaluate();
+  }
+
   /** Releases a lock, or stops waiting for it. */
   public void release(AgentInstant at, String group, LockClaim claim) {
     try {
@@ -391,10 +414,10 @@ public final class AgentCore {
     return member(group).outage().lengthAt(at.nanos());
   }
 
-  /** Returns whether no callback is running or pending for any current lease. */
+  /** Returns whether no callback is running or pending, and no supervised work is running. */
   public boolean isQuiescent() {
     for (GroupMemberState member : members.values()) {
-      if (!member.isQuiescent()) {
+      if (!member.isQuiescent() || !member.claims().isQuiescent()) {
         return false;
       }
     }

@@ -76,6 +76,18 @@ public interface CoreEffects {
   /** Halts the process, as the last resort to prevent two holders. */
   void halt(LeaseLifecycle lease);
 
+  /** Interrupts work whose lock or run is lost. */
+  default void interruptWork(SupervisedWork work) {}
+
+  /** Called if such work is still running after its interrupt. */
+  default void workIsStuck(SupervisedWork work) {}
+
+  /** Halts the process, as the last resort to prevent two runs. */
+  default void haltFor(SupervisedWork work) {}
+
+  /** Called for each assignment that lists jobs with a run that waits to be claimed. */
+  default void jobsRequested(String group, List<String> names) {}
+
   /**
    * Sends a promise request to another member. A response, if one arrives, must be passed to {@link
    * AgentCore#onPromiseResponse} with the same number.

@@ -116,6 +116,9 @@ final class GroupMemberState {
       membership.reportAgain();
     }
     context.effects().replicationAssigned(config.group(), assignment.replication());
+    if (!assignment.requestedJobs().isEmpty()) {
+      context.effects().jobsRequested(config.group(), assignment.requestedJobs());
+    }
   }
 
   /**
@@ -434,6 +437,7 @@ final class GroupMemberState {
     releases.evaluate(memberships.all(), now);
     retireEndedMembership(now);
     claims.syncWithMembership(memberships.current(), now);
+    claims.enforceDeadlines(now, context.effects());
     callbacks.dispatchNext(memberships.past(), memberships.current(), now, promises.expiresAt());
     updateReadiness(now);
   }
@@ -446,7 +450,7 @@ final class GroupMemberState {
     for (LeaseLifecycle lease : membership.leases()) {
       OverrunEscalation escalation = lease.escalation();
       if (escalation != null) {
-        if (escalation.run(lease, now, context.effects(), context.haltWhenStuck())) {
+        if (escalation.run(lease.work(), now, context.effects(), context.haltWhenStuck())) {
           onInterrupted(lease);
         }
       } else if (isPromotion(lease) && now >= lease.promoteBy()) {

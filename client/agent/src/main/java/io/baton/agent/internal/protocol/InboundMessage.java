@@ -79,6 +79,7 @@ public sealed interface InboundMessage {
    * @param replication the state of the replicated data, or null if the group has no replication
    * @param floatingIpObstacle why the group is unsafe for the member's floating IP, an empty string
    *     if it is safe, or null if that was not checked
+   * @param requestedJobs the jobs with a run that waits to be claimed outside their schedule
    */
   record Assignment(
       long session,
@@ -96,11 +97,13 @@ public sealed interface InboundMessage {
       List<CheckDefinition> checks,
       boolean acceptsReleasing,
       @Nullable ReplicationView replication,
-      @Nullable String floatingIpObstacle)
+      @Nullable String floatingIpObstacle,
+      List<String> requestedJobs)
       implements InboundMessage {
     public Assignment {
       leases = List.copyOf(leases);
       checks = List.copyOf(checks);
+      requestedJobs = List.copyOf(requestedJobs);
     }
 
     @Override

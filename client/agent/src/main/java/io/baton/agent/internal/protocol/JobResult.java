@@ -8,6 +8,9 @@ package io.baton.agent.internal.protocol;
 public record JobResult(JobOutcome outcome, String detail, boolean started) {
   public static final JobResult SUCCEEDED = new JobResult(JobOutcome.SUCCEEDED, "", true);
 
+  public static final JobResult TIMED_OUT =
+      new JobResult(JobOutcome.INTERRUPTED, "the run has exceeded its maximum run time", true);
+
   public static final JobResult NOT_STARTED =
       new JobResult(
           JobOutcome.INTERRUPTED, "the claim was withdrawn before the job started", false);

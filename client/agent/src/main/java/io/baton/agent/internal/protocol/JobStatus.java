@@ -7,7 +7,7 @@ package io.baton.agent.internal.protocol;
  * @param leaderMillis the leader's wall clock at the time of the response
  */
 public record JobStatus(
-    LastRun lastRun, Expected expected, long missedDueMillis, long leaderMillis) {
+    LastRun lastRun, Expected expected, long missedDueMillis, Orders orders, long leaderMillis) {
   /** The latest attempt at the latest due time that was claimed. */
   public record LastRun(
       long dueMillis, JobOutcome outcome, int attempts, String member, long endedMillis) {
@@ -33,6 +33,15 @@ public record JobStatus(
   /** The registered schedule, and the due time that the coordinators expect next. */
   public record Expected(String schedule, long scheduledMillis, long dueMillis) {
     public static final Expected NONE = new Expected("", 0, 0);
+  }
+
+  /**
+   * What an operator has ordered.
+   *
+   * @param requestedMillis the due time of a requested run that has yet to be claimed
+   */
+  public record Orders(boolean suspended, long requestedMillis) {
+    public static final Orders NONE = new Orders(false, 0);
   }
 
   /** Returns the latest due time that has been claimed or reported as missed. */

@@ -73,6 +73,7 @@ public final class LeaseLifecycle {
   private long promoteBy;
   private long activeSince;
   private @Nullable OverrunEscalation escalation;
+  private final OverrunEscalation.Work work = new LeaseWork(this);
 
   LeaseLifecycle(String group, int slot, long epoch, long promoteBy, LeaseTerms terms) {
     this.group = group;
@@ -392,6 +393,11 @@ public final class LeaseLifecycle {
       throw new IllegalStateException(this + ": illegal transition to " + to);
     }
     phase = to;
+  }
+
+  /** Returns the callback and the tasks of this lease, to escalate against. */
+  OverrunEscalation.Work work() {
+    return work;
   }
 
   @Override

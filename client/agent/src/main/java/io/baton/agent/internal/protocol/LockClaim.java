@@ -49,8 +49,8 @@ public final class LockClaim {
     }
 
     /** Returns the terms of a request about a job. */
-    public static Terms ofJob(String name, JobRequest request) {
-      return new Terms(name, 1, Long.MAX_VALUE, 0, false, request);
+    public static Terms ofJob(String name, JobRequest request, long maxRunNanos) {
+      return new Terms(name, 1, maxRunNanos, 0, false, request);
     }
   }
 
@@ -71,6 +71,7 @@ public final class LockClaim {
   private final Runnable onChange;
   private volatile Phase phase = Phase.OPEN;
   private volatile boolean queued;
+  private volatile boolean reachedMaxHoldTime;
   private volatile long epoch;
   private volatile @Nullable LockValidityWindow validity;
   private volatile long endsAt = NanoTimes.DISTANT_PAST;
@@ -112,6 +113,10 @@ public final class LockClaim {
   /** Returns whether the claim was ever held. */
   public boolean wasHeld() {
     return validity != null;
+  }
+
+  public boolean hasReachedMaxHoldTime() {
+    return reachedMaxHoldTime;
   }
 
   /** Returns why the claim was rejected, or null if it was not. */
@@ -161,6 +166,12 @@ public final class LockClaim {
     return joinRevision;
   }
 
+  /** Returns when a held claim can no longer become valid again, unless it is renewed before. */
+  long lostAt() {
+    LockValidityWindow window = validity;
+    return window == null ? NanoTimes.DISTANT_PAST : Math.min(endsAt, window.expiresAt());
+  }
+
   long endsAt() {
     return endsAt;
   }
@@ -207,6 +218,10 @@ public final class LockClaim {
     long end = now + atMostNanos;
     endsAt = atMostNanos == Long.MAX_VALUE || end < now ? NanoTimes.NEVER : end;
     minHoldUntil = now + atLeastNanos;
+  }
+
+  void markMaxHoldTimeReached() {
+    reachedMaxHoldTime = true;
   }
 
   void markReleasing() {

@@ -45,6 +45,11 @@ final class LockClaims {
   private final TreeSet<LockClaim> heldByEnd =
       new TreeSet<>(
           Comparator.comparingLong(LockClaim::endsAt).thenComparingLong(LockClaim::number));
+  private final SupervisedClaims supervised = new SupervisedClaims();
+
+  /** The claims that have reached their maximum hold time, and wait for their work to stop. */
+  private final Set<LockClaim> overrun = new LinkedHashSet<>();
+
   private @Nullable LockValidityWindow validity;
   private long lastNumber;
   private boolean locksSupported;
@@ -77,6 +82,32 @@ final class LockClaims {
     return true;
   }
 
+  /** Begins to supervise work. Returns false if its claim is not valid. */
+  boolean supervise(SupervisedWork work, long marginNanos, long now) {
+    boolean valid = work.claim().isValidAt(now);
+    if (valid) {
+      supervised.add(work, marginNanos, now);
+    }
+    return valid;
+  }
+
+  /** Ends the supervision of work that has returned. */
+  void endSupervision(SupervisedWork work) {
+    supervised.remove(work);
+    if (work.claim().terms().job() == null) { // A run is released together with its result.
+      releaseIfOverrun(work.claim());
+    }
+  }
+
+  private void releaseIfOverrun(LockClaim claim) {
+    if (overrun.contains(claim) && !supervised.covers(claim)) {
+      if (claim.terms().job() != null) {
+        claim.setJobResult(JobResult.TIMED_OUT);
+      }
+      beginRelease(claim);
+    }
+  }
+
   /** Releases a held claim, or withdraws an open one. */
   void release(LockClaim claim) {
     if (claim.phase() == Phase.OPEN && claim.joinRevision() == 0) {
@@ -88,6 +119,7 @@ final class LockClaims {
 
   private void beginRelease(LockClaim claim) {
     heldByEnd.remove(claim);
+    overrun.remove(claim);
     unconfirmed.remove(claim);
     claim.markReleasing();
     unsent.add(claim);
@@ -95,6 +127,7 @@ final class LockClaims {
 
   private void discard(LockClaim claim, LockClaim.@Nullable Refusal refusal) {
     heldByEnd.remove(claim);
+    overrun.remove(claim);
     byNumber.remove(claim.number());
     unsent.remove(claim);
     inFlight.remove(claim);
@@ -195,7 +228,18 @@ final class LockClaims {
       endValidity();
     }
     while (!heldByEnd.isEmpty() && now >= heldByEnd.first().endsAt()) {
-      beginRelease(heldByEnd.first());
+      LockClaim ended = heldByEnd.first();
+      ended.markMaxHoldTimeReached();
+      overrun.add(ended);
+      heldByEnd.remove(ended);
+      releaseIfOverrun(ended);
+    }
+  }
+
+  /** Escalates against work whose claim is lost. */
+  void enforceDeadlines(long now, CoreEffects effects) {
+    if (!supervised.isEmpty()) {
+      supervised.evaluate(now, effects, this::releaseIfOverrun);
     }
   }
 
@@ -271,7 +315,12 @@ final class LockClaims {
 
   /** Returns whether the service holds a lock that it has yet to release. */
   boolean holdsLock() {
-    return !heldByEnd.isEmpty();
+    return !heldByEnd.isEmpty() || !overrun.isEmpty();
+  }
+
+  /** Returns whether no supervised work is running. */
+  boolean isQuiescent() {
+    return supervised.isEmpty();
   }
 
   /** Returns the names of the locks that the service has yet to release. */
@@ -285,7 +334,8 @@ final class LockClaims {
   }
 
   long nextWake() {
-    return heldByEnd.isEmpty() ? NanoTimes.NEVER : heldByEnd.first().endsAt();
+    return Math.min(
+        supervised.nextWake(), heldByEnd.isEmpty() ? NanoTimes.NEVER : heldByEnd.first().endsAt());
   }
 
   private List<LockClaim> all() {

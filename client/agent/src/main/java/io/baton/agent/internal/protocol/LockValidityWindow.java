@@ -32,7 +32,11 @@ final class LockValidityWindow {
    * would come too late.
    */
   boolean hasExpired(long now) {
-    return now >= Math.max(validUntil, reconfirmBy);
+    return now >= expiresAt();
+  }
+
+  long expiresAt() {
+    return Math.max(validUntil, reconfirmBy);
   }
 
   void extendTo(long deadline) {
@@ -54,5 +58,6 @@ final class LockValidityWindow {
   /** Invalidates the window permanently. The caller must not extend it afterwards. */
   void end() {
     validUntil = NanoTimes.DISTANT_PAST;
+    reconfirmBy = NanoTimes.DISTANT_PAST;
   }
 }

@@ -1,26 +1,43 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * Escalates against callbacks that overrun an ended lease (protocol rule 15).
+ * Escalates against work that overruns an ended lease, lock or run (protocol rule 15).
  *
- * <p>The callback is interrupted when the demote deadline passes. After the lease's frozen deadline
+ * <p>The work is interrupted when the demote deadline passes. After the grant's frozen deadline
  * there are three more steps, at 0.4, 0.6 and 0.8 of the margin: an interrupt, the emergency hook
- * and, if configured, a halt of the process. The leader may grant the slot again only after the
- * whole margin. If a step runs late, the next one still waits for a fifth of the margin.
+ * and, if configured, a halt of the process. The leader may grant it again only after the whole
+ * margin. If a step runs late, the next one still waits for a fifth of the margin.
  */
 final class OverrunEscalation {
   static final String OVERRUN_REASON = "the work was interrupted because it did not stop in time";
 
-  private static final int INTERRUPT = 0;
-  private static final int EMERGENCY = 1;
-  private static final int HALT = 2;
-  private static final int DONE = 3;
+  /** The steps after the frozen deadline, in their order. */
+  private enum Step {
+    INTERRUPT,
+    EMERGENCY,
+    HALT,
+    DONE;
+
+    Step next() {
+      return this == INTERRUPT ? EMERGENCY : this == EMERGENCY ? HALT : DONE;
+    }
+  }
+
+  /** The work under an ended grant. The methods must not block. */
+  interface Work {
+    void interrupt(CoreEffects effects);
+
+    /** Called if the work is still running after its interrupt. */
+    void onStuck(CoreEffects effects);
+
+    void halt(CoreEffects effects);
+  }
 
   private final long margin;
   private final long halfway;
   private long demoteBy;
   private long nextAt;
-  private int step = INTERRUPT;
+  private Step step = Step.INTERRUPT;
 
   /**
    * Creates an escalation that counts from the lease's frozen deadline, or from the end of the
@@ -35,40 +52,33 @@ final class OverrunEscalation {
     this.nextAt = Math.max(frozenDeadline, endedAt) + margin / 5 * 2;
   }
 
-  /** Takes the steps that are due, and returns whether the group's callback was interrupted. */
-  boolean run(LeaseLifecycle lease, long now, CoreEffects effects, boolean haltWhenStuck) {
+  /** Takes the steps that are due, and returns whether the work was interrupted. */
+  boolean run(Work work, long now, CoreEffects effects, boolean haltWhenStuck) {
     boolean interrupted = false;
     if (now >= demoteBy) {
       demoteBy = NanoTimes.NEVER;
-      interrupt(lease, effects);
+      work.interrupt(effects);
       interrupted = true;
     }
-    if (step != DONE && now >= nextAt) {
-      int due = step++; // advance first, so that a failing step does not block the next one
-      nextAt = step == DONE ? NanoTimes.NEVER : Math.max(nextAt, now) + margin / 5;
-      runStep(due, lease, effects, haltWhenStuck);
-      interrupted |= due == INTERRUPT;
+    if (!isDone() && now >= nextAt) {
+      Step due = step;
+      step = due.next(); // advance first, so that a failing step does not block the next one
+      nextAt = isDone() ? NanoTimes.NEVER : Math.max(nextAt, now) + margin / 5;
+      if (due == Step.INTERRUPT) {
+        work.interrupt(effects);
+        interrupted = true;
+      } else if (due == Step.EMERGENCY) {
+        work.onStuck(effects);
+      } else if (haltWhenStuck) {
+        work.halt(effects);
+      }
     }
     return interrupted;
   }
 
-  private static void interrupt(LeaseLifecycle lease, CoreEffects effects) {
-    lease.markForced(OVERRUN_REASON);
-    effects.interrupt(lease);
-  }
-
-  private static void runStep(
-      int step, LeaseLifecycle lease, CoreEffects effects, boolean haltWhenStuck) {
-    switch (step) {
-      case INTERRUPT -> interrupt(lease, effects);
-      case EMERGENCY -> effects.runEmergencyHook(lease);
-      case HALT -> {
-        if (haltWhenStuck) {
-          effects.halt(lease);
-        }
-      }
-      default -> throw new IllegalStateException("unknown escalation step " + step);
-    }
+  /** Returns whether every step has been taken. */
+  boolean isDone() {
+    return step == Step.DONE;
   }
 
   /** Returns the midpoint between the end of the lease and its frozen deadline. */

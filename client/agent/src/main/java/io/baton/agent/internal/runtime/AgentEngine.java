@@ -572,6 +572,11 @@ public final class AgentEngine {
 
     /** Called under the lock, so that a promotion never starts with an older in-sync set. */
     @Override
+    public void defer(Runnable action) {
+      deferredActions.add(action);
+    }
+
+    @Override
     public void replicationAssigned(String group, @Nullable ReplicationView view) {
       ReplicaDriver replica = replicas.get(group);
       if (replica != null) {

@@ -18,6 +18,7 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.PeerMember;
 import io.baton.agent.internal.protocol.PromiseRequest;
+import io.baton.agent.internal.protocol.SupervisedWork;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.transport.GrpcTransport;
 import io.baton.agent.internal.transport.LocalTransport;
@@ -26,6 +27,8 @@ import io.baton.agent.internal.transport.SessionTransport;
 import io.baton.metrics.DurationRecorder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -62,6 +65,9 @@ final class EffectDispatcher implements CoreEffects {
     void checksChanged(String group, List<CheckDefinition> checks);
 
     void replicationAssigned(String group, @Nullable ReplicationView view);
+
+    /** Runs an action once the agent's lock has been released. */
+    void defer(Runnable action);
   }
 
   private final Inputs inputs;
@@ -76,6 +82,7 @@ final class EffectDispatcher implements CoreEffects {
   private final EmergencyHook emergencyHook;
   private final AsyncLog log;
   private final List<LatestValueMailbox<List<ActiveMember>>> observers = new ArrayList<>();
+  private final Map<String, Consumer<List<String>>> jobListeners = new ConcurrentHashMap<>();
   private final ProblemReporter problems;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean gaveUp;
@@ -231,6 +238,37 @@ final class EffectDispatcher implements CoreEffects {
   @Override
   public void halt(LeaseLifecycle lifecycle) {
     Runtime.getRuntime().halt(HALT_EXIT_CODE);
+  }
+
+  @Override
+  public void interruptWork(SupervisedWork work) {
+    inputs.defer(work.interrupt());
+    log.warn(work + ": no longer valid; interrupting its work");
+  }
+
+  @Override
+  public void workIsStuck(SupervisedWork work) {
+    log.error(
+        work
+            + ": the work is still running after its interrupt, and may overlap with the next holder's");
+  }
+
+  @Override
+  public void haltFor(SupervisedWork work) {
+    Runtime.getRuntime().halt(HALT_EXIT_CODE);
+  }
+
+  @Override
+  public void jobsRequested(String group, List<String> names) {
+    Consumer<List<String>> listener = jobListeners.get(group);
+    if (listener != null) {
+      inputs.defer(() -> listener.accept(names));
+    }
+  }
+
+  /** Sets the receiver of a group's requested jobs, which must not block. Thread-safe. */
+  void observeRequestedJobs(String group, Consumer<List<String>> listener) {
+    jobListeners.put(group, listener);
   }
 
   @Override

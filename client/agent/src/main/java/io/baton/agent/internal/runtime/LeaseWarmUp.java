@@ -111,7 +111,8 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
         List.of(),
         true,
         null,
-        null);
+        null,
+        List.of());
   }
 
   // ------------------------------------------------------------------ listener

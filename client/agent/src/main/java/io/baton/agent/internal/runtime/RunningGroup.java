@@ -143,6 +143,7 @@ final class RunningGroup implements GroupHandle {
   public synchronized Jobs jobs() {
     if (jobs == null) {
       GroupJobs created = new GroupJobs(new ClusterJobStore(engine, name));
+      engine.effects().observeRequestedJobs(name, created::onRequested);
       shutdown.whenClosed(created::shutDown);
       jobs = created;
     }

@@ -1,14 +1,15 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.agent.Grant;
 import io.baton.agent.Lease;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ties tasks to the lease that they run under. A task starts only while its lease is held, and
- * {@code onPassive} waits until the lease's tasks have returned. The test kit's fake uses it too.
- * Thread-safe.
+ * Ties tasks to the lease, lock or run that they run under, so that they can be interrupted and
+ * awaited. A task starts only while its lease is held, and {@code onPassive} waits until the
+ * lease's tasks have returned. The test kit's fake uses it too. Thread-safe.
  */
 public final class TaskGate {
   /** The innermost task of the current thread, in any group. Tasks may be nested. */
@@ -19,15 +20,20 @@ public final class TaskGate {
 
   /** A running task. */
   public static final class Task {
-    private final Lease lease;
+    private final Grant grant;
     private final boolean endless;
     private final Thread worker = Thread.currentThread();
     private final @Nullable Task outer = INNERMOST.get();
     private volatile boolean interrupted;
 
-    private Task(Lease lease, boolean endless) {
-      this.lease = lease;
+    private Task(Grant grant, boolean endless) {
+      this.grant = grant;
       this.endless = endless;
+    }
+
+    /** Returns whether the gate has interrupted the task. */
+    public boolean isInterrupted() {
+      return interrupted;
     }
   }
 
@@ -56,10 +62,15 @@ public final class TaskGate {
    *     soon as its lease ends
    */
   public synchronized @Nullable Task enter(Lease held, boolean endless) {
-    if (!held.isHeld() || held.isReleaseRequested()) {
-      return null;
-    }
-    Task task = new Task(held, endless);
+    return !held.isHeld() || held.isReleaseRequested() ? null : add(new Task(held, endless));
+  }
+
+  /** Registers a task on the calling thread. The caller checks afterwards that it may begin. */
+  public synchronized Task enter(Grant grant) {
+    return add(new Task(grant, false));
+  }
+
+  private Task add(Task task) {
     tasks.add(task);
     INNERMOST.set(task);
     return task;
@@ -107,12 +118,12 @@ public final class TaskGate {
   }
 
   /**
-   * Interrupts every task that runs under the lease, and returns whether there is any. Does not
+   * Interrupts every task that runs under the grant, and returns whether there is any. Does not
    * wait.
    */
-  public synchronized boolean interruptAll(Lease lease) {
-    interruptTasks(lease, false);
-    return hasTask(lease);
+  public synchronized boolean interruptAll(Grant grant) {
+    interruptTasks(grant, false);
+    return hasTask(grant);
   }
 
   /**
@@ -130,20 +141,20 @@ public final class TaskGate {
     }
   }
 
-  /** Returns whether a task runs under the lease. */
-  public synchronized boolean hasTask(Lease lease) {
+  /** Returns whether a task runs under the grant. */
+  public synchronized boolean hasTask(Grant grant) {
     for (int i = 0; i < tasks.size(); i++) {
-      if (tasks.get(i).lease == lease) {
+      if (tasks.get(i).grant == grant) {
         return true;
       }
     }
     return false;
   }
 
-  private void interruptTasks(Lease lease, boolean onlyEndless) {
+  private void interruptTasks(Grant grant, boolean onlyEndless) {
     for (int i = 0; i < tasks.size(); i++) {
       Task task = tasks.get(i);
-      if (task.lease == lease && (!onlyEndless || (task.endless && !task.interrupted))) {
+      if (task.grant == grant && (!onlyEndless || (task.endless && !task.interrupted))) {
         task.interrupted = true;
         task.worker.interrupt();
       }

@@ -321,7 +321,8 @@ class AgentCorePropertiesTest {
           List.of(),
           acceptsReleasing,
           null,
-          null);
+          null,
+          List.of());
     }
 
     private void sendAssignment() {

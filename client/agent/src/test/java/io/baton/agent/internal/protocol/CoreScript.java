@@ -245,7 +245,8 @@ final class CoreScript implements CoreEffects {
         checks,
         acceptsReleasing,
         null,
-        null);
+        null,
+        List.of());
   }
 
   Assignment endedAssignment(Cause cause, AssignedLease... assigned) {
@@ -265,7 +266,8 @@ final class CoreScript implements CoreEffects {
         List.of(),
         acceptsReleasing,
         null,
-        null);
+        null,
+        List.of());
   }
 
   static AssignedLease hold(int slot, long epoch) {

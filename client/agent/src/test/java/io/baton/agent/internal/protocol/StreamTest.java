@@ -89,7 +89,8 @@ class StreamTest {
             List.of(),
             false,
             null,
-            null));
+            null,
+            List.of()));
     assertThat(script.core.leases()).isEmpty();
   }
 
@@ -528,7 +529,8 @@ class StreamTest {
             List.of(),
             false,
             null,
-            null));
+            null,
+            List.of()));
     assertThat(script.sent(OutboundMessage.Report.class))
         .allMatch(report -> report.stopped().isEmpty());
     script.onPassiveReturns(30);

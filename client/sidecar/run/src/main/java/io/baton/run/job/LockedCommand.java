@@ -83,7 +83,7 @@ public final class LockedCommand {
     var unused = pending.whenComplete((exit, failure) -> exited.countDown());
     boolean lost = false;
     boolean signalled = false;
-    while (!exited.await(REFRESH_MILLIS, TimeUnit.MILLISECONDS)) {
+    while (!awaitExit(exited, remaining)) {
       lost = lost || !arm(remaining);
       if ((lost || stopped) && !signalled) {
         signalled = true;
@@ -104,6 +104,19 @@ public final class LockedCommand {
     return lost || exit.reason() == ProgramExit.Reason.LEASE_EXPIRED
         ? Optional.empty()
         : Optional.of(exit);
+  }
+
+  /** The agent interrupts a run that is lost, but the command has until the deadline to stop. */
+  private static boolean awaitExit(CountDownLatch exited, Supplier<Duration> remaining)
+      throws InterruptedException {
+    try {
+      return exited.await(REFRESH_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      if (!remaining.get().isZero()) {
+        throw e;
+      }
+      return false;
+    }
   }
 
   /** Passes the lock's deadline on to the guard. Returns false if the lock is lost. */
