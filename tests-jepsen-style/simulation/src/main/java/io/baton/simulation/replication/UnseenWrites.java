@@ -37,8 +37,15 @@ public final class UnseenWrites {
 
   /** Returns whether the reports leave open how much of a lineage the chosen copy has. */
   public boolean hidesLoss(DataGrant grant, long epoch) {
-    long older = Math.min(grant.chosen().lineage(), epoch);
-    return hasChanged(grant) || uncertainEpochs.higher(older) != null;
+    long ancestor = commonAncestor(grant.chosen().lineage(), epoch, grant.records().lineages());
+    return hasChanged(grant) || uncertainEpochs.higher(ancestor) != null;
+  }
+
+  private static long commonAncestor(long one, long other, LineageHistory lineages) {
+    return one == other
+        ? one
+        : commonAncestor(
+            Math.min(one, other), lineages.get(Math.max(one, other)).parent(), lineages);
   }
 
   /** Returns whether the chosen copy has not followed a primary since a restore of the records. */
