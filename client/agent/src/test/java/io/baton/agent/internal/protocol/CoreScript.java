@@ -464,6 +464,16 @@ final class CoreScript implements CoreEffects {
   }
 
   @Override
+  public void interruptWork(SupervisedWork work) {
+    lines.add("interrupt " + work);
+  }
+
+  @Override
+  public void haltFor(SupervisedWork work) {
+    lines.add("halt for " + work);
+  }
+
+  @Override
   public void halt(LeaseLifecycle lease) {
     lines.add("halt " + lease.epoch());
   }

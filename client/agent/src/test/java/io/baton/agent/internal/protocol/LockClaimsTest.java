@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when the agent considers a lock to be held, including with late and reordered messages. */
 final class LockClaimsTest {
@@ -54,6 +56,58 @@ final class LockClaimsTest {
     assertThat(isValid(claim)).isTrue();
     script.advanceWithoutTick(1);
     assertThat(isValid(claim)).isFalse();
+  }
+
+  private SupervisedWork supervise(LockClaim claim, boolean halts) {
+    SupervisedWork work = new SupervisedWork(claim, halts, () -> {});
+    assertThat(script.core.supervise(script.now(), GROUP, work)).isTrue();
+    return work;
+  }
+
+  /** Ticks the core only when it asks for that, as the watchdog does. */
+  private void wakeUntil(long millis) {
+    long end = script.now().nanos() + millis * NanoTimes.MILLI;
+    while (script.now().nanos() < end) {
+      long next = Math.min(end, script.core.nextWakeNanos());
+      script.advance(Math.max(1, (next - script.now().nanos()) / NanoTimes.MILLI));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void stuckWorkIsInterruptedAndOnRequestHaltedBeforeTheTtlHasPassed(boolean halts) {
+    SupervisedWork work = supervise(acquire(Long.MAX_VALUE), halts);
+
+    wakeUntil(8_950);
+    assertThat(isValid(work.claim())).isFalse();
+    assertThat(script.lines).doesNotContain("interrupt " + work);
+    wakeUntil(1_000);
+
+    assertThat(script.lines).containsOnlyOnce("interrupt " + work);
+    assertThat(script.lines.contains("halt for " + work)).isEqualTo(halts);
+  }
+
+  @Test
+  void workThatStopsByItselfIsNeitherInterruptedNorHalted() {
+    SupervisedWork work = supervise(acquire(Long.MAX_VALUE), true);
+    wakeUntil(8_950);
+
+    script.core.endSupervision(script.now(), GROUP, work);
+    wakeUntil(2_000);
+
+    assertThat(script.lines).noneMatch(line -> line.contains(work.toString()));
+  }
+
+  @Test
+  void workThatIgnoresItsMaximumTimeLosesItsLockAfterTheInterrupt() {
+    SupervisedWork work = supervise(acquire(1_000 * NanoTimes.MILLI), false);
+
+    wakeUntil(1_500);
+    assertThat(script.lines).contains("interrupt " + work);
+    assertThat(script.sent(OutboundMessage.Release.class)).isEmpty();
+    wakeUntil(500);
+
+    assertThat(script.sent(OutboundMessage.Release.class)).hasSize(1);
   }
 
   @Test
