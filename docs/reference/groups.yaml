@@ -32,6 +32,8 @@ failover: automatic         # The reaction to a failure of the active member.
                             #   manual: the slot waits for an operator.
                             #   observe: like manual, but the history records what automatic would have done.
 lock-delay: 0s              # How long a slot stays free if its holder did not report that it had stopped.
+lock-delay-scope: leases    # With all, the locks and job runs of a member that has died or expired also wait for
+                            # lock-delay.
 disconnect-grace: 0s        # How long a member keeps its lease after its connection breaks, in place of ttl. With 0s,
                             # a broken connection has no effect. Any other value allows two members to be active for a
                             # moment, so it is safe only with fencing.

@@ -4,6 +4,7 @@ import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.model.JobAttempt;
 import io.baton.coordinator.state.model.JobState;
+import io.baton.coordinator.state.model.JobSupervision;
 import io.baton.coordinator.state.model.JobTiming;
 import io.baton.disk.v1.FinishJobCommand;
 import io.baton.disk.v1.JobImage;
@@ -20,7 +21,7 @@ record StoredJobCodec(LogRequest.Builder request)
     implements JobCommand.Handler<LogRequest.Builder> {
   private static final EnumCodec<JobCommand.Action, RequestJobCommand.Action> ACTION =
       new EnumCodec<>(JobCommand.Action.class, RequestJobCommand.Action.class, "ACTION_");
-  private static final EnumCodec<JobAttempt.Status, JobOutcome> OUTCOME =
+  static final EnumCodec<JobAttempt.Status, JobOutcome> OUTCOME =
       new EnumCodec<>(JobAttempt.Status.class, JobOutcome.class, "JOB_OUTCOME_");
 
   @Override
@@ -30,7 +31,9 @@ record StoredJobCodec(LogRequest.Builder request)
             .setLock(LockCodec.encode(command.lock()))
             .setAction(ACTION.encode(command.action()))
             .setDueMillis(command.dueMillis())
-            .setMaxAttempts(command.maxAttempts());
+            .setMaxAttempts(command.maxAttempts())
+            .setRequested(command.requested())
+            .setUnfit(command.unfit());
     JobTiming schedule = command.schedule();
     return request.setRequestJob(schedule == null ? stored : stored.setSchedule(encode(schedule)));
   }
@@ -56,13 +59,36 @@ record StoredJobCodec(LogRequest.Builder request)
 
   @Override
   public LogRequest.Builder delete(JobCommand.DeleteJob command) {
-    return request.setDeleteJob(
-        NameInGroup.newBuilder().setGroup(command.group()).setName(command.name()));
+    return request.setDeleteJob(name(command.group(), command.name()));
+  }
+
+  @Override
+  public LogRequest.Builder run(JobCommand.RunJob command) {
+    return request.setRunJob(name(command.group(), command.name()));
+  }
+
+  @Override
+  public LogRequest.Builder suspend(JobCommand.SuspendJob command) {
+    NameInGroup.Builder job = name(command.group(), command.name());
+    return command.suspended() ? request.setSuspendJob(job) : request.setResumeJob(job);
+  }
+
+  @Override
+  public LogRequest.Builder review(JobCommand.ReviewJob command) {
+    return request.setReviewJob(name(command.group(), command.name()));
+  }
+
+  private static NameInGroup.Builder name(String group, String name) {
+    return NameInGroup.newBuilder().setGroup(group).setName(name);
   }
 
   static JobImage.Builder encode(JobState job) {
     JobAttempt last = job.last();
-    return JobImage.newBuilder()
+    JobImage.Builder image = JobImage.newBuilder();
+    if (!job.supervision().equals(JobSupervision.NONE)) {
+      image.setSupervision(JobSupervisionCodec.encode(job.supervision()));
+    }
+    return image
         .setGroup(job.group())
         .setName(job.name())
         .setDueMillis(last.dueMillis())
@@ -98,7 +124,9 @@ record StoredJobCodec(LogRequest.Builder request)
             ACTION.decode(c.getAction()),
             c.getDueMillis(),
             c.getMaxAttempts(),
-            c.hasSchedule() ? decode(c.getSchedule()) : null);
+            c.hasSchedule() ? decode(c.getSchedule()) : null,
+            c.getRequested(),
+            c.getUnfit());
       }
       case FINISH_JOB -> {
         var c = request.getFinishJob();
@@ -114,6 +142,17 @@ record StoredJobCodec(LogRequest.Builder request)
       case DELETE_JOB ->
           new JobCommand.DeleteJob(
               request.getDeleteJob().getGroup(), request.getDeleteJob().getName());
+      case RUN_JOB ->
+          new JobCommand.RunJob(request.getRunJob().getGroup(), request.getRunJob().getName());
+      case SUSPEND_JOB ->
+          new JobCommand.SuspendJob(
+              request.getSuspendJob().getGroup(), request.getSuspendJob().getName(), true);
+      case RESUME_JOB ->
+          new JobCommand.SuspendJob(
+              request.getResumeJob().getGroup(), request.getResumeJob().getName(), false);
+      case REVIEW_JOB ->
+          new JobCommand.ReviewJob(
+              request.getReviewJob().getGroup(), request.getReviewJob().getName());
       default -> null;
     };
   }
@@ -135,7 +174,10 @@ record StoredJobCodec(LogRequest.Builder request)
         image.getSucceededDueMillis(),
         image.getMissedDueMillis(),
         decode(image.getSchedule()),
-        image.getScheduledMillis());
+        image.getScheduledMillis(),
+        image.hasSupervision()
+            ? JobSupervisionCodec.decode(image.getSupervision())
+            : JobSupervision.NONE);
   }
 
   private static JobTiming decode(JobSchedule stored) {

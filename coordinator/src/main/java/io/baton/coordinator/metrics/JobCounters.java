@@ -1,16 +1,18 @@
 package io.baton.coordinator.metrics;
 
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.JobProblem;
 import io.baton.metrics.MeterGroup;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Counts failed, interrupted and missed runs while this coordinator is the leader. Every
- * coordinator records the time of each group's last problems, so that a new leader can report them.
- * Updated by the core thread.
+ * Counts the problems of jobs while this coordinator is the leader. Every coordinator records the
+ * time of each group's last problems, so that a new leader can report them. Updated by the core
+ * thread.
  */
 final class JobCounters {
   private final Map<JobProblem, Long> totals = new ConcurrentHashMap<>();
@@ -20,7 +22,7 @@ final class JobCounters {
     if (event.type() == HistoryEvent.Type.GROUP_REMOVED) {
       reportedMillis.remove(event.group());
     }
-    JobProblem problem = JobProblem.of(event).orElse(null);
+    JobProblem problem = problemOf(event);
     if (problem == null) {
       return;
     }
@@ -32,6 +34,20 @@ final class JobCounters {
     }
   }
 
+  /** Returns the problem that an event reports. An attempt that never began has lost no work. */
+  private static @Nullable JobProblem problemOf(HistoryEvent event) {
+    return switch (event.type()) {
+      case JOB_MISSED, JOB_REQUEST_EXPIRED -> JobProblem.MISSED;
+      case JOB_FAILED -> JobProblem.FAILED;
+      case JOB_INTERRUPTED ->
+          event.details().containsKey("not_started") ? null : JobProblem.INTERRUPTED;
+      case JOB_OVERRUN -> JobProblem.OVERRUN;
+      case JOB_FUTURE_RECORD -> JobProblem.FUTURE_RECORD;
+      case JOB_SCHEDULE_CONFLICT -> JobProblem.SCHEDULE_CONFLICT;
+      default -> null;
+    };
+  }
+
   /** Returns when each problem was last reported in a group. Must be called on the core thread. */
   Map<JobProblem, Long> reportedMillisOf(String group) {
     return Map.copyOf(reportedMillis.getOrDefault(group, Map.of()));
@@ -41,7 +57,7 @@ final class JobCounters {
     for (JobProblem problem : JobProblem.values()) {
       meters.counter(
           "baton_job_problems_total",
-          "Runs that failed, were interrupted or were reported as missed.",
+          "Problems of jobs that were reported, such as failed or missed runs.",
           () -> totals.getOrDefault(problem, 0L),
           "problem",
           MeterGroup.labelValue(problem));

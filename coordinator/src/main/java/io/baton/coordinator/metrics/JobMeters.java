@@ -1,5 +1,6 @@
 package io.baton.coordinator.metrics;
 
+import io.baton.coordinator.state.model.JobProblem;
 import io.baton.metrics.MeterGroup;
 import java.util.Comparator;
 import java.util.List;
@@ -14,8 +15,7 @@ import java.util.stream.Collectors;
  */
 final class JobMeters {
   private static final String JOBS_HELP = "Jobs that have a run record.";
-  private static final String PROBLEM_HELP =
-      "Jobs that are overdue (missed), or whose last run failed or was interrupted.";
+  private static final String PROBLEM_HELP = "Jobs that have the problem now.";
 
   private final KeyedMeters<List<JobStats>> totals;
   private final KeyedMeters<JobStats> groups;

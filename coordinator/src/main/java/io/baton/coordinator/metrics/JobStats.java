@@ -1,7 +1,7 @@
 package io.baton.coordinator.metrics;
 
 import io.baton.coordinator.state.JobTable;
-import java.util.Arrays;
+import io.baton.coordinator.state.model.JobProblem;
 import java.util.Map;
 
 /**
@@ -12,16 +12,12 @@ import java.util.Map;
 record JobStats(String group, JobTable.Count count, Map<JobProblem, Long> reportedMillis) {
   /** Returns the number of jobs that have the problem now. */
   int jobsWith(JobProblem problem) {
-    return switch (problem) {
-      case FAILED -> count.failed();
-      case INTERRUPTED -> count.interrupted();
-      case MISSED -> count.overdue();
-    };
+    return count.problems().getOrDefault(problem, 0);
   }
 
   /** Returns whether no job has a problem, and none was reported after the given time. */
   boolean isHealthySince(long millis) {
-    return Arrays.stream(JobProblem.values()).allMatch(problem -> jobsWith(problem) == 0)
+    return count.problems().isEmpty()
         && reportedMillis.values().stream().allMatch(reported -> reported <= millis);
   }
 }

@@ -75,10 +75,16 @@ import io.baton.proto.v1.ReleaseLockRequest;
 import io.baton.proto.v1.ReleaseLockResponse;
 import io.baton.proto.v1.RemoveCoordinatorRequest;
 import io.baton.proto.v1.RemoveCoordinatorResponse;
+import io.baton.proto.v1.ResumeJobRequest;
+import io.baton.proto.v1.ResumeJobResponse;
 import io.baton.proto.v1.RevokeRequest;
 import io.baton.proto.v1.RevokeResponse;
+import io.baton.proto.v1.RunJobRequest;
+import io.baton.proto.v1.RunJobResponse;
 import io.baton.proto.v1.StartReplicaTaskRequest;
 import io.baton.proto.v1.StartReplicaTaskResponse;
+import io.baton.proto.v1.SuspendJobRequest;
+import io.baton.proto.v1.SuspendJobResponse;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
 import io.baton.proto.v1.TransferLeadershipRequest;
@@ -528,6 +534,57 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
                     UnaryResponse.send(
                         out,
                         DeleteJobResponse.newBuilder().setRevision(applied.revision()).build())));
+  }
+
+  @Override
+  public void runJob(RunJobRequest request, StreamObserver<RunJobResponse> out) {
+    parse(
+        out,
+        () ->
+            submit(
+                RequestCodec.runJob(request),
+                out,
+                applied -> UnaryResponse.send(out, runJobResponse(request, applied))));
+  }
+
+  private RunJobResponse runJobResponse(RunJobRequest request, Outcome.Applied applied) {
+    long requestedMillis =
+        LocalRead.of(
+            api,
+            view -> JobQueries.latestRequestMillis(view, request.getGroup(), request.getName()),
+            0L);
+    return RunJobResponse.newBuilder()
+        .setRevision(applied.revision())
+        .setRequestedMillis(requestedMillis)
+        .build();
+  }
+
+  @Override
+  public void suspendJob(SuspendJobRequest request, StreamObserver<SuspendJobResponse> out) {
+    parse(
+        out,
+        () ->
+            submit(
+                RequestCodec.suspendJob(request),
+                out,
+                applied ->
+                    UnaryResponse.send(
+                        out,
+                        SuspendJobResponse.newBuilder().setRevision(applied.revision()).build())));
+  }
+
+  @Override
+  public void resumeJob(ResumeJobRequest request, StreamObserver<ResumeJobResponse> out) {
+    parse(
+        out,
+        () ->
+            submit(
+                RequestCodec.resumeJob(request),
+                out,
+                applied ->
+                    UnaryResponse.send(
+                        out,
+                        ResumeJobResponse.newBuilder().setRevision(applied.revision()).build())));
   }
 
   @Override

@@ -176,7 +176,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
       proposeLockCommand(
           new ClaimRef(session, release.group(), release.number()), release.command(session));
     } else if (message instanceof FromAgent.RequestJob request) {
-      proposeJobRequest(request.command(session));
+      proposeJobRequest(request.command(session, core.state().cluster().featureLevel()));
     } else if (message instanceof FromAgent.FinishJob finish) {
       proposeLockCommand(
           new ClaimRef(session, finish.lock().group(), finish.lock().number()),
@@ -270,18 +270,18 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     LockCommand.Acquire lock = command.lock();
     ClaimRef ref = new ClaimRef(session, lock.group(), lock.number());
     if (command.neededLevel() > core.state().cluster().featureLevel()) {
-      sendClaimState(ref, JobDecisions.NOT_ENABLED);
+      sendClaimState(ref, JobDecisions.notEnabled(command));
       return;
     }
     core.propose(
         List.of(CommandRequest.of(command)),
-        List.of(reply(outcome -> sendJobResponse(ref, lock.name(), outcome))));
+        List.of(reply(outcome -> sendJobResponse(ref, command, outcome))));
   }
 
-  private void sendJobResponse(ClaimRef ref, String name, Outcome outcome) {
+  private void sendJobResponse(ClaimRef ref, JobCommand.RequestJob command, Outcome outcome) {
     if (!closed) {
       stream.send(
-          AssignmentBuilder.jobResponse(core.state(), ref, name, outcome, core.wallMillis()));
+          AssignmentBuilder.jobResponse(core.state(), ref, command, outcome, core.wallMillis()));
     }
   }
 

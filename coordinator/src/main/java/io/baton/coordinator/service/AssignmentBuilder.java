@@ -4,6 +4,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.ClaimRef;
+import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
@@ -20,6 +21,7 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,18 +65,29 @@ final class AssignmentBuilder {
    * conflict.
    */
   static ToAgent.ClaimState jobResponse(
-      ClusterState state, ClaimRef ref, String name, Outcome outcome, long wallMillis) {
+      ClusterState state,
+      ClaimRef ref,
+      JobCommand.RequestJob command,
+      Outcome outcome,
+      long wallMillis) {
     Outcome.Rejected refused = outcome instanceof Outcome.Rejected why ? why : null;
     if (state.claim(ref) != null || (refused != null && refused.code() != Outcome.Code.CONFLICT)) {
       return claimState(state, ref, refused, wallMillis);
     }
-    JobState job = state.jobs().get(ref.group(), name);
-    return new ToAgent.ClaimState(
-        ref,
-        null,
-        refused,
-        new ToAgent.JobStatus(
-            job == null ? JobState.empty(ref.group(), name, "") : job, wallMillis));
+    String name = command.lock().name();
+    JobState job =
+        Objects.requireNonNullElseGet(
+            state.jobs().get(ref.group(), name), () -> JobState.empty(ref.group(), name, ""));
+    if (refused == null && command.action() == JobCommand.Action.CLAIM) {
+      // The claim has changed the record without being granted.
+      Outcome.Rejected why = state.rejectionOf(command);
+      refused = why != null && why.code() == Outcome.Code.CONFLICT ? why : null;
+    }
+    if (!command.requested() && job.isSuspendedAt(command.dueMillis())) {
+      // The member must also give up a due time of a suspension that has ended.
+      job = job.with(job.control().withSuspended(true));
+    }
+    return new ToAgent.ClaimState(ref, null, refused, new ToAgent.JobStatus(job, wallMillis));
   }
 
   /**
@@ -117,9 +130,8 @@ final class AssignmentBuilder {
         member != null ? spec.checks() : List.of(),
         state.cluster().supportsGracefulReleases(),
         group == null ? null : ReplicationAssignments.of(state, group, member),
-        member != null && FloatingIpRules.appliesTo(member)
-            ? FloatingIpRules.obstacle(spec)
-            : null);
+        member != null && FloatingIpRules.appliesTo(member) ? FloatingIpRules.obstacle(spec) : null,
+        member == null ? List.of() : state.jobs().toAnnounce(groupName));
   }
 
   private static ToAgent.PeerLists peers(

@@ -12,6 +12,7 @@ import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.model.ReplicationProgress;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -243,11 +244,20 @@ public sealed interface FromAgent {
       JobCommand.Action action,
       long dueMillis,
       int maxAttempts,
-      @Nullable JobTiming schedule)
+      @Nullable JobTiming schedule,
+      boolean requested,
+      boolean unfit)
       implements FromAgent {
-    JobCommand.RequestJob command(long session) {
+    /** Returns the command for a session. Below feature level 4, every member counts as fit. */
+    JobCommand.RequestJob command(long session, int featureLevel) {
       return new JobCommand.RequestJob(
-          lock.command(session), action, dueMillis, maxAttempts, schedule);
+          lock.command(session),
+          action,
+          dueMillis,
+          maxAttempts,
+          schedule,
+          requested,
+          unfit && featureLevel >= FeatureLevel.FOURTH);
     }
   }
 

@@ -10,6 +10,7 @@ import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.JobState;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -93,6 +94,11 @@ final class LeaderTasks {
     due.addAll(expiryScanner.expiredRevokedClaims(state, leaseNanos, MAX_PENDING / 10));
     for (JobState job : state.jobs().pastDeadline(wallMillis, MAX_PENDING / 10)) {
       due.add(new JobCommand.MissJob(job.group(), job.name(), job.schedule().nextDueMillis()));
+    }
+    if (state.cluster().featureLevel() >= FeatureLevel.FOURTH) {
+      for (JobState job : state.jobs().toReview(wallMillis, MAX_PENDING / 10)) {
+        due.add(new JobCommand.ReviewJob(job.group(), job.name()));
+      }
     }
     if (due.isEmpty()) {
       return;

@@ -160,5 +160,20 @@ final class RequestSize {
     public Integer delete(JobCommand.DeleteJob command) {
       return command.name().length();
     }
+
+    @Override
+    public Integer run(JobCommand.RunJob command) {
+      return command.name().length();
+    }
+
+    @Override
+    public Integer suspend(JobCommand.SuspendJob command) {
+      return command.name().length();
+    }
+
+    @Override
+    public Integer review(JobCommand.ReviewJob command) {
+      return command.name().length();
+    }
   }
 }

@@ -67,6 +67,7 @@ public sealed interface ToAgent {
    * @param replication the state of replication, or null if the group has none
    * @param floatingIpObstacle why the group is unsafe for the member's floating IP, an empty string
    *     if it is safe, or null if that was not checked
+   * @param requestedJobs the jobs with a run that waits to be claimed outside the schedule
    */
   record Assignment(
       long session,
@@ -84,7 +85,8 @@ public sealed interface ToAgent {
       List<GroupCheck> checks,
       boolean acceptsReleasing,
       @Nullable Replication replication,
-      @Nullable String floatingIpObstacle)
+      @Nullable String floatingIpObstacle,
+      List<String> requestedJobs)
       implements ToAgent {
     /** Creates an assignment for a cluster below feature level 3. */
     public Assignment(
@@ -117,7 +119,8 @@ public sealed interface ToAgent {
           checks,
           false,
           null,
-          null);
+          null,
+          List.of());
     }
   }
 

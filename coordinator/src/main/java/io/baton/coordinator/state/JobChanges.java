@@ -27,7 +27,10 @@ final class JobChanges {
   }
 
   void unsuccessful(JobEvent.Unsuccessful event) {
-    put(event.job().ended(event.result(), changes.atMillis()));
+    put(
+        event
+            .job()
+            .ended(event.result(), changes.atMillis(), state.jobs().runsKept(state.cluster())));
   }
 
   /**
@@ -54,13 +57,30 @@ final class JobChanges {
   }
 
   void put(JobState job) {
+    JobState before = state.jobs().get(job.group(), job.name());
     state.jobs().put(job);
     changes.touch(job.key());
+    if (before != null
+        && (job.control().isRequestPending() != before.control().isRequestPending()
+            || job.isWithdrawn() != before.isWithdrawn())) {
+      announce(job.group());
+    }
+  }
+
+  /** Has {@link JobTable#toAnnounce} sent to the group's members, as part of their assignments. */
+  private void announce(String name) {
+    Group group = state.group(name);
+    if (group != null) {
+      group.members().values().forEach(each -> changes.markAssignmentChanged(each.session(), name));
+    }
   }
 
   void remove(JobState job) {
     state.jobs().remove(job);
     changes.touch(job.key());
+    if (job.control().isRequestPending() || job.isWithdrawn()) {
+      announce(job.group());
+    }
   }
 
   void removeAll(String group) {

@@ -3,6 +3,8 @@ package io.baton.coordinator.state;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.JobAttempt;
 import io.baton.coordinator.state.model.JobState;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import java.util.Map;
 
 /**
  * A change to a run record that appears in the history. Claims and successes do not; see {@link
@@ -31,10 +33,20 @@ public sealed interface JobEvent extends Event {
           result.status() == JobAttempt.Status.FAILED
               ? HistoryEvent.Type.JOB_FAILED
               : HistoryEvent.Type.JOB_INTERRUPTED;
-      return describe(type, job.group(), job.name(), job.last().dueMillis())
-          .member(job.last().member())
-          .detail("attempt", Integer.toString(job.last().attempts()))
+      boolean atLevel4 = before.cluster().featureLevel() >= FeatureLevel.FOURTH;
+      return describe(type, job.group(), job.name(), job.current().dueMillis())
+          .member(job.current().member())
+          .detail("attempt", Integer.toString(job.current().attempts()))
+          .detail("requested", job.isRunningRequest() ? "true" : "")
+          .detail("not_started", atLevel4 && result.neverBegan() ? "true" : "")
           .detail("reason", result.detail());
+    }
+
+    /** Of the attempts at one due time that never begin, only the first appears in the history. */
+    @Override
+    public boolean isRecorded() {
+      return !result.neverBegan()
+          || !job.supervision().runs().isWithdrawn(job.current().dueMillis());
     }
 
     @Override
@@ -55,6 +67,35 @@ public sealed interface JobEvent extends Event {
     public void applyTo(EventApplier applier) {
       applier.jobs().remove(job);
     }
+  }
+
+  /**
+   * Describes a change that a {@link LockEvent.JobStored} of the same decision makes.
+   *
+   * @param member the member concerned, or empty
+   */
+  record Noted(HistoryEvent.Type type, JobState job, String member, Map<String, String> details)
+      implements JobEvent {
+    /** Creates an event about the job as a whole. */
+    public Noted(HistoryEvent.Type type, JobState job) {
+      this(type, job, "", Map.of());
+    }
+
+    /** Creates an event about one due time. */
+    public Noted(HistoryEvent.Type type, JobState job, String member, long dueMillis) {
+      this(type, job, member, Map.of("due_millis", Long.toString(dueMillis)));
+    }
+
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      HistoryEventBuilder event =
+          HistoryEventBuilder.of(type).group(job.group()).member(member).detail("job", job.name());
+      details.forEach(event::detail);
+      return event;
+    }
+
+    @Override
+    public void applyTo(EventApplier applier) {}
   }
 
   private static HistoryEventBuilder describe(

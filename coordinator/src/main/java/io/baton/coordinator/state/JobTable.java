@@ -1,15 +1,24 @@
 package io.baton.coordinator.state;
 
-import io.baton.coordinator.state.model.JobAttempt;
+import io.baton.coordinator.state.decision.JobReview;
+import io.baton.coordinator.state.model.ClusterInfo;
+import io.baton.coordinator.state.model.JobProblem;
 import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.LockClaimState;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,31 +28,63 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JobTable {
   private final TreeMap<String, TreeMap<String, JobState>> byGroup = new TreeMap<>();
-  private final TreeSet<JobState> byDeadline =
-      new TreeSet<>(
-          Comparator.comparingLong(JobState::deadlineMillis)
-              .thenComparing(JobState::group)
-              .thenComparing(JobState::name));
+  private final TreeSet<JobState> byDeadline = orderedBy(JobState::deadlineMillis);
+  private final TreeSet<JobState> byReview = orderedBy(JobReview::nextMillis);
+  private final TreeSet<JobState> byHorizon = orderedBy(JobReview::horizonMillis);
+  private final NameIndex openRequests = new NameIndex();
+  private final NameIndex withdrawn = new NameIndex();
   private final TreeMap<String, Count> counts = new TreeMap<>();
   private final AccountUsage usage = new AccountUsage();
   private int size;
 
-  /** The number of records in a group: in total, by the outcome of the latest run, and overdue. */
-  public record Count(int all, int running, int failed, int interrupted, int overdue) {
-    public static final Count NONE = new Count(0, 0, 0, 0, 0);
+  /**
+   * The number of records in a group.
+   *
+   * @param problems the number of records with each problem that occurs
+   */
+  public record Count(int all, int running, Map<JobProblem, Integer> problems) {
+    public static final Count NONE = new Count(0, 0, Map.of());
 
     private Count plus(JobState job, int delta) {
-      JobAttempt.Status status = job.last().status();
+      Map<JobProblem, Integer> next = new EnumMap<>(JobProblem.class);
+      next.putAll(problems);
+      job.problems().forEach(each -> next.merge(each, delta, (a, b) -> a + b == 0 ? null : a + b));
       return new Count(
           all + delta,
-          running + (status == JobAttempt.Status.RUNNING ? delta : 0),
-          failed + (status == JobAttempt.Status.FAILED ? delta : 0),
-          interrupted + (status == JobAttempt.Status.INTERRUPTED ? delta : 0),
-          overdue + (job.isOverdue() ? delta : 0));
+          running + (job.current().isRunning() ? delta : 0),
+          Collections.unmodifiableMap(next));
+    }
+  }
+
+  /** The names of some jobs, by group. */
+  private final class NameIndex {
+    private final TreeMap<String, TreeSet<String>> names = new TreeMap<>();
+
+    void add(JobState job) {
+      names.computeIfAbsent(job.group(), group -> new TreeSet<>()).add(job.name());
+    }
+
+    void remove(JobState job) {
+      TreeSet<String> inGroup = names.get(job.group());
+      if (inGroup != null && inGroup.remove(job.name()) && inGroup.isEmpty()) {
+        names.remove(job.group());
+      }
+    }
+
+    Stream<JobState> jobsIn(String group) {
+      TreeSet<String> inGroup = names.get(group);
+      return inGroup == null ? Stream.empty() : inGroup.stream().map(in(group)::get);
     }
   }
 
   JobTable() {}
+
+  private static TreeSet<JobState> orderedBy(ToLongFunction<JobState> millis) {
+    return new TreeSet<>(
+        Comparator.comparingLong(millis)
+            .thenComparing(JobState::group)
+            .thenComparing(JobState::name));
+  }
 
   /** Returns the number of records by account. */
   public AccountUsage usage() {
@@ -81,7 +122,7 @@ public final class JobTable {
   /** Returns the job that is running under the claim, or null if there is none. */
   public @Nullable JobState runningUnder(LockClaimState claim) {
     JobState job = get(claim.group(), claim.name());
-    return job != null && job.last().isRunning() && job.last().epoch() == claim.epoch()
+    return job != null && job.current().isRunning() && job.current().epoch() == claim.epoch()
         ? job
         : null;
   }
@@ -101,11 +142,65 @@ public final class JobTable {
     return late;
   }
 
+  /** Returns up to {@code limit} jobs that {@link JobReview} would change at the given time. */
+  public List<JobState> toReview(long nowMillis, int limit) {
+    Set<JobState> due = new LinkedHashSet<>();
+    for (JobState job : byReview) {
+      if (JobReview.nextMillis(job) >= nowMillis || due.size() == limit) {
+        break;
+      }
+      due.add(job);
+    }
+    for (JobState job : byHorizon.descendingSet()) {
+      if (!JobReview.isAhead(JobReview.horizonMillis(job), nowMillis) || due.size() == limit) {
+        break;
+      }
+      due.add(job);
+    }
+    return List.copyOf(due);
+  }
+
+  /** Returns the number of the group's requested runs that are pending or running. */
+  public long countOpenRequests(String group) {
+    return openRequests.jobsIn(group).count();
+  }
+
+  /**
+   * Returns the names of the group's jobs that have a run which no member expects from the
+   * schedule: a pending request, or a due time whose attempt never began. The list is bounded.
+   */
+  public List<String> toAnnounce(String group) {
+    return Stream.concat(
+            openRequests.jobsIn(group).filter(job -> job.control().isRequestPending()),
+            withdrawn.jobsIn(group).limit(StateLimits.MAX_REQUESTED_JOBS))
+        .map(JobState::name)
+        .distinct()
+        .toList();
+  }
+
+  /** Returns how many recent runs a record keeps. Fewer are kept if there are many records. */
+  public int runsKept(ClusterInfo cluster) {
+    int share = StateLimits.SHARED_RECENT_RUNS / Math.max(1, size);
+    return cluster.featureLevel() < FeatureLevel.FOURTH
+        ? 0
+        : Math.max(1, Math.min(StateLimits.MAX_RECENT_RUNS, share));
+  }
+
   void put(JobState job) {
     unindex(byGroup.computeIfAbsent(job.group(), group -> new TreeMap<>()).put(job.name(), job));
     adjustCounts(job, 1);
     if (job.awaitsRun()) {
       byDeadline.add(job);
+    }
+    if (JobReview.nextMillis(job) != JobReview.NEVER) {
+      byReview.add(job);
+    }
+    byHorizon.add(job);
+    if (job.control().hasOpenRequest()) {
+      openRequests.add(job);
+    }
+    if (job.isWithdrawn()) {
+      withdrawn.add(job);
     }
   }
 
@@ -122,6 +217,10 @@ public final class JobTable {
     if (job != null) {
       adjustCounts(job, -1);
       byDeadline.remove(job);
+      byReview.remove(job);
+      byHorizon.remove(job);
+      openRequests.remove(job);
+      withdrawn.remove(job);
     }
   }
 

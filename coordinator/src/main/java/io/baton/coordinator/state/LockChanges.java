@@ -8,6 +8,7 @@ import io.baton.coordinator.state.model.LockEpoch;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.policy.MemberRules;
 import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.LockDelayScope;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -101,7 +102,7 @@ final class LockChanges {
       long end =
           event.releasedByAgent()
               ? changes.atMillis() + event.minHoldMillis()
-              : claim.restEndMillis();
+              : endAfterLoss(claim);
       put(claim.inMinHold(event.minHoldMillis(), end));
     } else {
       state.locks().remove(claim);
@@ -111,6 +112,15 @@ final class LockChanges {
     if (state.requireGroup(claim.group()).info().deleting()) {
       changes.unsettle(claim.group());
     }
+  }
+
+  /** Returns the wall-clock time until which the lock of a lost member should stay taken. */
+  private long endAfterLoss(LockClaimState claim) {
+    long delayMillis =
+        LockDelayScope.delayOfLocksMillis(state.requireGroup(claim.group()).info().spec());
+    return delayMillis == 0
+        ? claim.restEndMillis()
+        : Math.max(claim.restEndMillis(), changes.atMillis() + delayMillis);
   }
 
   /**

@@ -75,10 +75,7 @@ final class LocalStateReader {
         });
   }
 
-  /**
-   * Returns the overdue, failed and interrupted jobs of one group, or of all groups if {@code
-   * group} is empty.
-   */
+  /** Returns the jobs with problems of one group, or of all groups if {@code group} is empty. */
   List<JobRecord> problemJobs(String group) {
     ListJobsRequest.Builder request =
         ListJobsRequest.newBuilder().setLocal(true).setGroup(group).setOnlyProblems(true);

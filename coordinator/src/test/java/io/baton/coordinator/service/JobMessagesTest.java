@@ -7,7 +7,6 @@ import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.JobCommand.Action;
 import io.baton.coordinator.state.command.Outcome.Code;
-import io.baton.coordinator.state.decision.JobDecisions;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.JobAttempt;
 import io.baton.coordinator.state.model.JobState;
@@ -26,7 +25,9 @@ final class JobMessagesTest {
   @Test
   void belowLevel3NothingOfThatLevelEntersTheLog() {
     raiseLevel(2);
-    assertThat(request("job", Action.CLAIM).refused()).isEqualTo(JobDecisions.NOT_ENABLED);
+    assertThat(request("job", Action.CLAIM).refused())
+        .hasFieldOrPropertyWithValue(
+            "message", "jobs require feature level 3; run baton cluster raise-level");
     assertThat(send(lock("job")).claim()).isNotNull();
     assertThat(
             send(new FromAgent.FinishJob(
@@ -104,7 +105,7 @@ final class JobMessagesTest {
   private ToAgent.ClaimState request(String name, Action action) {
     return send(
         new FromAgent.RequestJob(
-            lock(name), action, 1_000, 1, new JobTiming("rate", 2_000, 1_000, 0)));
+            lock(name), action, 1_000, 1, new JobTiming("rate", 2_000, 1_000, 0), false, true));
   }
 
   private ToAgent.ClaimState send(FromAgent message) {

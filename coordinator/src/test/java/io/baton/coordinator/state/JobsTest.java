@@ -13,6 +13,7 @@ import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.JobAttempt;
 import io.baton.coordinator.state.model.JobAttempt.Status;
+import io.baton.coordinator.state.model.JobProblem;
 import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.JobTiming;
 import io.baton.coordinator.state.spec.StateLimits;
@@ -65,12 +66,12 @@ final class JobsTest {
     assertThat(cluster.event(HistoryEvent.Type.JOB_FAILED).details())
         .isEqualTo(
             Map.of("job", NAME, "due_millis", Long.toString(DUE), "attempt", "1", "reason", "why"));
-    assertThat(count()).isEqualTo(new JobTable.Count(1, 0, 1, 0, 0));
+    assertThat(count()).isEqualTo(new JobTable.Count(1, 0, Map.of(JobProblem.FAILED, 1)));
 
     assertConflict(claim(b, DUE, 0), "attempts");
     cluster.accept(claim(b, DUE, 2));
     assertThat(job().last().attempts()).isEqualTo(2);
-    assertThat(count()).isEqualTo(new JobTable.Count(1, 1, 0, 0, 0));
+    assertThat(count()).isEqualTo(new JobTable.Count(1, 1, Map.of()));
   }
 
   @Test
@@ -116,11 +117,11 @@ final class JobsTest {
     cluster.setNextMillis(DUE + LATENESS);
     cluster.assertRejected(Code.CONFLICT, "", miss);
     cluster.accept(miss);
-    assertThat(count().overdue()).isEqualTo(1);
+    assertThat(count().problems()).isEqualTo(Map.of(JobProblem.MISSED, 1));
     cluster.assertRejected(Code.CONFLICT, "", miss);
 
     cluster.accept(claim(a, DUE - HOUR, 1));
-    assertThat(count().overdue()).isZero();
+    assertThat(count().problems()).isEmpty();
   }
 
   @Test
@@ -194,7 +195,8 @@ final class JobsTest {
         new StateFixture(StateRestorer.seed(cluster.state(), cluster.nextMillis()));
     restored.accept(new ClusterCommand.Restore("new", 1_000, List.of()));
     assertThat(restored.types()).contains(HistoryEvent.Type.JOB_INTERRUPTED);
-    assertThat(restored.state().jobs().count(GROUP)).isEqualTo(new JobTable.Count(1, 0, 0, 1, 0));
+    assertThat(restored.state().jobs().count(GROUP))
+        .isEqualTo(new JobTable.Count(1, 0, Map.of(JobProblem.INTERRUPTED, 1)));
   }
 
   @Test
@@ -266,7 +268,7 @@ final class JobsTest {
   private void assertInterrupts(Command command) {
     cluster.accept(command);
     assertThat(cluster.types()).containsOnlyOnce(HistoryEvent.Type.JOB_INTERRUPTED);
-    assertThat(count()).isEqualTo(new JobTable.Count(1, 0, 0, 1, 0));
+    assertThat(count()).isEqualTo(new JobTable.Count(1, 0, Map.of(JobProblem.INTERRUPTED, 1)));
   }
 
   /** Returns the hour and the reason of each due time that the last round reported as missed. */

@@ -6,11 +6,14 @@ import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.JobAttempt;
+import io.baton.coordinator.state.model.JobControl;
 import io.baton.coordinator.state.model.JobState;
+import io.baton.coordinator.state.model.JobSupervision;
 import io.baton.coordinator.state.model.JobTiming;
 import io.baton.coordinator.state.model.LockClaimState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeMap;
 
 /**
@@ -25,6 +28,10 @@ import java.util.TreeMap;
  * > rested G EPOCH             the claim's minimum hold time has passed
  * > register A G NAME next=60000 lateness=10000
  * > claim A G NAME due=60000 attempts=2 next=120000 lateness=10000
+ * > claim A G NAME due=60000 unfit=1 requested=1 delay=2000 schedule=daily
+ * > skip A G NAME due=60000    > read A G NAME
+ * > run-job G NAME             > suspend-job G NAME         > resume-job G NAME
+ * > review G NAME              the leader applies the record's deadlines
  * > finish A G INTERRUPTED not-started=1
  * > miss G NAME due=60000
  * </pre>
@@ -42,6 +49,10 @@ final class LockWords {
               Long.parseLong(words.word(2)), state.requireGroup(group).info().specRevision());
       case "rested" -> new LockCommand.Rested(Long.parseLong(words.word(2)));
       case "miss" -> new JobCommand.MissJob(group, words.word(2), words.option("due", 0));
+      case "review" -> new JobCommand.ReviewJob(group, words.word(2));
+      case "run-job" -> new JobCommand.RunJob(group, words.word(2));
+      case "suspend-job", "resume-job" ->
+          new JobCommand.SuspendJob(group, words.word(2), words.verb().equals("suspend-job"));
       default -> throw new IllegalArgumentException("unknown command: " + words);
     };
   }
@@ -51,13 +62,19 @@ final class LockWords {
     return switch (words.verb()) {
       case "acquire" -> acquire(words, session, joinRevision);
       case "release" -> release(words, session);
-      case "register", "claim" ->
+      case "register", "claim", "skip", "read" ->
           new JobCommand.RequestJob(
               acquire(words, session, joinRevision),
-              words.verb().equals("claim") ? JobCommand.Action.CLAIM : JobCommand.Action.REGISTER,
+              JobCommand.Action.valueOf(words.verb().toUpperCase(Locale.ROOT)),
               words.option("due", 0),
               (int) words.option("attempts", 1),
-              new JobTiming("schedule", words.option("next", 0), words.option("lateness", 0), 0));
+              new JobTiming(
+                  words.option("schedule", "schedule"),
+                  words.option("next", 0),
+                  words.option("lateness", 0),
+                  words.option("delay", 0)),
+              words.option("requested", 0) == 1,
+              words.option("unfit", 0) == 1);
       case "finish" ->
           new JobCommand.FinishJob(
               release(words, session),
@@ -101,11 +118,27 @@ final class LockWords {
                 JobAttempt last = job.last();
                 lines.add(
                     "     job %s due=%d attempts=%d %s"
-                        .formatted(job.name(), last.dueMillis(), last.attempts(), last.status()));
+                            .formatted(job.name(), last.dueMillis(), last.attempts(), last.status())
+                        + supervision(job));
               } else if (key.kind() == Entity.Kind.CLAIM) {
                 lines.add("     claim " + key.number() + " ended");
               }
             });
     return lines;
+  }
+
+  /** Describes the rest of a record that feature level 4 has changed. */
+  private static String supervision(JobState job) {
+    if (job.supervision().equals(JobSupervision.NONE)) {
+      return "";
+    }
+    JobControl control = job.control();
+    return " next="
+        + job.schedule().nextDueMillis()
+        + (control.suspended() ? " suspended" : "")
+        + (control.isRequestPending() ? " requested=" + control.requestedMillis() : "")
+        + (job.isRunningRequest() ? " running-request" : "")
+        + (job.supervision().admission().deferredMillis() != 0 ? " deferred" : "")
+        + (job.problems().isEmpty() ? "" : " " + job.problems());
   }
 }

@@ -311,7 +311,15 @@ public final class Scenario {
       case "crash" -> new AgentCommand.ReportCrash(words.word(1));
       case "takeover" ->
           new LeaderCommand.Takeover(session(words), words.option("renewal", renewal(words)));
-      case "release-lock", "free-lock", "rested", "miss" -> LockWords.command(words, state());
+      case "release-lock",
+          "free-lock",
+          "rested",
+          "miss",
+          "review",
+          "run-job",
+          "suspend-job",
+          "resume-job" ->
+          LockWords.command(words, state());
       default -> memberCommand(words, session(words), words.word(2));
     };
   }
@@ -324,7 +332,7 @@ public final class Scenario {
               words, cluster.state(), cluster.group(group), cluster.membership(session, group));
       case "in-sync" ->
           ReplicationWords.proposal(words, cluster.group(group), session, epoch(words, group));
-      case "acquire", "release", "register", "claim", "finish" ->
+      case "acquire", "release", "register", "claim", "skip", "read", "finish" ->
           LockWords.memberCommand(words, session, joinRevision(session, group));
       case "leave" -> new AgentCommand.Leave(session, group, joinRevision(session, group));
       case "returns" -> new AgentCommand.Returns(session, group, joinRevision(session, group));

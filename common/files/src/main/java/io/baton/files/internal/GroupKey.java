@@ -24,6 +24,7 @@ public enum GroupKey {
   FAILOVER(Section.GROUP, "failover.kind", Unit.WORD),
   DISCONNECT_GRACE(Section.GROUP, "failover.disconnect_grace_millis", Unit.DURATION),
   LOCK_DELAY(Section.GROUP, "failover.lock_delay_millis", Unit.DURATION),
+  LOCK_DELAY_SCOPE(Section.GROUP, "lock_delay_scope", Unit.WORD, 4, 1),
   COOL_DOWN(Section.GROUP, "failover.cool_down_millis", Unit.DURATION),
   FLAP_BUDGET(Section.GROUP, "failover.flap_budget", Unit.NUMBER),
   FLAP_WINDOW(Section.GROUP, "failover.flap_window_millis", Unit.DURATION),

@@ -60,6 +60,9 @@ public final class Permissions {
             "Pause",
             "ReleaseLock",
             "DeleteJob",
+            "RunJob",
+            "SuspendJob",
+            "ResumeJob",
             "StartReplicaTask",
             "ForgetReplica",
             "Acknowledge")

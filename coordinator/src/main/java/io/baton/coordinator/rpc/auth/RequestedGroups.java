@@ -20,8 +20,11 @@ import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.LoggingServiceGrpc;
 import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.ReleaseLockRequest;
+import io.baton.proto.v1.ResumeJobRequest;
 import io.baton.proto.v1.RevokeRequest;
+import io.baton.proto.v1.RunJobRequest;
 import io.baton.proto.v1.StartReplicaTaskRequest;
+import io.baton.proto.v1.SuspendJobRequest;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.WatchGroupRequest;
@@ -57,6 +60,9 @@ final class RequestedGroups {
           oneGroup(AdminServiceGrpc.getForgetReplicaMethod(), ForgetReplicaRequest::getGroup),
           oneGroup(AdminServiceGrpc.getReleaseLockMethod(), ReleaseLockRequest::getGroup),
           oneGroup(AdminServiceGrpc.getDeleteJobMethod(), DeleteJobRequest::getGroup),
+          oneGroup(AdminServiceGrpc.getRunJobMethod(), RunJobRequest::getGroup),
+          oneGroup(AdminServiceGrpc.getSuspendJobMethod(), SuspendJobRequest::getGroup),
+          oneGroup(AdminServiceGrpc.getResumeJobMethod(), ResumeJobRequest::getGroup),
           oneGroup(WatchServiceGrpc.getWatchGroupMethod(), WatchGroupRequest::getGroup),
           filtered(AdminServiceGrpc.getListMembersMethod(), ListMembersRequest::getGroup),
           filtered(AdminServiceGrpc.getListLeasesMethod(), ListLeasesRequest::getGroup),

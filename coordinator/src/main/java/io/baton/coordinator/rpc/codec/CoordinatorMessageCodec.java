@@ -133,6 +133,7 @@ public final class CoordinatorMessageCodec {
             .setPromoteMillis(assignment.promoteMillis())
             .setDemoteMillis(assignment.demoteMillis())
             .setAcceptsReleasing(assignment.acceptsReleasing())
+            .addAllRequestedJobs(assignment.requestedJobs())
             .setOnCoordinatorLoss(WireEnums.loss(assignment.onCoordinatorLoss()))
             .setMembershipEnded(assignment.endedCause() != null)
             .setEndedCause(WireEnums.cause(assignment.endedCause()));

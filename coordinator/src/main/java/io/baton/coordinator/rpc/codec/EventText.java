@@ -174,7 +174,15 @@ public final class EventText {
               + ".";
       case JOB_MISSED -> jobRun(event, "was missed");
       case JOB_FAILED -> jobRun(event, "failed on " + member + attemptClause(event));
-      case JOB_INTERRUPTED -> jobRun(event, "was interrupted on " + member + attemptClause(event));
+      case JOB_INTERRUPTED ->
+          jobRun(
+              event,
+              event.details().containsKey("not_started")
+                  ? "could not start on " + member
+                  : "was interrupted on " + member + attemptClause(event));
+      case JOB_FUTURE_RECORD ->
+          jobRun(
+              event, "is recorded, but far ahead of the leader's clock; one clock is or was wrong");
       case IN_SYNC_CHANGED -> ReplicationText.inSyncChanged(event);
       case REPLICA_DATA_CHANGED -> ReplicationText.dataChanged(event);
       case CATCH_UP_TIMED_OUT -> ReplicationText.catchUpTimedOut(event);
@@ -202,10 +210,11 @@ public final class EventText {
     Instant due =
         Instant.ofEpochMilli(Long.parseLong(event.details().getOrDefault("due_millis", "0")));
     String reason = event.details().get("reason");
-    return "The run of job %s of group %s due at %s %s%s."
+    return "The run of job %s of group %s %s at %s %s%s."
         .formatted(
             detail(event, "job"),
             event.group(),
+            event.details().containsKey("requested") ? "requested" : "due",
             due,
             outcome,
             reason == null ? "" : " (" + reason + ")");

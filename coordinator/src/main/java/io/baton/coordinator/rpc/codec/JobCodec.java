@@ -4,6 +4,8 @@ import io.baton.coordinator.service.FromAgent;
 import io.baton.coordinator.service.ToAgent;
 import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.model.JobAttempt;
+import io.baton.coordinator.state.model.JobProblem;
+import io.baton.coordinator.state.model.JobRuns;
 import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.JobTiming;
 import io.baton.coordinator.state.spec.StateLimits;
@@ -11,6 +13,7 @@ import io.baton.proto.v1.JobOutcome;
 import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.JobRequest;
 import io.baton.proto.v1.JobResult;
+import io.baton.proto.v1.JobRunRecord;
 import io.baton.proto.v1.JobSchedule;
 import io.baton.proto.v1.JobStatus;
 
@@ -37,7 +40,9 @@ public final class JobCodec {
         action,
         FieldValidation.number("acquire.job.due_millis", request.getDueMillis()),
         FieldValidation.number("acquire.job.max_attempts", request.getMaxAttempts()),
-        request.hasSchedule() ? decode(request.getSchedule()) : null);
+        request.hasSchedule() ? decode(request.getSchedule()) : null,
+        request.getRequested(),
+        request.getUnfit());
   }
 
   private static JobTiming decode(JobSchedule schedule) {
@@ -79,8 +84,54 @@ public final class JobCodec {
         .build();
   }
 
-  /** Encodes a run record. */
-  public static JobRecord encode(JobState job) {
+  /**
+   * Encodes a run record for an operator.
+   *
+   * @param asOfMillis the leader's wall clock in the latest round
+   * @param withRuns whether to include the recent runs
+   */
+  public static JobRecord describe(JobState job, long asOfMillis, boolean withRuns) {
+    JobRecord.Builder record = encode(job).setAsOfMillis(asOfMillis);
+    job.problems().forEach(problem -> record.addProblems(encode(problem)));
+    if (job.supervision().scheduleChanges().isConflict()) {
+      record.setOtherSchedule(job.supervision().scheduleChanges().previous());
+    }
+    JobAttempt requested = job.control().requestedRun();
+    if (!requested.equals(JobAttempt.NONE)) {
+      record.setRequestedRun(
+          JobRunRecord.newBuilder()
+              .setDueMillis(requested.dueMillis())
+              .setRequested(true)
+              .setOutcome(encode(requested.status()))
+              .setNotStarted(requested.attempts() == 0)
+              .setMember(requested.member())
+              .setStartedMillis(requested.startedMillis())
+              .setEndedMillis(requested.endedMillis())
+              .setDetail(requested.detail()));
+    }
+    if (withRuns) {
+      job.supervision().runs().recent().forEach(run -> record.addRecentRuns(encode(run)));
+    }
+    return record.build();
+  }
+
+  private static JobRunRecord.Builder encode(JobRuns.Run run) {
+    return JobRunRecord.newBuilder()
+        .setDueMillis(run.dueMillis())
+        .setRequested(run.requested())
+        .setOutcome(encode(run.status()))
+        .setNotStarted(run.notStarted())
+        .setMember(run.member())
+        .setStartedMillis(run.startedMillis())
+        .setEndedMillis(run.endedMillis());
+  }
+
+  private static io.baton.proto.v1.JobProblem encode(JobProblem problem) {
+    return io.baton.proto.v1.JobProblem.valueOf("JOB_PROBLEM_" + problem.name());
+  }
+
+  /** Encodes the fields that agents need. */
+  private static JobRecord.Builder encode(JobState job) {
     JobAttempt last = job.last();
     return JobRecord.newBuilder()
         .setGroup(job.group())
@@ -99,7 +150,8 @@ public final class JobCodec {
         .setSchedule(job.schedule().description())
         .setNextDueMillis(job.schedule().nextDueMillis())
         .setMaxLatenessMillis(job.schedule().maxLatenessMillis())
-        .build();
+        .setSuspended(job.control().suspended())
+        .setRequestedMillis(job.control().requestedMillis());
   }
 
   private static JobOutcome encode(JobAttempt.Status status) {

@@ -24,8 +24,11 @@ import io.baton.proto.v1.ForceHandoverRequest;
 import io.baton.proto.v1.ForgetReplicaRequest;
 import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.ReleaseLockRequest;
+import io.baton.proto.v1.ResumeJobRequest;
 import io.baton.proto.v1.RevokeRequest;
+import io.baton.proto.v1.RunJobRequest;
 import io.baton.proto.v1.StartReplicaTaskRequest;
+import io.baton.proto.v1.SuspendJobRequest;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.UpdateGroupRequest;
 import java.util.UUID;
@@ -156,6 +159,35 @@ public final class RequestCodec {
         new JobCommand.DeleteJob(
             FieldValidation.name("group", request.getGroup()),
             FieldValidation.requiredText("name", request.getName())));
+  }
+
+  public static CommandRequest runJob(RunJobRequest request) {
+    return request(
+        request.getId(),
+        request.getActor(),
+        new JobCommand.RunJob(
+            FieldValidation.name("group", request.getGroup()),
+            FieldValidation.requiredText("name", request.getName())));
+  }
+
+  public static CommandRequest suspendJob(SuspendJobRequest request) {
+    return request(
+        request.getId(),
+        request.getActor(),
+        new JobCommand.SuspendJob(
+            FieldValidation.name("group", request.getGroup()),
+            FieldValidation.requiredText("name", request.getName()),
+            true));
+  }
+
+  public static CommandRequest resumeJob(ResumeJobRequest request) {
+    return request(
+        request.getId(),
+        request.getActor(),
+        new JobCommand.SuspendJob(
+            FieldValidation.name("group", request.getGroup()),
+            FieldValidation.requiredText("name", request.getName()),
+            false));
   }
 
   public static CommandRequest releaseLock(ReleaseLockRequest request) {

@@ -9,8 +9,12 @@ import io.baton.coordinator.state.JobTable;
 import io.baton.coordinator.state.model.JobState;
 import io.baton.proto.v1.ListJobsRequest;
 import io.baton.proto.v1.ListJobsResponse;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Lists run records, ordered by group and name. */
 public final class JobQueries {
@@ -38,23 +42,33 @@ public final class JobQueries {
         ListJobsResponse.newBuilder().setRevision(view.state().revision());
     for (Group each : GroupRange.of(view, scope, request.getGroup(), after.group())) {
       String group = each.info().name();
-      JobTable.Count count = jobs.count(group);
-      if (request.getOnlyProblems()
-          && count.failed() + count.interrupted() + count.overdue() == 0) {
+      if (request.getOnlyProblems() && jobs.count(group).problems().isEmpty()) {
         continue;
       }
       String from = group.equals(after.group()) ? after.key() : "";
-      for (JobState job : jobs.in(group).tailMap(from, false).values()) {
-        if (request.getOnlyProblems() && !job.hasProblem()) {
+      String name = request.getName();
+      var named = name.isEmpty() ? jobs.in(group) : only(jobs.get(group, name));
+      for (JobState job : named.tailMap(from, false).values()) {
+        if (request.getOnlyProblems() && job.problems().isEmpty()) {
           continue;
         }
         if (page.getJobsCount() == limit) {
           var last = page.getJobs(limit - 1);
           return page.setNext(last.getGroup() + "/" + last.getName()).build();
         }
-        page.addJobs(JobCodec.encode(job));
+        page.addJobs(JobCodec.describe(job, view.knownAtMillis(), request.getWithRuns()));
       }
     }
     return page.build();
+  }
+
+  private static NavigableMap<String, JobState> only(@Nullable JobState job) {
+    return new TreeMap<>(job == null ? Map.of() : Map.of(job.name(), job));
+  }
+
+  /** Returns the time of the job's latest request for a run, or 0 if there is none. */
+  public static long latestRequestMillis(StateView view, String group, String name) {
+    JobState job = view.state().jobs().get(group, name);
+    return job == null ? 0 : job.control().latestRequestMillis();
   }
 }

@@ -33,14 +33,33 @@ public sealed interface JobCommand extends Command {
    *
    * @param lock identifies the member and the job; it is executed only by an accepted claim
    * @param schedule the schedule to register, or null to keep the current one
+   * @param requested whether a claim is for the run that an operator has requested
+   * @param unfit whether the member expects the run to fail
    */
   record RequestJob(
       LockCommand.Acquire lock,
       Action action,
       long dueMillis,
       int maxAttempts,
-      @Nullable JobTiming schedule)
+      @Nullable JobTiming schedule,
+      boolean requested,
+      boolean unfit)
       implements JobCommand {
+    /** Creates a request about the schedule, from a member that does not declare itself unfit. */
+    public RequestJob(
+        LockCommand.Acquire lock,
+        Action action,
+        long dueMillis,
+        int maxAttempts,
+        @Nullable JobTiming schedule) {
+      this(lock, action, dueMillis, maxAttempts, schedule, false, false);
+    }
+
+    @Override
+    public int neededLevel() {
+      return requested || unfit ? FeatureLevel.FOURTH : FeatureLevel.THIRD;
+    }
+
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.request(this);
@@ -71,6 +90,45 @@ public sealed interface JobCommand extends Command {
     }
   }
 
+  /** Requests a run outside the schedule for an operator. */
+  record RunJob(String group, String name) implements JobCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.FOURTH;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.run(this);
+    }
+  }
+
+  /** Suspends a job for an operator, or resumes it. */
+  record SuspendJob(String group, String name, boolean suspended) implements JobCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.FOURTH;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.suspend(this);
+    }
+  }
+
+  /** Applies the other deadlines of a record that have passed. Proposed by the leader. */
+  record ReviewJob(String group, String name) implements JobCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.FOURTH;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.review(this);
+    }
+  }
+
   /** A visitor with one method per command, so that the compiler reports an unhandled command. */
   interface Handler<R> {
     R request(RequestJob command);
@@ -80,5 +138,11 @@ public sealed interface JobCommand extends Command {
     R miss(MissJob command);
 
     R delete(DeleteJob command);
+
+    R run(RunJob command);
+
+    R suspend(SuspendJob command);
+
+    R review(ReviewJob command);
   }
 }

@@ -20,6 +20,9 @@ final class JobValidation {
       return invalid(
           "job", "a job request must have one permit and no minimum hold time, and must not wait");
     }
+    if (command.requested() && command.action() != JobCommand.Action.CLAIM) {
+      return invalid("job.requested", "is only valid in a claim");
+    }
     JobTiming schedule = command.schedule();
     if (schedule == null && command.action() == JobCommand.Action.REGISTER) {
       return invalid("job.schedule", "is missing");

@@ -14,6 +14,8 @@ import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.LockClaimState.Phase;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.policy.MemberRules;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.LockDelayScope;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -75,7 +77,7 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
             .toList();
     if (held.isEmpty()) {
       return queue.iterator().next().phase() == Phase.RESTING
-          ? " until its minimum hold time has passed"
+          ? " until its minimum hold time has passed" + lockDelayClause(queue.iterator().next())
           : " until its revoked holder must have stopped";
     }
     LockClaimState first = held.get(0);
@@ -83,6 +85,11 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
     return " by "
         + (member == null ? "a former member" : member)
         + (held.size() > 1 ? " and others" : "");
+  }
+
+  private String lockDelayClause(LockClaimState claim) {
+    GroupSpec spec = state.requireGroup(claim.group()).info().spec();
+    return LockDelayScope.delayOfLocksMillis(spec) > 0 ? ", or the group's lock-delay" : "";
   }
 
   /**
@@ -223,9 +230,15 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
   static List<LockEvent> endAll(ClusterState state, Session session, String group) {
     return state.claims(session, group).stream()
         .<LockEvent>map(
-            claim ->
-                new LockEvent.Ended(
-                    claim, claim.phase() == Phase.HELD ? claim.restMillis() : 0, false))
+            claim -> new LockEvent.Ended(claim, takenAfterLossMillis(state, claim), false))
         .toList();
+  }
+
+  /** Returns how long a lock stays taken after the session of its claim has ended. */
+  private static long takenAfterLossMillis(ClusterState state, LockClaimState claim) {
+    GroupSpec spec = state.requireGroup(claim.group()).info().spec();
+    return claim.phase() == Phase.HELD
+        ? Math.max(claim.restMillis(), LockDelayScope.delayOfLocksMillis(spec))
+        : 0;
   }
 }

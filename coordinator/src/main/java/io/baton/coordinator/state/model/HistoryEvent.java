@@ -246,6 +246,26 @@ public record HistoryEvent(
     JOB_INTERRUPTED,
     /** An operator deleted the run record of a job. */
     JOB_DELETED("The run record of job {job} of group {group} was deleted."),
+    /** An operator requested a run of a job. */
+    JOB_RUN_REQUESTED("A run of job {job} of group {group} was requested."),
+    /** No member claimed a requested run within the job's maximum lateness. */
+    JOB_REQUEST_EXPIRED(
+        "No member claimed the requested run of job {job} of group {group} in time."),
+    /** An operator suspended a job. */
+    JOB_SUSPENDED("Job {job} of group {group} was suspended."),
+    /** An operator resumed a job. */
+    JOB_RESUMED("Job {job} of group {group} was resumed."),
+    /** A run of a job takes far longer than its schedule allows. */
+    JOB_OVERRUN(
+        "The run of job {job} of group {group} on member {member} takes far longer than its schedule allows."),
+    /** The latest claimed due time of a job is far ahead of the leader's clock. */
+    JOB_FUTURE_RECORD,
+    /** A member registered another schedule for a job. At most five of a series are recorded. */
+    JOB_RESCHEDULED(
+        "Member {member} changed the schedule of job {job} of group {group} from \"{previous}\" to \"{schedule}\"."),
+    /** The members keep registering different schedules for a job. */
+    JOB_SCHEDULE_CONFLICT(
+        "The members of group {group} keep disagreeing about the schedule of job {job}: \"{previous}\" or \"{schedule}\"."),
     /** An operator released a lock. */
     LOCK_REVOKED("Lock {lock} of group {group} was forcibly released."),
     /**

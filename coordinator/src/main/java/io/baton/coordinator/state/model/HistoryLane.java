@@ -31,7 +31,14 @@ public enum HistoryLane {
   static HistoryLane of(HistoryEvent.Type type) {
     return switch (type) {
       case MEMBER_JOINED, MEMBER_GONE, MEMBER_RETURNS, IN_SYNC_CHANGED -> MEMBERSHIP;
-      case JOB_MISSED, JOB_FAILED, JOB_INTERRUPTED -> JOB_PROBLEMS;
+      case JOB_MISSED,
+          JOB_FAILED,
+          JOB_INTERRUPTED,
+          JOB_OVERRUN,
+          JOB_FUTURE_RECORD,
+          JOB_RESCHEDULED,
+          JOB_SCHEDULE_CONFLICT ->
+          JOB_PROBLEMS;
       case LEASE_GRANTED,
           LEASE_STARTED,
           LEASE_RELEASE_REQUESTED,

@@ -37,15 +37,15 @@ public record JobAttempt(
     public static Result interrupted(String detail) {
       return new Result(Status.INTERRUPTED, detail, false);
     }
+
+    /** Returns whether the attempt is not counted, because its task never began. */
+    public boolean neverBegan() {
+      return status == Status.INTERRUPTED && notStarted;
+    }
   }
 
   public boolean isRunning() {
     return status == Status.RUNNING;
-  }
-
-  /** Returns whether the attempt has ended without success. */
-  public boolean isUnsuccessful() {
-    return status == Status.FAILED || status == Status.INTERRUPTED;
   }
 
   /** Returns the attempt that follows this one, at the same due time or a later one. */
@@ -55,8 +55,7 @@ public record JobAttempt(
   }
 
   JobAttempt ended(Result result, long nowMillis) {
-    int counted =
-        result.status() == Status.INTERRUPTED && result.notStarted() ? attempts - 1 : attempts;
+    int counted = result.neverBegan() ? attempts - 1 : attempts;
     return new JobAttempt(
         dueMillis,
         result.status(),

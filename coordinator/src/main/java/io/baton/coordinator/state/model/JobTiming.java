@@ -16,7 +16,8 @@ public record JobTiming(
     return fixedDelayMillis > 0;
   }
 
-  JobTiming expecting(long dueMillis) {
+  /** Returns a copy that expects the given due time next. */
+  public JobTiming expecting(long dueMillis) {
     return new JobTiming(description, dueMillis, maxLatenessMillis, fixedDelayMillis);
   }
 }

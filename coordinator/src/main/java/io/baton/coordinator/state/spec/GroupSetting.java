@@ -74,7 +74,10 @@ public enum GroupSetting {
 
   /** Who decides that a slot moves to another zone, a {@link CrossZoneFailover}. */
   CROSS_ZONE_FAILOVER(
-      GroupKey.CROSS_ZONE_FAILOVER, 1, 2, EnumSet.complementOf(EnumSet.of(GroupMode.ALL_ACTIVE)));
+      GroupKey.CROSS_ZONE_FAILOVER, 1, 2, EnumSet.complementOf(EnumSet.of(GroupMode.ALL_ACTIVE))),
+
+  /** What the lock delay applies to, a {@link LockDelayScope}. */
+  LOCK_DELAY_SCOPE(GroupKey.LOCK_DELAY_SCOPE, 1, 2, EnumSet.allOf(GroupMode.class));
 
   private final GroupKey key;
   private final long minValue;

@@ -151,6 +151,15 @@ public final class StateLimits {
   /** The maximum number of run records in a cluster. */
   public static final int MAX_JOBS = 200_000;
 
+  /** The maximum number of requested runs in a group that are pending or running. */
+  public static final int MAX_REQUESTED_JOBS = 100;
+
+  /** The maximum number of recent runs in a run record. */
+  public static final int MAX_RECENT_RUNS = 10;
+
+  /** The number of recent runs that all records share. Each record keeps at least one. */
+  public static final int SHARED_RECENT_RUNS = 100_000;
+
   /** The maximum length of the description of a job's schedule. */
   public static final int MAX_SCHEDULE_CHARS = 255;
 

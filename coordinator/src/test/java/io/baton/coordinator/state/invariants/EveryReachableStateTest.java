@@ -49,6 +49,19 @@ final class EveryReachableStateTest {
     }
   }
 
+  @Property(tries = 12, seed = "5")
+  void everyInvariantHoldsAmongJobsWithWrongClocks(@ForAll long start) {
+    Invariants invariants = new Invariants();
+    DueTimesRunOnce dueTimes = new DueTimesRunOnce();
+    RandomWalk walk = new RandomWalk();
+    walk.populateForJobs(start, invariants);
+    for (int i = 0; i < 200; i++) {
+      Step step = walk.jobStep(1_000 * start + i);
+      invariants.check(step);
+      dueTimes.check(step);
+    }
+  }
+
   @Provide
   Arbitrary<List<Integer>> seeds() {
     return Arbitraries.integers()
@@ -63,13 +76,16 @@ final class EveryReachableStateTest {
   void theWalksCoverEveryCommandAndEveryEventType() {
     Set<HistoryEvent.Type> events = EnumSet.noneOf(HistoryEvent.Type.class);
     Set<String> appliedCommands = new TreeSet<>();
-    for (int start = 0; start < 460; start++) {
+    for (int start = 0; start < 480; start++) {
       RandomWalk walk = new RandomWalk();
-      if (start >= 400) {
+      boolean jobs = start >= 460;
+      if (jobs) {
+        walk.populateForJobs(start, step -> {});
+      } else if (start >= 400) {
         walk.populate(start, start >= 430, step -> {});
       }
       for (int i = 0; i < 100; i++) {
-        Step step = walk.step(1_000L * start + i);
+        Step step = jobs ? walk.jobStep(1_000L * start + i) : walk.step(1_000L * start + i);
         step.result().events().forEach(e -> events.add(e.type()));
         appliedCommands.addAll(appliedCommands(step));
       }

@@ -457,7 +457,11 @@ final class LikelyCommand {
     boolean supported = state.cluster().featureLevel() >= FeatureLevel.SECOND;
     for (GroupSetting setting :
         EnumSet.complementOf(EnumSet.range(GroupSetting.REPLICATION, GroupSetting.SYNC_TIMEOUT))) {
-      if (setting == GroupSetting.ON_DEMOTE_DEADLINE
+      if (setting == GroupSetting.LOCK_DELAY_SCOPE) {
+        if (state.cluster().featureLevel() >= setting.level() && dice.oneIn(2)) {
+          settings.put(setting, 2L);
+        }
+      } else if (setting == GroupSetting.ON_DEMOTE_DEADLINE
           || (setting == GroupSetting.CROSS_ZONE_FAILOVER && setting.appliesTo(mode))) {
         if (dice.oneIn(state.cluster().supportsGracefulReleases() ? 2 : 50)) {
           settings.put(setting, 2L);

@@ -12,8 +12,10 @@ import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +29,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RandomWalk {
   private static final UUID PROPOSER = new UUID(0, 7);
+  private static final long YEAR_MILLIS = 365 * StateLimits.DAY_MILLIS;
 
   private final ClusterState state = ClusterState.empty();
   private final List<CommandRequest> sentRequests = new ArrayList<>();
   private long rounds;
   private int releaseWeight = 3;
+  private long jobClockMillis = 10 * YEAR_MILLIS;
 
   /**
    * Sets up a cluster with members, at level 3 or, for every other replicated one, at level 4. The
@@ -56,6 +60,34 @@ public final class RandomWalk {
   /** Applies the round that the seed produces, and returns it as a step for the invariants. */
   Step step(long seed) {
     return Step.apply(round(new SeededRandom(seed)), state);
+  }
+
+  /** Sets up a cluster with members at level 4, for {@link #jobStep}. */
+  void populateForJobs(long seed, Invariant check) {
+    populate(2 * seed, true, check);
+  }
+
+  /**
+   * Applies a round with one command about a job that is due every minute. The leader's clock
+   * sometimes jumps in either direction.
+   */
+  Step jobStep(long seed) {
+    SeededRandom dice = new SeededRandom(seed);
+    jobClockMillis +=
+        dice.oneIn(12)
+            ? dice.pick(1, -1) * dice.pick(600_000L, 600_000L, 3_600_000L, YEAR_MILLIS)
+            : dice.pick(100, 100, 60_000);
+    jobClockMillis = Math.max(jobClockMillis, YEAR_MILLIS);
+    Member member =
+        dice.pick(List.copyOf(state.groups().get(state.groups().firstKey()).members().values()));
+    Command command = LikelyJobCommand.draw(state, dice, member, jobClockMillis / 60_000 * 60_000);
+    return Step.apply(
+        new Round(
+            new RoundId(PROPOSER, ++rounds),
+            jobClockMillis,
+            List.of(),
+            List.of(CommandRequest.of(command))),
+        state);
   }
 
   /** Returns the current state. */

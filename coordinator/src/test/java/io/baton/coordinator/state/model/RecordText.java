@@ -58,6 +58,7 @@ public final class RecordText {
           FailoverPolicy.class, FailoverPolicy.DEFAULT,
           Preference.class, Preference.NONE,
           CopyEvidence.class, CopyEvidence.NONE,
+          JobSupervision.class, JobSupervision.NONE,
           OperatingState.class, OperatingState.NORMAL,
           WithheldFailovers.class, WithheldFailovers.NONE);
 

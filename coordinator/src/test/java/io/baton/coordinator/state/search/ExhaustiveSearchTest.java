@@ -57,8 +57,10 @@ final class ExhaustiveSearchTest {
     LOCKS,
     JOBS,
     REPLICATION,
-    /** Needs feature level 4. */
-    REPLICATION_WITH_DETACH
+    /** This subject and the following ones need feature level 4. */
+    REPLICATION_WITH_DETACH,
+    JOB_ORDERS,
+    DELAYED_LOCKS
   }
 
   @ParameterizedTest(name = "{0} at level {1}")
@@ -85,14 +87,14 @@ final class ExhaustiveSearchTest {
                     .filter(
                         level ->
                             level > FeatureLevel.THIRD
-                                || subject != Subject.REPLICATION_WITH_DETACH)
+                                || subject.compareTo(Subject.REPLICATION_WITH_DETACH) < 0)
                     .map(level -> Arguments.of(subject, level)));
   }
 
   private static Set<Violation> knownViolations(Subject subject, int level) {
     boolean third = level == FeatureLevel.THIRD;
     return switch (subject) {
-      case LEASES, LOCKS, JOBS, REPLICATION_WITH_DETACH -> Set.of();
+      case LEASES, LOCKS, JOBS, REPLICATION_WITH_DETACH, JOB_ORDERS, DELAYED_LOCKS -> Set.of();
       case HANDOVERS -> third ? Set.of(Violation.FAILS_OVER_AFTER_ABORT) : Set.of();
       case REPLICATION -> third ? STALE_PROMOTIONS_AT_LEVEL_3 : Set.of();
     };
@@ -116,6 +118,8 @@ final class ExhaustiveSearchTest {
               new LockModel(List.of(1), 1_000, new Bounds(0, 1, 2)));
       case JOBS ->
           List.of(new JobModel(1, new Bounds(1, 1, 1)), new JobModel(2, new Bounds(0, 0, 2)));
+      case JOB_ORDERS -> List.of(new JobModel(1, true, new Bounds(0, 2, 1)));
+      case DELAYED_LOCKS -> List.of(new LockModel(List.of(1), 0, true, new Bounds(1, 0, 2)));
       case REPLICATION, REPLICATION_WITH_DETACH ->
           smallReplicationModels(subject == Subject.REPLICATION_WITH_DETACH, level);
     };
@@ -141,6 +145,11 @@ final class ExhaustiveSearchTest {
               new LockModel(List.of(1), 1_000, new Bounds(2, 1, 3)));
       case JOBS ->
           List.of(new JobModel(2, new Bounds(1, 1, 2)), new JobModel(1, new Bounds(1, 0, 3)));
+      case JOB_ORDERS ->
+          List.of(
+              new JobModel(1, true, new Bounds(1, 1, 1)),
+              new JobModel(1, true, new Bounds(0, 2, 2)));
+      case DELAYED_LOCKS -> List.of(new LockModel(List.of(1), 0, true, new Bounds(2, 1, 2)));
       case REPLICATION, REPLICATION_WITH_DETACH ->
           largeReplicationModels(subject == Subject.REPLICATION_WITH_DETACH);
     };

@@ -4,6 +4,7 @@ import io.baton.coordinator.state.command.ClaimRef;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.JobState;
+import io.baton.coordinator.state.model.LockClaimState;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,14 +45,32 @@ final class JobModel extends Model<Node> {
   private boolean revoked;
   private long runEpoch;
 
+  /** Whether the operator also runs, suspends and resumes the job, which needs feature level 4. */
+  private final transient boolean withOrders;
+
+  /** Whether the job is suspended, and the latest due time before it was last resumed. */
+  private boolean suspended;
+
+  private int passed;
+
+  /** Whether a request waits for a member, and whether the valid claim is for a request. */
+  private boolean requestPending;
+
+  private boolean runIsRequested;
+
   JobModel(int maxAttempts, Bounds bounds) {
+    this(maxAttempts, false, bounds);
+  }
+
+  JobModel(int maxAttempts, boolean withOrders, Bounds bounds) {
     super("", bounds, MEMBERS.stream().map(Node::new).toList());
     this.maxAttempts = maxAttempts;
+    this.withOrders = withOrders;
   }
 
   @Override
   String name() {
-    return "jobs [attempts=" + maxAttempts + "]";
+    return "jobs [attempts=" + maxAttempts + (withOrders ? " orders]" : "]");
   }
 
   @Override
@@ -94,6 +113,46 @@ final class JobModel extends Model<Node> {
     if (!runner.isEmpty()) {
       offerRunSteps();
     }
+    if (withOrders) {
+      offerOrders();
+    }
+  }
+
+  private void offerOrders() {
+    offerCommand("run-job g j", () -> requestPending = !runIsRequested || revoked);
+    if (suspended) {
+      offerCommand("resume-job g j", this::resume);
+    } else {
+      offerCommand("suspend-job g j", () -> suspended = true);
+    }
+    long requestMillis = state().jobs().get("g", "j").control().latestRequestMillis();
+    for (Node node : nodes) {
+      if (requestMillis != 0 && node.joined && !node.agent.equals(runner)) {
+        offer(node.id, "claims the latest request", () -> claimRequest(node, requestMillis));
+      }
+    }
+  }
+
+  private void resume() {
+    suspended = false;
+    passed = now;
+  }
+
+  private void claimRequest(Node node, long requestMillis) {
+    if (!send("claim " + node.agent + " g j requested=1 due=" + requestMillis)) {
+      expect(!requestPending || !runner.isEmpty(), Violation.RUN_REFUSED);
+      discard();
+      return;
+    }
+    expect(runner.isEmpty(), Violation.RUNS_OVERLAP);
+    expect(requestPending, Violation.RUNS_WITHOUT_REQUEST);
+    requestPending = false;
+    runIsRequested = true;
+    beginRun(node);
+  }
+
+  private boolean isSuspendedAt(int dueTime) {
+    return suspended || (dueTime > due && dueTime <= passed);
   }
 
   private void offerRunSteps() {
@@ -111,7 +170,7 @@ final class JobModel extends Model<Node> {
       offer(node.id, "succeeds", this::succeed);
       offer(node.id, "fails", this::fail);
       offerFault(node.id, "withdraws its claim before the task starts", this::withdraw);
-      offer(node.id, "repeats its claim", () -> send(request(node, due)));
+      offer(node.id, "repeats its claim", () -> send(request(node, Math.max(1, due))));
       offer(
           node.id,
           "repeats the result of an earlier claim",
@@ -130,11 +189,17 @@ final class JobModel extends Model<Node> {
     setClock(now, true);
     JobState job = state().jobs().get("g", "j");
     send("miss g j due=" + job.schedule().nextDueMillis());
-    expect(due == now || isMissed(due + 1), Violation.PROBLEM_NOT_REPORTED);
+    expect(
+        due == now || isSuspendedAt(due + 1) || isMissed(due + 1), Violation.PROBLEM_NOT_REPORTED);
   }
 
   private void claim(Node node, int claimed) {
-    if (!send(request(node, claimed))) {
+    boolean accepted = send(request(node, claimed));
+    if (isSuspendedAt(claimed)) {
+      expect(claimOf(node) == null, Violation.RUNS_DESPITE_SUSPENSION);
+      return;
+    }
+    if (!accepted) {
       boolean open = claimed > due || (claimed == due && !succeeded && starts < maxAttempts);
       expect(!open || !runner.isEmpty(), Violation.RUN_REFUSED);
       discard();
@@ -143,7 +208,9 @@ final class JobModel extends Model<Node> {
     expect(runner.isEmpty(), Violation.RUNS_OVERLAP);
     expect(claimed >= due, Violation.SUPERSEDED_RUN_STARTS);
     if (claimed > due) {
-      expect(claimed == due + 1 || isMissed(due + 1), Violation.PROBLEM_NOT_REPORTED);
+      expect(
+          claimed == due + 1 || isSuspendedAt(due + 1) || isMissed(due + 1),
+          Violation.PROBLEM_NOT_REPORTED);
       due = claimed;
       starts = 0;
       succeeded = false;
@@ -151,10 +218,17 @@ final class JobModel extends Model<Node> {
     }
     expect(!succeeded, Violation.RUNS_AFTER_SUCCESS);
     expect(++starts <= maxAttempts, Violation.TOO_MANY_STARTS);
-    long session = state().sessionsOf(node.agent).get(0).id();
+    beginRun(node);
+  }
+
+  private void beginRun(Node node) {
     runner = node.agent;
-    runEpoch = state().claim(new ClaimRef(session, "g", 1)).epoch();
+    runEpoch = claimOf(node).epoch();
     observeEpoch(runEpoch);
+  }
+
+  private LockClaimState claimOf(Node node) {
+    return state().claim(new ClaimRef(state().sessionsOf(node.agent).get(0).id(), "g", 1));
   }
 
   private String request(Node node, int claimed) {
@@ -176,7 +250,7 @@ final class JobModel extends Model<Node> {
   }
 
   private void succeed() {
-    succeeded = true;
+    succeeded |= !runIsRequested;
     finish("SUCCEEDED");
   }
 
@@ -186,7 +260,11 @@ final class JobModel extends Model<Node> {
   }
 
   private void withdraw() {
-    starts--;
+    if (runIsRequested) {
+      requestPending = true;
+    } else {
+      starts--;
+    }
     finish("INTERRUPTED not-started=1");
     expectInterrupted();
   }
@@ -220,6 +298,7 @@ final class JobModel extends Model<Node> {
   private void endRun() {
     runner = "";
     revoked = false;
+    runIsRequested = false;
     runEpoch = 0;
   }
 
@@ -228,7 +307,9 @@ final class JobModel extends Model<Node> {
     events.addAll(round.events());
     for (HistoryEvent event : round.events()) {
       if (event.type() == HistoryEvent.Type.JOB_MISSED) {
-        missed |= 1 << (Long.parseLong(event.details().get("due_millis")) / millis(1));
+        int dueTime = (int) (Long.parseLong(event.details().get("due_millis")) / millis(1));
+        expect(!suspended && dueTime > passed, Violation.RUNS_DESPITE_SUSPENSION);
+        missed |= 1 << dueTime;
       }
     }
   }

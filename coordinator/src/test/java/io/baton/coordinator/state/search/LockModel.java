@@ -30,6 +30,7 @@ final class LockModel extends Model<Node> {
 
   private final transient List<Integer> permits;
   private final transient int atLeastMillis;
+  private final transient boolean delayed;
 
   /** The number of holders that the round being observed must notify of a revocation. */
   private transient int unnotified;
@@ -39,14 +40,27 @@ final class LockModel extends Model<Node> {
 
   /** Creates a model in which each request has one of the given numbers of permits. */
   LockModel(List<Integer> permits, int atLeastMillis, Bounds bounds) {
-    super("", bounds, MEMBERS.stream().map(Node::new).toList());
+    this(permits, atLeastMillis, false, bounds);
+  }
+
+  /** Creates a model whose group may have a lock delay for locks, which needs feature level 4. */
+  LockModel(List<Integer> permits, int atLeastMillis, boolean delayed, Bounds bounds) {
+    super(
+        delayed ? "lock-delay=1000 set.LOCK_DELAY_SCOPE=2" : "",
+        bounds,
+        MEMBERS.stream().map(Node::new).toList());
+    this.delayed = delayed;
     this.permits = permits;
     this.atLeastMillis = atLeastMillis;
   }
 
   @Override
   String name() {
-    return "locks [permits=" + permits + " at-least=" + atLeastMillis + "]";
+    return "locks [permits="
+        + permits
+        + " at-least="
+        + atLeastMillis
+        + (delayed ? " delayed]" : "]");
   }
 
   @Override
@@ -142,7 +156,7 @@ final class LockModel extends Model<Node> {
 
   private void release(Claim claim) {
     String agent = claim.agent;
-    endWork(agent);
+    endWork(agent, atLeastMillis > 0);
     require("release " + agent + " g at-least=" + atLeastMillis);
   }
 
@@ -163,11 +177,15 @@ final class LockModel extends Model<Node> {
 
   @Override
   void endWork(String agent) {
+    endWork(agent, atLeastMillis > 0 || delayed);
+  }
+
+  private void endWork(String agent, boolean staysTaken) {
     Claim claim = claimOf(agent);
     if (claim == null || claim.phase == Phase.REVOKED) {
       return; // A revoked claim keeps its place for one TTL in any case.
     }
-    if (claim.phase == Phase.HOLDING && atLeastMillis > 0) {
+    if (claim.phase == Phase.HOLDING && staysTaken) {
       claim.phase = Phase.RESTING;
       claim.agent = "";
     } else {

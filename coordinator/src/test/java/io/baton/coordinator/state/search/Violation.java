@@ -30,6 +30,8 @@ enum Violation {
   RUNS_AFTER_SUCCESS("A due time started after its success had been recorded."),
   RUNS_OVERLAP("A run started while another claim was valid."),
   SUPERSEDED_RUN_STARTS("A due time started after a later one."),
+  RUNS_DESPITE_SUSPENSION("A due time of a suspension started, or was reported as missed."),
+  RUNS_WITHOUT_REQUEST("A requested run started although no request was pending."),
   RUN_REFUSED("A due time that may run was refused."),
   PROBLEM_NOT_REPORTED("A failed, interrupted or missed run was not reported."),
 

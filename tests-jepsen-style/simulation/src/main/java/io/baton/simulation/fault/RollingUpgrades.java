@@ -218,6 +218,7 @@ public final class RollingUpgrades {
       if (allowed
           && !REPLICATION_SETTINGS.contains(setting)
           && setting != GroupSetting.CROSS_ZONE_FAILOVER
+          && setting != GroupSetting.LOCK_DELAY_SCOPE
           && setting.appliesTo(spec.mode())
           && (setting == GroupSetting.SPREAD || random.nextBoolean())) {
         chosen.put(setting, randomValue(setting));
