@@ -269,7 +269,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A run of a job of group {{ $labels.group }} failed."
-          action: "Find the job with: baton jobs {{ $labels.group }} --problems, or baton history {{ $labels.group }}. Check the runner's log."
+          action: "Find the job with: baton jobs {{ $labels.group }} --problems, or baton history {{ $labels.group }}. Check the runner's log, and repeat the run with: baton jobs run"
 
       - alert: BatonJobInterrupted
         expr: |
@@ -279,6 +279,33 @@ groups:
         annotations:
           summary: "A run of a job of group {{ $labels.group }} was interrupted, so its work may be incomplete."
           action: "Find the job with: baton jobs {{ $labels.group }} --problems, or baton history {{ $labels.group }}. Check what the run left undone."
+
+      - alert: BatonJobOverrun
+        expr: |
+          max by (cluster, group) (baton_group_jobs_with_problem{problem="overrun"}) > 0
+          or time() - max by (cluster, group) (baton_group_last_job_problem_timestamp_seconds{problem="overrun"} > 0) < 600
+        labels: {severity: warning}
+        annotations:
+          summary: "A run of a job of group {{ $labels.group }} takes far longer than its schedule allows."
+          action: "Find the job with: baton jobs {{ $labels.group }} --problems, or baton history {{ $labels.group }}. If the run hangs, release its lock, and give the job a maximum run time."
+
+      - alert: BatonJobFutureRecord
+        expr: |
+          max by (cluster, group) (baton_group_jobs_with_problem{problem="future_record"}) > 0
+          or time() - max by (cluster, group) (baton_group_last_job_problem_timestamp_seconds{problem="future_record"} > 0) < 600
+        labels: {severity: warning}
+        annotations:
+          summary: "A job of group {{ $labels.group }} has a record that is far ahead of the leader's clock."
+          action: "Find the job with: baton jobs {{ $labels.group }} --problems, or baton history {{ $labels.group }}. Check the clocks of the coordinators and of the members."
+
+      - alert: BatonJobScheduleConflict
+        expr: |
+          max by (cluster, group) (baton_group_jobs_with_problem{problem="schedule_conflict"}) > 0
+          or time() - max by (cluster, group) (baton_group_last_job_problem_timestamp_seconds{problem="schedule_conflict"} > 0) < 600
+        labels: {severity: warning}
+        annotations:
+          summary: "The members of group {{ $labels.group }} disagree about the schedule of a job."
+          action: "Find the job with: baton jobs {{ $labels.group }} --problems, or baton history {{ $labels.group }}. Give all of them the same schedule and time zone."
 
   - name: baton-members
     rules:

@@ -4,12 +4,21 @@ import io.baton.health.JobHealth;
 import io.baton.proto.v1.DeleteJobRequest;
 import io.baton.proto.v1.DeleteJobResponse;
 import io.baton.proto.v1.JobRecord;
+import io.baton.proto.v1.JobRunRecord;
 import io.baton.proto.v1.ListJobsRequest;
 import io.baton.proto.v1.ListJobsResponse;
+import io.baton.proto.v1.ResumeJobRequest;
+import io.baton.proto.v1.ResumeJobResponse;
+import io.baton.proto.v1.RunJobRequest;
+import io.baton.proto.v1.RunJobResponse;
+import io.baton.proto.v1.SuspendJobRequest;
+import io.baton.proto.v1.SuspendJobResponse;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
- * Lists and deletes the run records of jobs. Obtain an instance from {@link Operator#jobs}.
+ * Lists, runs, suspends and deletes jobs. Obtain an instance from {@link Operator#jobs}.
  *
  * <pre>{@code
  * for (JobRecord job : operator.jobs().problems("billing")) {
@@ -27,8 +36,8 @@ import java.util.List;
  */
 public interface JobAdmin {
   /**
-   * Returns whether a due time was reported as missed, and neither it nor a later one has been
-   * claimed since.
+   * Returns whether a due time was reported as missed, and has since been followed by neither a
+   * claim nor a successful requested run.
    */
   static boolean isOverdue(JobRecord job) {
     return JobHealth.isOverdue(job);
@@ -50,8 +59,7 @@ public interface JobAdmin {
   ListJobsResponse list(ListJobsRequest request);
 
   /**
-   * Returns the records of the jobs that are overdue, or whose latest run failed or was
-   * interrupted.
+   * Returns the records of the jobs that have a {@link io.baton.proto.v1.JobProblem}.
    *
    * @param group the group's name, or an empty string for all groups
    */
@@ -73,4 +81,64 @@ public interface JobAdmin {
 
   /** Deletes a run record like {@link #delete(String, String)}. */
   DeleteJobResponse delete(DeleteJobRequest request);
+
+  /**
+   * Returns a job's record with its recent runs.
+   *
+   * @throws OperatorException with {@link ExitCode#NOT_FOUND} if there is no such record
+   */
+  JobRecord get(String group, String name);
+
+  /**
+   * Requests one run of a job, and waits until it has ended. See {@link #requestRun} and {@link
+   * #awaitRun}.
+   */
+  default JobRunRecord run(String group, String name, Duration timeout) {
+    RunJobRequest request = RunJobRequest.newBuilder().setGroup(group).setName(name).build();
+    return awaitRun(group, name, requestRun(request).getRequestedMillis(), timeout, line -> {});
+  }
+
+  /**
+   * Requests one run of a job outside its schedule, even if the job is suspended. The run holds the
+   * job's lock, and has one attempt. While an earlier request is pending or running, this returns
+   * that request instead of adding one.
+   *
+   * @throws OperatorException with {@link ExitCode#NOT_FOUND} if there is no such record, or with
+   *     {@link ExitCode#PRECONDITION} if the cluster is below feature level 4
+   */
+  RunJobResponse requestRun(RunJobRequest request);
+
+  /**
+   * Waits until a requested run has ended, and returns it, whatever its outcome.
+   *
+   * @param requestedMillis the time of the request, from {@link #requestRun}
+   * @param progress gets human-readable lines, on the calling thread
+   * @throws OperatorException with {@link ExitCode#FAILED} if the request has expired, or with
+   *     {@link ExitCode#OUTCOME_OPEN} after the timeout, or as soon as it is clear that no present
+   *     member runs the job. The request then stays in place.
+   */
+  JobRunRecord awaitRun(
+      String group, String name, long requestedMillis, Duration timeout, Consumer<String> progress);
+
+  /**
+   * Lets a job's due times pass without a run, and without being reported as missed. A run in
+   * progress continues. Fails like {@link #requestRun}.
+   */
+  default SuspendJobResponse suspend(String group, String name) {
+    return suspend(SuspendJobRequest.newBuilder().setGroup(group).setName(name).build());
+  }
+
+  /** Suspends a job like {@link #suspend(String, String)}. */
+  SuspendJobResponse suspend(SuspendJobRequest request);
+
+  /**
+   * Ends a job's suspension. The due times that have passed are not made up. Fails like {@link
+   * #requestRun}.
+   */
+  default ResumeJobResponse resume(String group, String name) {
+    return resume(ResumeJobRequest.newBuilder().setGroup(group).setName(name).build());
+  }
+
+  /** Resumes a job like {@link #resume(String, String)}. */
+  ResumeJobResponse resume(ResumeJobRequest request);
 }

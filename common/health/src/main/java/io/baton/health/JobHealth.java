@@ -1,41 +1,92 @@
 package io.baton.health;
 
 import io.baton.proto.v1.JobOutcome;
+import io.baton.proto.v1.JobProblem;
 import io.baton.proto.v1.JobRecord;
+import io.baton.proto.v1.JobRunRecord;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Map;
 
 /** The rules by which the admin client, the CLI and the status page assess a job's run record. */
 public final class JobHealth {
-  private record Kind(String label, Predicate<JobRecord> applies) {}
-
-  private static final List<Kind> KINDS =
-      List.of(
-          new Kind("overdue", JobHealth::isOverdue),
-          new Kind("failed", job -> job.getOutcome() == JobOutcome.JOB_OUTCOME_FAILED),
-          new Kind("interrupted", job -> job.getOutcome() == JobOutcome.JOB_OUTCOME_INTERRUPTED));
+  private static final Map<JobProblem, String> LABELS =
+      new EnumMap<>(
+          Map.of(
+              JobProblem.JOB_PROBLEM_MISSED, "overdue",
+              JobProblem.JOB_PROBLEM_FAILED, "failed",
+              JobProblem.JOB_PROBLEM_INTERRUPTED, "interrupted",
+              JobProblem.JOB_PROBLEM_OVERRUN, "overrunning",
+              JobProblem.JOB_PROBLEM_FUTURE_RECORD, "future-dated",
+              JobProblem.JOB_PROBLEM_SCHEDULE_CONFLICT, "inconsistently scheduled"));
 
   private JobHealth() {}
 
   /**
-   * Returns whether a due time was reported as missed, and neither it nor a later one has been
-   * claimed since.
+   * Returns the problems that the coordinators have found. Those before 0.4.0 send none, so the
+   * three that they know are derived from the record.
    */
-  public static boolean isOverdue(JobRecord job) {
-    return job.getMissedDueMillis() > job.getDueMillis();
-  }
-
-  /** Describes the overdue, failed and interrupted jobs, in one line for each kind that occurs. */
-  public static List<String> problems(List<JobRecord> jobs) {
-    List<String> problems = new ArrayList<>();
-    for (Kind kind : KINDS) {
-      List<String> names = jobs.stream().filter(kind.applies()).map(JobRecord::getName).toList();
-      if (!names.isEmpty()) {
-        problems.add(describe(kind, names));
-      }
+  public static List<JobProblem> problemsOf(JobRecord job) {
+    if (job.getAsOfMillis() != 0 || job.getProblemsCount() != 0) {
+      return job.getProblemsList();
+    }
+    List<JobProblem> problems = new ArrayList<>();
+    if (job.getMissedDueMillis() > job.getDueMillis()) {
+      problems.add(JobProblem.JOB_PROBLEM_MISSED);
+    }
+    if (job.getOutcome() == JobOutcome.JOB_OUTCOME_FAILED) {
+      problems.add(JobProblem.JOB_PROBLEM_FAILED);
+    } else if (job.getOutcome() == JobOutcome.JOB_OUTCOME_INTERRUPTED) {
+      problems.add(JobProblem.JOB_PROBLEM_INTERRUPTED);
     }
     return problems;
+  }
+
+  /**
+   * Returns whether a due time was reported as missed, neither it nor a later one has been claimed
+   * since, and no requested run has succeeded since.
+   */
+  public static boolean isOverdue(JobRecord job) {
+    return problemsOf(job).contains(JobProblem.JOB_PROBLEM_MISSED);
+  }
+
+  /** Describes the jobs' problems, in one line for each kind that occurs. */
+  public static List<String> problems(List<JobRecord> jobs) {
+    List<String> problems = new ArrayList<>();
+    LABELS.forEach(
+        (problem, label) -> {
+          List<String> names =
+              jobs.stream()
+                  .filter(job -> problemsOf(job).contains(problem))
+                  .map(JobRecord::getName)
+                  .toList();
+          if (!names.isEmpty()) {
+            problems.add(describe(label, names));
+          }
+        });
+    return problems;
+  }
+
+  /** Returns the job's latest run, scheduled or requested, which may still be running. */
+  public static JobRunRecord latestRun(JobRecord job) {
+    JobRunRecord requested = job.getRequestedRun();
+    boolean isLater =
+        job.hasRequestedRun()
+            && !requested.getNotStarted()
+            && job.getOutcome() != JobOutcome.JOB_OUTCOME_RUNNING
+            && requested.getStartedMillis() >= job.getEndedMillis();
+    if (isLater || requested.getOutcome() == JobOutcome.JOB_OUTCOME_RUNNING) {
+      return requested;
+    }
+    return JobRunRecord.newBuilder()
+        .setDueMillis(job.getDueMillis())
+        .setOutcome(job.getOutcome())
+        .setMember(job.getMember())
+        .setStartedMillis(job.getStartedMillis())
+        .setEndedMillis(job.getEndedMillis())
+        .setDetail(job.getDetail())
+        .build();
   }
 
   /** Returns the command line that lists a group's jobs with problems. */
@@ -44,9 +95,9 @@ public final class JobHealth {
     return "baton jobs --problems " + (group.equals("delete") ? "-- " : "") + group;
   }
 
-  private static String describe(Kind kind, List<String> names) {
+  private static String describe(String label, List<String> names) {
     return names.size() == 1
-        ? kind.label() + " job: " + names.get(0)
-        : kind.label() + " jobs: " + names.get(0) + " and " + (names.size() - 1) + " more";
+        ? label + " job: " + names.get(0)
+        : label + " jobs: " + names.get(0) + " and " + (names.size() - 1) + " more";
   }
 }

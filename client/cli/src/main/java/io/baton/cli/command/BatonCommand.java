@@ -40,6 +40,9 @@ import io.baton.cli.command.group.GroupDiffCommand;
 import io.baton.cli.command.group.GroupEditCommand;
 import io.baton.cli.command.group.GroupSetCommand;
 import io.baton.cli.command.group.JobDeleteCommand;
+import io.baton.cli.command.group.JobResumeCommand;
+import io.baton.cli.command.group.JobRunCommand;
+import io.baton.cli.command.group.JobSuspendCommand;
 import io.baton.cli.command.group.LockReleaseCommand;
 import io.baton.cli.command.inspect.DoctorCommand;
 import io.baton.cli.command.inspect.ExplainCommand;
@@ -79,6 +82,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -238,7 +242,7 @@ public final class BatonCommand implements Runnable {
       case "apply" -> new ApplyCommand(context);
       case "leases" -> new LeasesCommand(context);
       case "locks" -> locks(context, words);
-      case "jobs" -> jobs(context);
+      case "jobs" -> jobs(context, words);
       case "watch" -> new WatchCommand(context);
       case "history" -> new HistoryCommand(context);
       case "timeline" -> new TimelineCommand(context);
@@ -287,18 +291,18 @@ public final class BatonCommand implements Runnable {
 
   private static CommandLine locks(CliContext context, List<String> words) {
     CommandLine locks = new CommandLine(new LocksCommand(context));
-    return words.contains("release") && isLockListing(context, words)
+    return words.contains("release") && isListing(new LocksCommand(context), words)
         ? locks
         : locks.addSubcommand("release", new LockReleaseCommand(context));
   }
 
   /**
-   * Returns whether the arguments are a complete {@code baton locks [GROUP]}. A group may be called
-   * "release", which picocli would always take for the subcommand.
+   * Returns whether the arguments are a complete {@code baton locks [GROUP]} or {@code baton jobs
+   * [GROUP]}. A group may be called "release" or "run", which picocli would always take for the
+   * subcommand.
    */
-  private static boolean isLockListing(CliContext context, List<String> words) {
-    CommandLine listing =
-        new CommandLine(new BatonCommand()).addSubcommand(new LocksCommand(context));
+  private static boolean isListing(ClusterSubcommand command, List<String> words) {
+    CommandLine listing = new CommandLine(new BatonCommand()).addSubcommand(command);
     try {
       return configureParser(listing, (problem, reading) -> {})
           .parseArgs(words.toArray(String[]::new))
@@ -310,9 +314,15 @@ public final class BatonCommand implements Runnable {
     }
   }
 
-  private static CommandLine jobs(CliContext context) {
-    return new CommandLine(new JobsCommand(context))
-        .addSubcommand("delete", new JobDeleteCommand(context));
+  private static CommandLine jobs(CliContext context, List<String> words) {
+    CommandLine jobs = new CommandLine(new JobsCommand(context));
+    if (Stream.of("run", "suspend", "resume").noneMatch(words::contains)
+        || !isListing(new JobsCommand(context), words)) {
+      jobs.addSubcommand("run", new JobRunCommand(context))
+          .addSubcommand("suspend", new JobSuspendCommand(context))
+          .addSubcommand("resume", new JobResumeCommand(context));
+    }
+    return jobs.addSubcommand("delete", new JobDeleteCommand(context));
   }
 
   private static CommandLine coordinator(CliContext context) {

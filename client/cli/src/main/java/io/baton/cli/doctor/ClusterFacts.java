@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param now the current time on this machine's wall clock
  * @param roundMicros the latencies of a few linearizable reads, which take the same path as a
  *     renewal; empty if no leader responded
- * @param problemJobs the jobs that are overdue, or whose last run failed or was interrupted
+ * @param problemJobs the jobs that have a problem
  */
 public record ClusterFacts(
     Instant now,

@@ -22,6 +22,9 @@ public record FeatureLevels(int current, int latest) {
   /** The feature level that adds the restart, the reclone and the forgetting of a copy. */
   static final int REPLICA_TASKS = 4;
 
+  /** The feature level that adds running, suspending and resuming a job. */
+  static final int JOB_ORDERS = 4;
+
   /** The highest feature level whose group settings this client knows. */
   static final int KNOWN = 4;
 

@@ -1,11 +1,24 @@
 package io.baton.operator.internal;
 
+import io.baton.operator.ExitCode;
 import io.baton.operator.JobAdmin;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.DeleteJobRequest;
 import io.baton.proto.v1.DeleteJobResponse;
+import io.baton.proto.v1.JobRecord;
+import io.baton.proto.v1.JobRunRecord;
 import io.baton.proto.v1.ListJobsRequest;
 import io.baton.proto.v1.ListJobsResponse;
+import io.baton.proto.v1.ResumeJobRequest;
+import io.baton.proto.v1.ResumeJobResponse;
+import io.baton.proto.v1.RunJobRequest;
+import io.baton.proto.v1.RunJobResponse;
+import io.baton.proto.v1.SuspendJobRequest;
+import io.baton.proto.v1.SuspendJobResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -21,8 +34,16 @@ final class JobAdminClient implements JobAdmin {
 
   @Override
   public ListJobsResponse list(ListJobsRequest request) {
-    return FeatureLevels.callAtLevel3(
-        "list jobs", () -> new PagedLister(clients.get(), request.getLocal()).jobs(request));
+    ListJobsResponse all =
+        FeatureLevels.callAtLevel3(
+            "list jobs", () -> new PagedLister(clients.get(), request.getLocal()).jobs(request));
+    if (request.getName().isEmpty()) {
+      return all;
+    }
+    // Coordinators before 0.4.0 ignore the name.
+    List<JobRecord> named =
+        all.getJobsList().stream().filter(job -> job.getName().equals(request.getName())).toList();
+    return all.toBuilder().clearJobs().addAllJobs(named).build();
   }
 
   @Override
@@ -38,5 +59,62 @@ final class JobAdminClient implements JobAdmin {
                     clients
                         .get()
                         .command((stub, id) -> stub.deleteJob(complete.setId(id).build()))));
+  }
+
+  @Override
+  public JobRecord get(String group, String name) {
+    ListJobsRequest request =
+        ListJobsRequest.newBuilder().setGroup(group).setName(name).setWithRuns(true).build();
+    return list(request).getJobsList().stream()
+        .filter(job -> job.getGroup().equals(group) && job.getName().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new CommandFailure(
+                    ExitCode.NOT_FOUND, "there is no job " + name + " in group " + group));
+  }
+
+  @Override
+  public JobRunRecord awaitRun(
+      String group,
+      String name,
+      long requestedMillis,
+      Duration timeout,
+      Consumer<String> progress) {
+    return new RequestedRunPoller(clients.get(), () -> get(group, name), requestedMillis, progress)
+        .await(timeout);
+  }
+
+  @Override
+  public RunJobResponse requestRun(RunJobRequest request) {
+    RunJobRequest.Builder complete =
+        request.toBuilder().setActor(withActorName.apply(request.getActor()));
+    return callAtLevel4(
+        "run a job",
+        cluster -> cluster.command((stub, id) -> stub.runJob(complete.setId(id).build())));
+  }
+
+  @Override
+  public SuspendJobResponse suspend(SuspendJobRequest request) {
+    SuspendJobRequest.Builder complete =
+        request.toBuilder().setActor(withActorName.apply(request.getActor()));
+    return callAtLevel4(
+        "suspend a job",
+        cluster -> cluster.command((stub, id) -> stub.suspendJob(complete.setId(id).build())));
+  }
+
+  @Override
+  public ResumeJobResponse resume(ResumeJobRequest request) {
+    ResumeJobRequest.Builder complete =
+        request.toBuilder().setActor(withActorName.apply(request.getActor()));
+    return callAtLevel4(
+        "resume a job",
+        cluster -> cluster.command((stub, id) -> stub.resumeJob(complete.setId(id).build())));
+  }
+
+  private <T> T callAtLevel4(String action, Function<ClusterClient, T> call) {
+    ClusterClient cluster = clients.get();
+    FeatureLevels.require(FeatureLevels.JOB_ORDERS, action, cluster);
+    return CallFailure.listedBy("baton jobs", () -> call.apply(cluster));
   }
 }

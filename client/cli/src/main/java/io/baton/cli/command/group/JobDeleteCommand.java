@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
       "A member that still schedules the job creates a new record, and may run the last due time"
           + " again."
     })
-public final class JobDeleteCommand extends JobOrLockCommand {
+public final class JobDeleteCommand extends ConfirmedJobOrLockCommand {
   public JobDeleteCommand(CliContext context) {
     super(context);
   }

@@ -2,13 +2,11 @@ package io.baton.cli.command.group;
 
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
-import io.baton.operator.ExitCode;
-import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.EnumNames;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The base class of the subcommands that change one job or lock after a confirmation. */
+/** The base class of the subcommands that change one job or lock. */
 abstract class JobOrLockCommand extends ClusterSubcommand {
   @Parameters(index = "0", paramLabel = "GROUP", description = "Group name.")
   String group = "";
@@ -18,11 +16,6 @@ abstract class JobOrLockCommand extends ClusterSubcommand {
       paramLabel = "NAME",
       description = "Name of the job or lock within the group.")
   String name = "";
-
-  @Option(
-      names = {"-y", "--yes"},
-      description = "Do not prompt for confirmation.")
-  boolean yes;
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
@@ -34,12 +27,5 @@ abstract class JobOrLockCommand extends ClusterSubcommand {
   /** Returns a phrase such as {@code job "report" of group batch}. */
   final String subject(String kind) {
     return EnumNames.printable(kind + " \"" + name + "\" of group " + group);
-  }
-
-  /** Asks the question on a terminal, and fails with the given message unless the user agrees. */
-  final void confirm(String question, String declined) {
-    if (!yes && context.streams().interactive() && !context.streams().confirm(question)) {
-      throw new CommandFailure(ExitCode.FAILED, declined);
-    }
   }
 }

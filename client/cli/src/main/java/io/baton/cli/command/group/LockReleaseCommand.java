@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
       "Take a lock from its holders, and end its minimum hold time.",
       "The lock is not granted again until the holders' deadlines have passed."
     })
-public final class LockReleaseCommand extends JobOrLockCommand {
+public final class LockReleaseCommand extends ConfirmedJobOrLockCommand {
   public LockReleaseCommand(CliContext context) {
     super(context);
   }

@@ -5,6 +5,7 @@ import io.baton.files.internal.GroupKey;
 import io.baton.files.internal.WireField;
 import io.baton.proto.v1.CrossZoneFailover;
 import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.LockDelayScope;
 import io.baton.proto.v1.OnDemoteDeadline;
 import io.baton.proto.v1.Replication;
 import java.time.Duration;
@@ -46,6 +47,20 @@ final class SpecOptions {
       converter = CrossZoneConverter.class,
       description = "How a slot moves to another zone: automatic, or manual (only by an operator).")
   CrossZoneFailover crossZoneFailover = CrossZoneFailover.CROSS_ZONE_FAILOVER_UNSPECIFIED;
+
+  @Option(
+      names = "--lock-delay",
+      paramLabel = "DURATION",
+      converter = LockDelayConverter.class,
+      description = "How long a slot stays free if its holder did not report that it had stopped.")
+  @Nullable Long lockDelayMillis;
+
+  @Option(
+      names = "--lock-delay-scope",
+      paramLabel = "SCOPE",
+      converter = LockDelayScopeConverter.class,
+      description = "What lock-delay applies to: leases, or all (also locks and job runs).")
+  LockDelayScope lockDelayScope = LockDelayScope.LOCK_DELAY_SCOPE_UNSPECIFIED;
 
   @Option(
       names = "--replication",
@@ -110,6 +125,22 @@ final class SpecOptions {
     }
   }
 
+  /** Accepts the same durations as a group file, which include 0s. */
+  static final class LockDelayConverter implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      return parse(GroupKey.LOCK_DELAY, text).getFailover().getLockDelayMillis();
+    }
+  }
+
+  /** Accepts the same words as a group file. */
+  static final class LockDelayScopeConverter implements ITypeConverter<LockDelayScope> {
+    @Override
+    public LockDelayScope convert(String text) {
+      return parse(GroupKey.LOCK_DELAY_SCOPE, text).getLockDelayScope();
+    }
+  }
+
   /** Accepts the same words as a group file. */
   static final class ActionConverter implements ITypeConverter<OnDemoteDeadline> {
     @Override
@@ -148,6 +179,12 @@ final class SpecOptions {
     }
     if (crossZoneFailover != CrossZoneFailover.CROSS_ZONE_FAILOVER_UNSPECIFIED) {
       spec.setCrossZoneFailover(crossZoneFailover);
+    }
+    if (lockDelayMillis != null) {
+      spec.getFailoverBuilder().setLockDelayMillis(lockDelayMillis);
+    }
+    if (lockDelayScope != LockDelayScope.LOCK_DELAY_SCOPE_UNSPECIFIED) {
+      spec.setLockDelayScope(lockDelayScope);
     }
     if (replication != Replication.REPLICATION_UNSPECIFIED) {
       spec.setReplication(replication);

@@ -27,8 +27,14 @@ public final class JobsCommand extends ClusterSubcommand {
 
   @Option(
       names = "--problems",
-      description = "Show only jobs that are overdue, or whose last run failed or was interrupted.")
+      description = "Show only jobs with a problem, such as a missed, failed or overlong run.")
   boolean problems;
+
+  @Option(names = "--job", paramLabel = "NAME", description = "Show only jobs of this name.")
+  String name = "";
+
+  @Option(names = "--runs", description = "Show the recent runs of each job, newest first.")
+  boolean runs;
 
   @Mixin ReadOptions read = new ReadOptions();
 
@@ -43,10 +49,15 @@ public final class JobsCommand extends ClusterSubcommand {
             .setLocal(read.local)
             .setGroup(group)
             .setOnlyProblems(problems)
+            .setName(name)
+            .setWithRuns(runs)
             .build();
     ListJobsResponse response = context.operator(cluster).jobs().list(request);
     List<JobRecord> jobs = response.getJobsList();
-    context.print(response, () -> json(jobs), display -> JobTable.of(jobs, display));
+    context.print(
+        response,
+        () -> json(jobs),
+        display -> runs ? JobTable.ofRuns(jobs, display) : JobTable.of(jobs, display));
     context.warnIfStale(cluster, read);
     return ExitCode.OK;
   }

@@ -16,7 +16,7 @@ final class ProblemJobs {
 
   private ProblemJobs() {}
 
-  /** Returns the overdue, failed and interrupted jobs. The read is local if the status was. */
+  /** Returns the jobs that have a problem. The read is local if the status was. */
   static List<JobRecord> read(Operator operator, GetStatusResponse status) {
     if (status.getFeatureLevel() < FEATURE_LEVEL || status.getGroupsCount() == 0) {
       return List.of();

@@ -1,0 +1,139 @@
+package io.baton.operator.internal;
+
+import io.baton.operator.ExitCode;
+import io.baton.proto.v1.JobOutcome;
+import io.baton.proto.v1.JobRecord;
+import io.baton.proto.v1.JobRunRecord;
+import io.baton.proto.v1.Presence;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a job's record until a requested run has ended. It polls, because claims and successes
+ * cause no events. An instance is used once.
+ */
+final class RequestedRunPoller {
+  private static final Duration FAST_PHASE = Duration.ofSeconds(10);
+  private static final Duration FAST_INTERVAL = Duration.ofMillis(50);
+  private static final Duration SLOW_INTERVAL = Duration.ofMillis(500);
+
+  /** How long a member that runs the job takes to claim it at most, even if it is unfit. */
+  private static final Duration CLAIM_TIME = Duration.ofSeconds(15);
+
+  /** A request outlasts an outage of the coordinators, so the wait does too. */
+  private static final Set<ExitCode> TRANSIENT =
+      Set.of(ExitCode.UNREACHABLE, ExitCode.NO_LEADER, ExitCode.OUTCOME_OPEN);
+
+  private final ClusterClient cluster;
+  private final Supplier<JobRecord> reader;
+  private final long requestedMillis;
+  private final Consumer<String> progress;
+  private Deadline claimBy = Deadline.in(CLAIM_TIME);
+  private String awaited = "a member to claim the run";
+  private boolean hasMembers;
+
+  RequestedRunPoller(
+      ClusterClient cluster,
+      Supplier<JobRecord> reader,
+      long requestedMillis,
+      Consumer<String> progress) {
+    this.cluster = cluster;
+    this.reader = reader;
+    this.requestedMillis = requestedMillis;
+    this.progress = progress;
+  }
+
+  JobRunRecord await(Duration timeout) {
+    Deadline deadline = Deadline.in(timeout);
+    Deadline fastPhase = Deadline.in(FAST_PHASE);
+    ReportSchedule reports = new ReportSchedule();
+    while (true) {
+      JobRecord job = tryRead();
+      if (job == null) {
+        awaitOtherThanClaim("a coordinator to respond");
+      } else if (hasEnded(job)) {
+        return job.getRequestedRun();
+      }
+      if (deadline.hasPassed()) {
+        throw new CommandFailure(
+            ExitCode.OUTCOME_OPEN,
+            "timed out waiting for " + awaited + "; the request stays in place: baton jobs --runs");
+      }
+      if (reports.takeIfDue()) {
+        progress.accept("  waiting for " + awaited);
+      }
+      deadline.sleep(fastPhase.hasPassed() ? SLOW_INTERVAL : FAST_INTERVAL);
+    }
+  }
+
+  private boolean hasEnded(JobRecord job) {
+    JobRunRecord run = job.getRequestedRun();
+    if (job.getRequestedMillis() != 0 && job.getRequestedMillis() == requestedMillis) {
+      awaitClaim(job);
+      return false;
+    }
+    if (run.getDueMillis() > requestedMillis) {
+      throw new CommandFailure(
+          ExitCode.OUTCOME_OPEN,
+          "a later request has replaced the result; look it up with: baton jobs --runs");
+    }
+    if (!job.hasRequestedRun() || run.getDueMillis() != requestedMillis || run.getNotStarted()) {
+      boolean tried = run.getDueMillis() == requestedMillis && !run.getDetail().isEmpty();
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "the request has expired, because no member started the run within the job's maximum lateness"
+              + (tried ? " (" + run.getMember() + ": " + run.getDetail() + ")" : ""));
+    }
+    awaitOtherThanClaim("the run on " + run.getMember() + " to end");
+    return run.getOutcome() != JobOutcome.JOB_OUTCOME_RUNNING;
+  }
+
+  private void awaitClaim(JobRecord job) {
+    if (job.getOutcome() == JobOutcome.JOB_OUTCOME_RUNNING) {
+      awaitOtherThanClaim("the scheduled run on " + job.getMember() + " to end");
+      return;
+    }
+    awaited = "a member to claim the run";
+    if (!hasMembers) {
+      hasMembers =
+          new PagedLister(cluster, false)
+              .members(job.getGroup()).stream()
+                  .anyMatch(member -> member.getPresence() != Presence.PRESENCE_GONE);
+    }
+    if (!hasMembers || claimBy.hasPassed()) {
+      throw new CommandFailure(ExitCode.OUTCOME_OPEN, unclaimed(job));
+    }
+  }
+
+  private String unclaimed(JobRecord job) {
+    long latenessMillis = job.getMaxLatenessMillis();
+    return "the run is requested, but "
+        + (hasMembers ? "no member has claimed it" : "the group has no member now")
+        + "; the next invocation of baton once, or the next instance that has the job, runs it"
+        + (latenessMillis == 0
+            ? ""
+            : " if that starts by "
+                + Instant.ofEpochSecond((requestedMillis + latenessMillis) / 1_000))
+        + (hasMembers ? "; agents before 0.4.0 ignore the request" : "");
+  }
+
+  private void awaitOtherThanClaim(String phrase) {
+    awaited = phrase;
+    claimBy = Deadline.in(CLAIM_TIME);
+  }
+
+  private @Nullable JobRecord tryRead() {
+    try {
+      return reader.get();
+    } catch (CommandFailure failure) {
+      if (!TRANSIENT.contains(failure.code())) {
+        throw failure;
+      }
+      return null;
+    }
+  }
+}
