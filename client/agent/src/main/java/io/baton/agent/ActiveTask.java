@@ -1,8 +1,8 @@
 package io.baton.agent;
 
 /**
- * Long-running work that only the active member performs. See {@link Agent#runWhileActive(String,
- * ActiveTask)}.
+ * Long-running work that only the active member performs. See {@link
+ * GroupHandle#runWhileActive(ActiveTask)}.
  */
 @FunctionalInterface
 public interface ActiveTask {

@@ -90,8 +90,8 @@ public final class AgentBuilder {
   /**
    * Sets whether to run without coordinators, for development and tests. Off by default. The member
    * becomes active in each group as soon as it is READY, and holds the group's only slot.
-   * Listeners, guarded work, {@link Agent#resign}, locks, metrics and close work as they do with a
-   * cluster.
+   * Listeners, guarded work, {@link GroupHandle#resign}, locks, metrics and close work as they do
+   * with a cluster.
    *
    * <p><b>Nothing is coordinated with any other agent or process:</b> each local agent is active,
    * and its locks exclude only the threads that use that agent. Epochs start at 1 with each agent,
@@ -227,8 +227,9 @@ public final class AgentBuilder {
 
   /**
    * Sets the initial readiness. The default is SYNCING, so the member is not a candidate until the
-   * service calls {@link Agent#ready}. A framework that manages the agent's lifecycle sets SYNCING
-   * explicitly, which turns off the log's reminders about {@code ready()} and daemon threads.
+   * service calls {@link GroupHandle#ready}. A framework that manages the agent's lifecycle sets
+   * SYNCING explicitly, which turns off the log's reminders about {@code ready()} and daemon
+   * threads.
    */
   public AgentBuilder readiness(Readiness readiness) {
     group().readiness = readiness;
@@ -296,9 +297,9 @@ public final class AgentBuilder {
   }
 
   /**
-   * Registers a loop of the service for stall detection. The loop must call {@link Agent#progress}
-   * in every iteration, or the member becomes UNHEALTHY. This detects a loop that hangs while the
-   * process is still responsive.
+   * Registers a loop of the service for stall detection. The loop must call {@link
+   * GroupHandle#progress} in every iteration, or the member becomes UNHEALTHY. This detects a loop
+   * that hangs while the process is still responsive.
    *
    * @param loop the loop's name
    * @param maxAge the longest allowed time between two heartbeats
@@ -325,7 +326,7 @@ public final class AgentBuilder {
   /**
    * Declares that the group's members replicate the service's data. The group needs the setting
    * {@code replication}, and the member needs an {@linkplain #address address}. The member's
-   * readiness follows the service's probe, so {@link Agent#ready} need not be called.
+   * readiness follows the service's probe, so {@link GroupHandle#ready} need not be called.
    */
   public AgentBuilder replicatedService(ReplicatedService service) {
     Duration interval = service.probeInterval();
@@ -534,7 +535,7 @@ public final class AgentBuilder {
 
   /**
    * Sets whether a lease stays valid while a planned handover, a resignation or a shutdown waits
-   * for its tasks. If not, {@link Lease#isActive} and {@link Lease#isHeld} are false as soon as the
+   * for its tasks. If not, {@link Lease#isValid} and {@link Lease#isHeld} are false as soon as the
    * release is requested, as in Baton 0.2.0. The successor waits for the tasks either way.
    *
    * <p>The default is the system property {@code baton.active-during-release}, or else the

@@ -32,15 +32,15 @@ final class CloseAsyncTest {
     Set<Thread> before = watchdogs();
     AgentRuntime runtime = new AgentRuntime();
     Agent agent = builder().runtime(runtime).closeTimeout(Duration.ZERO).start();
-    HeldLock lock = agent.locks().tryLock("report").orElseThrow();
+    HeldLock lock = agent.group().locks().tryLock("report").orElseThrow();
 
     CompletableFuture<Void> closed = agent.closeAsync(ChronoUnit.FOREVER.getDuration());
     agent.close();
     runtime.close();
 
-    assertThat(lock.isHeld()).isTrue();
+    assertThat(lock.isValid()).isTrue();
     assertThat(closed).isNotDone();
-    assertThatThrownBy(() -> agent.locks().tryLock("another"))
+    assertThatThrownBy(() -> agent.group().locks().tryLock("another"))
         .isInstanceOf(LocksUnavailableException.class);
     assertThat(watchdogs()).anyMatch(thread -> !before.contains(thread)).allMatch(Thread::isDaemon);
     lock.close();
@@ -57,7 +57,7 @@ final class CloseAsyncTest {
   @Test
   void aTaskThatIgnoresItsInterruptIsStillWaitedFor() throws Exception {
     Agent agent = builder().start();
-    assertThat(agent.awaitActive(Duration.ofSeconds(10))).isPresent();
+    assertThat(agent.group().awaitActive(Duration.ofSeconds(10))).isPresent();
     CountDownLatch running = new CountDownLatch(1);
     CountDownLatch interrupted = new CountDownLatch(1);
     Semaphore finish = new Semaphore(0);
@@ -71,13 +71,13 @@ final class CloseAsyncTest {
             finish.acquireUninterruptibly();
           }
         };
-    new Thread(() -> agent.runIfActive(task)).start();
+    new Thread(() -> agent.group().runIfActive(task)).start();
     running.await();
 
     CompletableFuture<Void> closed = agent.closeAsync(Duration.ofMillis(20));
 
     interrupted.await();
-    assertThat(agent.runIfActive(lease -> {})).isFalse();
+    assertThat(agent.group().runIfActive(lease -> {})).isFalse();
     assertThat(closed).isNotDone();
     finish.release();
     closed.join();

@@ -62,7 +62,7 @@ final class LocalModeTest {
 
   private Agent active() throws InterruptedException {
     Agent agent = builder().readiness(Readiness.READY).start();
-    assertThat(agent.awaitActive(WAIT)).isPresent();
+    assertThat(agent.group().awaitActive(WAIT)).isPresent();
     return agent;
   }
 
@@ -73,11 +73,11 @@ final class LocalModeTest {
   @Test
   void awaitActiveAcceptsAnyTimeout() throws Exception {
     try (Agent agent = builder().start()) {
-      assertThat(agent.awaitActive(FOREVER.negated())).isEmpty();
+      assertThat(agent.group().awaitActive(FOREVER.negated())).isEmpty();
 
-      agent.setReadiness("jobs", Readiness.READY);
+      agent.group("jobs").setReadiness(Readiness.READY, "");
 
-      assertThat(agent.awaitActive(FOREVER)).isPresent();
+      assertThat(agent.group().awaitActive(FOREVER)).isPresent();
     }
   }
 
@@ -85,23 +85,23 @@ final class LocalModeTest {
   void aHealthCheckAcceptsAnUnlimitedIntervalAndTimeout() throws Exception {
     CheckSettings once = CheckSettings.DEFAULT.every(FOREVER).within(FOREVER);
     try (Agent agent = builder().readiness(Readiness.READY).check("db", () -> {}, once).start()) {
-      assertThat(agent.awaitActive(WAIT)).isPresent();
+      assertThat(agent.group().awaitActive(WAIT)).isPresent();
     }
   }
 
   @Test
   void theMemberBecomesActiveInEachGroupOnceItIsReady() throws Exception {
     try (Agent agent = builder().group("other").member("b").readiness(Readiness.READY).start()) {
-      assertThat(agent.awaitActive("other", WAIT)).isPresent();
-      assertThat(agent.role("jobs")).isEqualTo(Role.PASSIVE);
+      assertThat(agent.group("other").awaitActive(WAIT)).isPresent();
+      assertThat(agent.group("jobs").role()).isEqualTo(Role.PASSIVE);
 
-      agent.setReadiness("jobs", Readiness.READY);
+      agent.group("jobs").setReadiness(Readiness.READY, "");
 
-      assertThat(agent.awaitActive("jobs", WAIT)).isPresent();
-      assertThat(agent.runIfActive("jobs", Lease::assertActive)).isTrue();
+      assertThat(agent.group("jobs").awaitActive(WAIT)).isPresent();
+      assertThat(agent.group("jobs").runIfActive(Lease::assertValid)).isTrue();
       // The view of the group is a separate message, which follows the grant.
-      await().atMost(WAIT).until(() -> agent.activeMember("jobs").isPresent());
-      assertThat(agent.activeMember("jobs")).map(ActiveMember::member).contains("a");
+      await().atMost(WAIT).until(() -> agent.group("jobs").activeMember().isPresent());
+      assertThat(agent.group("jobs").activeMember()).map(ActiveMember::member).contains("a");
       assertThat(agent.isConnected()).isTrue();
       assertThat(agent.problem()).isEmpty();
     }
@@ -111,9 +111,9 @@ final class LocalModeTest {
   @Test
   void aResignationOrAFailureIsFollowedByANewEpoch() throws Exception {
     try (Agent agent = active()) {
-      agent.resign();
+      agent.group().resign();
       awaitCall(agent, "active 2");
-      agent.fail("jobs", "crashed");
+      agent.group("jobs").fail("crashed");
       awaitCall(agent, "active 3");
 
       assertThat(calls)
@@ -132,20 +132,20 @@ final class LocalModeTest {
         .until(
             () -> {
               skip(Duration.ofMillis(500));
-              agent.ready();
-              return calls.contains(call) && agent.role() == Role.ACTIVE;
+              agent.group().ready();
+              return calls.contains(call) && agent.group().role() == Role.ACTIVE;
             });
   }
 
   @Test
   void theLeaseAndLocksSurviveALongPause() throws Exception {
     try (Agent agent = active();
-        HeldLock lock = agent.locks().tryLock("report").orElseThrow()) {
+        HeldLock lock = agent.group().locks().tryLock("report").orElseThrow()) {
       skip(Duration.ofHours(8));
 
-      assertThat(agent.locks().tryLock("report")).isEmpty();
-      assertThat(lock.isHeld()).isTrue();
-      assertThat(agent.lease()).map(Lease::epoch).contains(1L);
+      assertThat(agent.group().locks().tryLock("report")).isEmpty();
+      assertThat(lock.isValid()).isTrue();
+      assertThat(agent.group().lease()).map(Lease::epoch).contains(1L);
     }
   }
 
@@ -153,10 +153,12 @@ final class LocalModeTest {
   void aWaiterGetsALockAfterItsMinimumHoldTime() throws Exception {
     try (Agent agent = active()) {
       long beginNanos = System.nanoTime();
-      HeldLock first = agent.locks().tryLock("report", WAIT, Duration.ofMillis(200)).orElseThrow();
+      HeldLock first =
+          agent.group().locks().tryLock("report", WAIT, Duration.ofMillis(200)).orElseThrow();
       first.close();
 
-      Optional<HeldLock> next = agent.locks().acquire(LockRequest.of("report").waitTimeout(WAIT));
+      Optional<HeldLock> next =
+          agent.group().locks().acquire(LockRequest.of("report").waitTimeout(WAIT));
 
       try (HeldLock second = next.orElseThrow()) {
         assertThat(System.nanoTime() - beginNanos)
@@ -170,9 +172,9 @@ final class LocalModeTest {
   void aSemaphoreHasAsManyHoldersAsPermits() throws Exception {
     LockRequest request = LockRequest.of("exports").permits(2);
     try (Agent agent = active();
-        HeldLock first = agent.locks().acquire(request).orElseThrow();
-        HeldLock second = agent.locks().acquire(request).orElseThrow()) {
-      assertThat(agent.locks().acquire(request)).isEmpty();
+        HeldLock first = agent.group().locks().acquire(request).orElseThrow();
+        HeldLock second = agent.group().locks().acquire(request).orElseThrow()) {
+      assertThat(agent.group().locks().acquire(request)).isEmpty();
       assertThat(second.epoch()).isGreaterThan(first.epoch());
     }
   }
@@ -182,9 +184,9 @@ final class LocalModeTest {
     Job job = Job.named("report").maxAttempts(2);
     Instant due = Instant.now();
     try (Agent agent = active()) {
-      assertThat(agent.jobs().runOnce(job, due, run -> {}).status())
+      assertThat(agent.group().jobs().runOnce(job, due, run -> {}).status())
           .isEqualTo(RunResult.Status.SUCCEEDED);
-      assertThat(agent.jobs().runOnce(job, due, run -> {}).status())
+      assertThat(agent.group().jobs().runOnce(job, due, run -> {}).status())
           .isEqualTo(RunResult.Status.ALREADY_RUN);
     }
   }
@@ -196,7 +198,7 @@ final class LocalModeTest {
         builder().endpoints("${BATON_ENDPOINTS}").stateDirectory(file).margin(Duration.ofDays(2));
 
     try (Agent agent = builder.readiness(Readiness.READY).start()) {
-      assertThat(agent.awaitActive(WAIT)).isPresent();
+      assertThat(agent.group().awaitActive(WAIT)).isPresent();
     }
   }
 }

@@ -137,6 +137,7 @@ final class PagesTest {
             "coordinator",
             "client/agent",
             "client/cli",
+            "client/fence-jdbc",
             "client/integrations/spring/core",
             "client/sidecar/run",
             "common/files",

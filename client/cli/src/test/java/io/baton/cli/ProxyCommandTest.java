@@ -78,16 +78,16 @@ final class ProxyCommandTest {
   @Tag(Area.NETWORK)
   void balancesOverThePassivesWithinTheLagLimit() throws IOException {
     createGroup(Mode.MODE_ACTIVE_PASSIVE);
-    join("a").position(100);
-    join("b").position(95);
+    join("a").group().position(100);
+    join("b").group().position(95);
     Agent lagging = join("c");
-    lagging.position(50);
+    lagging.group().position(50);
     startProxy("--to passives --max-lag 10 --fallback-to-active --drain-timeout 100ms");
     eventually(() -> reached().equals("b"));
 
     try (Socket open = connect()) {
       assertThat(open.getInputStream().read()).isEqualTo('b');
-      lagging.position(100);
+      lagging.group().position(100);
       eventually(() -> reached().equals("bc"));
       assertThat(cluster.baton("drain g b").code()).isZero();
       assertThatThrownBy(() -> open.getInputStream().read()).isInstanceOf(SocketException.class);

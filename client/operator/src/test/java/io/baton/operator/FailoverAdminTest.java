@@ -44,7 +44,7 @@ final class FailoverAdminTest {
         startTwoMembers(
             policy(FailoverPolicy.newBuilder().setKind(FailoverKind.FAILOVER_KIND_MANUAL)));
     assertFails(ExitCode.PRECONDITION, "pay-1 is active", () -> failovers.failover("pay", ""));
-    first.unhealthy();
+    first.group().unhealthy("");
     eventually(() -> operator.groups().get("pay").getMembersReady() == 1);
 
     failovers.failover("pay", "pay-2");
@@ -101,11 +101,11 @@ final class FailoverAdminTest {
   void acknowledgeResetsTheFlapBudget() {
     Agent first =
         startTwoMembers(policy(FailoverPolicy.newBuilder().setFlapBudget(1).setCoolDownMillis(0)));
-    first.unhealthy();
+    first.group().unhealthy("");
     awaitHolder("pay-2");
-    first.ready();
+    first.group().ready();
     eventually(() -> operator.groups().get("pay").getMembersReady() == 2);
-    cluster.member("pay-2").fail("pay", "broken");
+    cluster.member("pay-2").group("pay").fail("broken");
     eventually(() -> operator.groups().get("pay").getFlappingSinceRevision() != 0);
 
     failovers.acknowledge("pay");
@@ -183,12 +183,13 @@ final class FailoverAdminTest {
         new Thread(
             () -> {
               boolean unused =
-                  active.runIfActive(
-                      "pay",
-                      lease -> {
-                        started.complete(null);
-                        finished.join();
-                      });
+                  active
+                      .group("pay")
+                      .runIfActive(
+                          lease -> {
+                            started.complete(null);
+                            finished.join();
+                          });
             });
     task.setDaemon(true);
     task.start();
@@ -206,7 +207,7 @@ final class FailoverAdminTest {
   }
 
   private void awaitHolder(String member) {
-    eventually(() -> cluster.member(member).lease().isPresent());
+    eventually(() -> cluster.member(member).group().lease().isPresent());
   }
 
   private static GroupSpec policy(FailoverPolicy.Builder policy) {

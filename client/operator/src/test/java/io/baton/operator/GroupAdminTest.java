@@ -149,7 +149,7 @@ final class GroupAdminTest {
     List<HeldLock> locks = new ArrayList<>();
     for (String group : List.of("a", "b", "c")) {
       groups.create(group, DEFAULTS);
-      locks.add(cluster.join(group, group + "-1").locks().tryLock("report").orElseThrow());
+      locks.add(cluster.join(group, group + "-1").group().locks().tryLock("report").orElseThrow());
     }
     eventually(() -> groups.leases("").size() == 3);
     Page one = Page.newBuilder().setLimit(1).build();
@@ -176,11 +176,11 @@ final class GroupAdminTest {
   @Test
   void releasingALockTakesItFromItsHolderButDoesNotFreeItYet() throws InterruptedException {
     groups.create("pay", ttl(60_000));
-    try (HeldLock lock = cluster.join("pay", "a").locks().tryLock("report").orElseThrow()) {
+    try (HeldLock lock = cluster.join("pay", "a").group().locks().tryLock("report").orElseThrow()) {
       groups.releaseLock("pay", "report");
 
       assertThat(operator.locks("pay")).extracting(LockClaim::getPhase).containsExactly("REVOKED");
-      eventually(() -> !lock.isHeld());
+      eventually(() -> !lock.isValid());
     }
     assertFails(ExitCode.NOT_FOUND, "baton locks", () -> groups.releaseLock("pay", "other"));
   }

@@ -58,6 +58,6 @@ final class JobAdminTest {
   }
 
   private void runOnce(String name, JobTask task) throws InterruptedException {
-    cluster.member("a").jobs().runOnce(Job.named(name), Instant.now(), task);
+    cluster.member("a").group().jobs().runOnce(Job.named(name), Instant.now(), task);
   }
 }

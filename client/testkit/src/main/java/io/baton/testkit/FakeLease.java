@@ -121,7 +121,7 @@ public final class FakeLease implements Lease {
 
   @Override
   public Duration remaining() {
-    return isActive() ? REMAINING : Duration.ZERO;
+    return isValid() ? REMAINING : Duration.ZERO;
   }
 
   @Override

@@ -114,7 +114,7 @@ final class AgentContractTest {
 
     /** Lets the agent become active. */
     void grant() {
-      agent.ready();
+      agent.group().ready();
     }
 
     void close() {
@@ -158,7 +158,7 @@ final class AgentContractTest {
 
     private Lease activate() throws InterruptedException {
       grant();
-      return agent.awaitActive(TIMEOUT).orElseThrow();
+      return agent.group().awaitActive(TIMEOUT).orElseThrow();
     }
 
     private void expect(String... expected) throws InterruptedException {
@@ -179,7 +179,7 @@ final class AgentContractTest {
 
     private Lease startTask() throws InterruptedException {
       Lease lease = activate();
-      threads.execute(() -> agent.runIfActive(held -> work()));
+      threads.execute(() -> agent.group().runIfActive(held -> work()));
       expect("started");
       return lease;
     }
@@ -187,48 +187,53 @@ final class AgentContractTest {
     private Future<?> runWhileActive(Runnable task) {
       return threads.submit(
           () -> {
-            agent.runWhileActive(lease -> task.run());
+            agent.group().runWhileActive(lease -> task.run());
             return null;
           });
     }
 
     private Status runJob(JobTask task) throws InterruptedException {
-      return agent.jobs().runOnce(JOB, dueTime, task).status();
+      return agent.group().jobs().runOnce(JOB, dueTime, task).status();
     }
 
     private void assertReleasing(Lease lease) {
-      awaitThat(() -> lease.isReleaseRequested() && agent.role() == Role.PASSIVE);
-      assertThat(lease.isActive()).isTrue();
-      assertThat(agent.leases()).isEmpty();
-      assertThat(agent.runIfActive(Lease::assertActive)).isFalse();
+      awaitThat(() -> lease.isReleaseRequested() && agent.group().role() == Role.PASSIVE);
+      assertThat(lease.isValid()).isTrue();
+      assertThat(agent.group().leases()).isEmpty();
+      assertThat(agent.group().runIfActive(Lease::assertValid)).isFalse();
       assertThat(events).isEmpty();
     }
 
     @Test
     void tasksRunOnlyUnderALeaseAndTheirExceptionsDoNotEndIt() throws Exception {
-      assertThat(agent.runIfActive(Lease::assertActive)).isFalse();
-      assertThatThrownBy(() -> agent.assertOwns(0)).isInstanceOf(NotActiveException.class);
+      assertThat(agent.group().runIfActive(Lease::assertValid)).isFalse();
+      assertThatThrownBy(() -> agent.group().assertOwns(0)).isInstanceOf(NotActiveException.class);
 
       Lease lease = activate();
 
       assertThatThrownBy(
               () ->
-                  agent.runIfActive(
-                      held -> {
-                        throw new IOException();
-                      }))
+                  agent
+                      .group()
+                      .runIfActive(
+                          held -> {
+                            throw new IOException();
+                          }))
           .isInstanceOf(IOException.class);
-      assertThat(agent.runIfActive(0, outer -> agent.runIfActive(Lease::assertActive))).isTrue();
-      assertThat(agent.runIfActive(1, Lease::assertActive)).isFalse();
-      assertThat(agent.leases()).containsExactly(lease);
-      awaitThat(() -> agent.activeMember().filter(m -> m.epoch() == lease.epoch()).isPresent());
+      assertThat(
+              agent.group().runIfActive(0, outer -> agent.group().runIfActive(Lease::assertValid)))
+          .isTrue();
+      assertThat(agent.group().runIfActive(1, Lease::assertValid)).isFalse();
+      assertThat(agent.group().leases()).containsExactly(lease);
+      awaitThat(
+          () -> agent.group().activeMember().filter(m -> m.epoch() == lease.epoch()).isPresent());
     }
 
     @Test
     void aResignationWaitsForARunningTask() throws Exception {
       Lease lease = startTask();
 
-      agent.resign();
+      agent.group().resign();
 
       assertReleasing(lease);
       mayReturn.countDown();
@@ -253,11 +258,13 @@ final class AgentContractTest {
     void aFailureEndsTheLeaseAtOnceButOnPassiveWaitsForARunningTask() throws Exception {
       activate();
 
-      agent.runIfActive(
-          lease -> {
-            agent.fail(GROUP, "crashed");
-            events.add("active " + lease.isActive());
-          });
+      agent
+          .group()
+          .runIfActive(
+              lease -> {
+                agent.group(GROUP).fail("crashed");
+                events.add("active " + lease.isValid());
+              });
 
       expect("active false", "passive FAILED");
     }
@@ -275,11 +282,13 @@ final class AgentContractTest {
     void aTaskMayCloseItsAgent() throws Exception {
       activate();
 
-      agent.runIfActive(
-          lease -> {
-            agent.close();
-            events.add("returned");
-          });
+      agent
+          .group()
+          .runIfActive(
+              lease -> {
+                agent.close();
+                events.add("returned");
+              });
 
       expect("returned", "passive CLOSING");
     }
@@ -291,7 +300,7 @@ final class AgentContractTest {
       grant();
 
       expect("passive CLOSING");
-      assertThat(agent.role()).isEqualTo(Role.PASSIVE);
+      assertThat(agent.group().role()).isEqualTo(Role.PASSIVE);
     }
 
     @Test
@@ -325,7 +334,7 @@ final class AgentContractTest {
     void aNotActiveExceptionOfAnEndlessTaskIsNoFailure() throws Exception {
       activate();
 
-      var unused = runWhileActive(() -> agent.assertOwns(1));
+      var unused = runWhileActive(() -> agent.group().assertOwns(1));
 
       expect("passive RESIGNED");
     }
@@ -333,21 +342,21 @@ final class AgentContractTest {
     @Test
     void aJobDoesNotRunWhileItsLockIsHeld() throws Exception {
       Job impatient = JOB.maxLateness(Duration.ofSeconds(1));
-      try (HeldLock lock = agent.locks().tryLock(JOB.name()).orElseThrow()) {
+      try (HeldLock lock = agent.group().locks().tryLock(JOB.name()).orElseThrow()) {
         Instant due = Instant.now().minusMillis(800);
-        assertThat(agent.jobs().runOnce(impatient, due, run -> {}).status())
+        assertThat(agent.group().jobs().runOnce(impatient, due, run -> {}).status())
             .isEqualTo(Status.MISSED);
-        assertThat(lock.isHeld()).isTrue();
+        assertThat(lock.isValid()).isTrue();
       }
     }
 
     @Test
     void aJobRunsOnceAndHoldsItsLockMeanwhile() throws Exception {
-      JobTask task = run -> assertThat(agent.locks().tryLock(JOB.name())).isEmpty();
+      JobTask task = run -> assertThat(agent.group().locks().tryLock(JOB.name())).isEmpty();
 
       assertThat(runJob(task)).isEqualTo(Status.SUCCEEDED);
       assertThat(runJob(task)).isEqualTo(Status.ALREADY_RUN);
-      agent.locks().tryLock(JOB.name()).orElseThrow().close();
+      agent.group().locks().tryLock(JOB.name()).orElseThrow().close();
     }
 
     @Test
@@ -357,14 +366,14 @@ final class AgentContractTest {
 
       CompletableFuture<Void> closed = agent.closeAsync(TIMEOUT);
 
-      assertThatThrownBy(() -> agent.locks().tryLock("other"))
+      assertThatThrownBy(() -> agent.group().locks().tryLock("other"))
           .isInstanceOf(LocksUnavailableException.class);
       assertThat(closed).isNotDone();
       mayReturn.countDown();
       closed.get();
       assertThat(job.get()).isEqualTo(Status.SUCCEEDED);
       assertThatThrownBy(() -> runJob(run -> {})).isInstanceOf(JobsUnavailableException.class);
-      assertThat(agent.awaitActive(Duration.ofDays(1))).isEmpty();
+      assertThat(agent.group().awaitActive(Duration.ofDays(1))).isEmpty();
     }
 
     @Test
@@ -410,20 +419,21 @@ final class AgentContractTest {
     @Test
     void invalidCallsAreRejected() throws Exception {
       activate();
-      agent.progress(LOOP);
-      agent.position(0);
-      agent.resyncing(1);
+      agent.group().progress(LOOP);
+      agent.group().position(0);
+      agent.group().resyncing(1);
 
-      assertThatIllegalArgumentException().isThrownBy(() -> agent.progress("unknown"));
-      assertThatIllegalArgumentException().isThrownBy(() -> agent.position(-1));
-      assertThatIllegalArgumentException().isThrownBy(() -> agent.resyncing(1.1));
-      assertThatIllegalArgumentException().isThrownBy(() -> agent.resyncing(Double.NaN));
-      assertThatIllegalArgumentException().isThrownBy(() -> agent.role("other"));
-      assertThatIllegalArgumentException().isThrownBy(() -> agent.resign("other"));
-      assertThatIllegalArgumentException().isThrownBy(() -> agent.locks("other"));
-      assertThatIllegalArgumentException().isThrownBy(() -> agent.locks().tryLock(""));
+      assertThatIllegalArgumentException().isThrownBy(() -> agent.group().progress("unknown"));
+      assertThatIllegalArgumentException().isThrownBy(() -> agent.group().position(-1));
+      assertThatIllegalArgumentException().isThrownBy(() -> agent.group().resyncing(1.1));
+      assertThatIllegalArgumentException().isThrownBy(() -> agent.group().resyncing(Double.NaN));
+      assertThatIllegalArgumentException().isThrownBy(() -> agent.group("other").role());
+      assertThatIllegalArgumentException().isThrownBy(() -> agent.group("other").resign());
+      assertThatIllegalArgumentException().isThrownBy(() -> agent.group("other").locks());
+      assertThatIllegalArgumentException().isThrownBy(() -> agent.group().locks().tryLock(""));
       assertThatIllegalStateException()
-          .isThrownBy(() -> agent.runIfActive(lease -> agent.runWhileActive(inner -> {})));
+          .isThrownBy(
+              () -> agent.group().runIfActive(lease -> agent.group().runWhileActive(inner -> {})));
     }
   }
 }

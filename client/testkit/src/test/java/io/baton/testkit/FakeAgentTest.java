@@ -40,8 +40,8 @@ final class FakeAgentTest {
         });
 
     agent.activate();
-    agent.resign();
-    agent.resign();
+    agent.group().resign();
+    agent.group().resign();
     agent.activate();
     agent.close();
 
@@ -51,13 +51,13 @@ final class FakeAgentTest {
 
   @Test
   void workRunsOnlyUnderALease() {
-    assertThat(agent.runIfActive(Lease::assertActive)).isFalse();
+    assertThat(agent.group().runIfActive(Lease::assertValid)).isFalse();
     FakeLease lease = agent.activate();
-    assertThat(agent.runIfActive(Lease::assertActive)).isTrue();
+    assertThat(agent.group().runIfActive(Lease::assertValid)).isTrue();
 
     lease.confirmed(false);
-    assertThat(agent.role()).isEqualTo(Role.ACTIVE);
-    assertThat(agent.leases()).isEmpty();
+    assertThat(agent.group().role()).isEqualTo(Role.ACTIVE);
+    assertThat(agent.group().leases()).isEmpty();
 
     agent.passivate(Cause.DEADLINE);
     assertThatThrownBy(lease::assertHeld).isInstanceOf(NotActiveException.class);
@@ -68,13 +68,13 @@ final class FakeAgentTest {
     FakeLease lease = agent.activate();
 
     agent.requestRelease();
-    assertThat(lease.isActive()).isTrue();
+    assertThat(lease.isValid()).isTrue();
     assertThat(lease.isReleaseRequested()).isTrue();
-    assertThat(agent.role()).isEqualTo(Role.PASSIVE);
-    assertThat(agent.runIfActive(Lease::assertActive)).isFalse();
+    assertThat(agent.group().role()).isEqualTo(Role.PASSIVE);
+    assertThat(agent.group().runIfActive(Lease::assertValid)).isFalse();
 
     agent.withdrawRelease();
-    assertThat(agent.lease()).containsSame(lease);
+    assertThat(agent.group().lease()).containsSame(lease);
   }
 
   @Test
@@ -91,7 +91,7 @@ final class FakeAgentTest {
         });
     FakeLease lease = agent.activate();
 
-    agent.fail("reports", "crashed");
+    agent.group("reports").fail("crashed");
 
     assertThat(agent.forcedStop()).contains("killed after FAILED");
     assertThat(lease.remainingToStop()).isZero();
@@ -101,40 +101,46 @@ final class FakeAgentTest {
   void theTestChangesTheRoleAtOnceEvenDuringATask() {
     agent.activate();
 
-    agent.runIfActive(
-        lease -> {
-          agent.resign();
-          FakeLease next = agent.activate();
-          assertThat(lease.isHeld()).isFalse();
-          agent.passivate(Cause.DEADLINE);
-          assertThat(next.isHeld()).isFalse();
-        });
+    agent
+        .group()
+        .runIfActive(
+            lease -> {
+              agent.group().resign();
+              FakeLease next = agent.activate();
+              assertThat(lease.isHeld()).isFalse();
+              agent.passivate(Cause.DEADLINE);
+              assertThat(next.isHeld()).isFalse();
+            });
   }
 
   @Test
   void aTaskThatLoopsOnItsLeaseEndsAtTheDemoteDeadline() {
     agent.activate().demoteDeadline(Duration.ofMillis(1));
 
-    agent.runIfActive(
-        lease -> {
-          agent.resign();
-          while (lease.isActive()) {
-            agent.progress("any loop");
-          }
-        });
+    agent
+        .group()
+        .runIfActive(
+            lease -> {
+              agent.group().resign();
+              while (lease.isValid()) {
+                agent.group().progress("any loop");
+              }
+            });
 
-    assertThat(agent.role()).isEqualTo(Role.PASSIVE);
+    assertThat(agent.group().role()).isEqualTo(Role.PASSIVE);
   }
 
   @Test
   void aResignationCanEndTheLeaseAtOnce() {
     agent.activeDuringRelease(false).activate();
 
-    agent.runIfActive(
-        lease -> {
-          agent.resign();
-          assertThat(lease.isActive()).isFalse();
-        });
+    agent
+        .group()
+        .runIfActive(
+            lease -> {
+              agent.group().resign();
+              assertThat(lease.isValid()).isFalse();
+            });
   }
 
   @Test
@@ -143,11 +149,13 @@ final class FakeAgentTest {
     FutureTask<Void> loop =
         new FutureTask<>(
             () -> {
-              agent.runWhileActive(
-                  lease -> {
-                    epochs.add(lease.epoch());
-                    new CountDownLatch(1).await();
-                  });
+              agent
+                  .group()
+                  .runWhileActive(
+                      lease -> {
+                        epochs.add(lease.epoch());
+                        new CountDownLatch(1).await();
+                      });
               return null;
             });
     new Thread(loop).start();

@@ -45,7 +45,7 @@ final class GracePeriodTest {
     cluster.awaitActive(GROUP, "a");
     cluster.agent(GROUP, "b").start();
     cluster.awaitReady(GROUP, "b");
-    threads.execute(() -> agent.runIfActive(this::loop));
+    threads.execute(() -> agent.group().runIfActive(this::loop));
     assertThat(lease).succeedsWithin(TIMEOUT);
     return agent;
   }
@@ -64,7 +64,7 @@ final class GracePeriodTest {
   private void loop(Lease held) {
     lease.complete(held);
     try {
-      while (held.isActive()) {
+      while (held.isValid()) {
         blockingWrite();
       }
       blockingWrite();
@@ -97,7 +97,7 @@ final class GracePeriodTest {
     startLooping(DEMOTE);
     cluster.switchover(GROUP, "b");
     await().atMost(TIMEOUT).until(lease.join()::isReleaseRequested);
-    assertThat(lease.join().isActive()).isTrue();
+    assertThat(lease.join().isValid()).isTrue();
 
     cluster.forceHandover(GROUP, "a");
 
@@ -106,7 +106,7 @@ final class GracePeriodTest {
 
   @Test
   void theLoopEndsAfterAResignation() {
-    startLooping(Duration.ofSeconds(2)).resign();
+    startLooping(Duration.ofSeconds(2)).group().resign();
 
     assertSavedAndHandedOver();
   }

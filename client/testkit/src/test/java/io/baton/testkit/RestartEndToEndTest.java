@@ -33,8 +33,8 @@ final class RestartEndToEndTest {
       Path state = Path.of(args[1]);
       try (Agent agent =
           Agent.builder().endpoints(args[0]).stateDirectory(state).group("g").member("a").start()) {
-        agent.ready();
-        var unused = agent.awaitActive(TTL).orElseThrow();
+        agent.group().ready();
+        var unused = agent.group().awaitActive(TTL).orElseThrow();
         try (Stream<Path> files = Files.walk(state)) {
           for (Path file : files.filter(Files::isRegularFile).toList()) {
             Files.readAllBytes(file);
@@ -72,6 +72,6 @@ final class RestartEndToEndTest {
       first.waitFor();
     }
 
-    assertThat(second.start().awaitActive(TTL.dividedBy(2))).isPresent();
+    assertThat(second.start().group().awaitActive(TTL.dividedBy(2))).isPresent();
   }
 }

@@ -77,7 +77,7 @@ final class SlowHandoverTest {
   }
 
   private Lease beginTask(Agent agent) {
-    var unused = threads.submit(() -> agent.runIfActive(work));
+    var unused = threads.submit(() -> agent.group().runIfActive(work));
     return work.awaitStarted();
   }
 
@@ -100,7 +100,7 @@ final class SlowHandoverTest {
 
     cluster.switchover(GROUP, "b");
 
-    assertThat(work.awaitStarted().isActive()).isFalse();
+    assertThat(work.awaitStarted().isValid()).isFalse();
     assertTheSuccessorWaitsForTheWork();
   }
 
@@ -133,11 +133,11 @@ final class SlowHandoverTest {
 
     cluster.switchover(GROUP, "b");
 
-    eventually(() -> a.role() == Role.PASSIVE);
+    eventually(() -> a.group().role() == Role.PASSIVE);
     cluster.advanceTime(TTL);
-    assertThat(lease.isActive()).isTrue();
+    assertThat(lease.isValid()).isTrue();
     assertThat(lease.isReleaseRequested()).isTrue();
-    assertThat(a.runIfActive(Lease::assertActive)).isFalse();
+    assertThat(a.group().runIfActive(Lease::assertValid)).isFalse();
     assertTheSuccessorWaitsForTheWork();
   }
 
@@ -148,15 +148,16 @@ final class SlowHandoverTest {
     var unused =
         threads.submit(
             () -> {
-              a.runWhileActive(
-                  lease -> {
-                    try {
-                      running.countDown();
-                      new CountDownLatch(1).await();
-                    } finally {
-                      work.run(lease);
-                    }
-                  });
+              a.group()
+                  .runWhileActive(
+                      lease -> {
+                        try {
+                          running.countDown();
+                          new CountDownLatch(1).await();
+                        } finally {
+                          work.run(lease);
+                        }
+                      });
               return null;
             });
     eventually(() -> running.getCount() == 0);
@@ -174,7 +175,7 @@ final class SlowHandoverTest {
         new RoleListener() {
           @Override
           public void onActive(Lease lease) {
-            loop.complete(threads.submit(() -> eventually(() -> !lease.isActive())));
+            loop.complete(threads.submit(() -> eventually(() -> !lease.isValid())));
           }
 
           @Override
@@ -202,7 +203,7 @@ final class SlowHandoverTest {
     work.awaitStarted();
     cluster.advanceTime(THREE_TTLS);
     assertThat(cluster.active(GROUP)).containsExactly("a");
-    assertThat(a.leases()).hasSize(1);
+    assertThat(a.group().leases()).hasSize(1);
     work.finish();
     cluster.awaitActive(GROUP, "b");
     assertThat(work.wasInterrupted()).isFalse();
@@ -215,23 +216,24 @@ final class SlowHandoverTest {
     var unused =
         threads.submit(
             () -> {
-              a.runWhileActive(
-                  lease -> {
-                    endlessRuns.add(lease.epoch());
-                    new CountDownLatch(1).await();
-                  });
+              a.group()
+                  .runWhileActive(
+                      lease -> {
+                        endlessRuns.add(lease.epoch());
+                        new CountDownLatch(1).await();
+                      });
               return null;
             });
     eventually(() -> endlessRuns.size() == 1);
     Lease lease = beginTask(a);
     cluster.switchover(GROUP, "b");
-    eventually(() -> a.role() == Role.PASSIVE);
+    eventually(() -> a.group().role() == Role.PASSIVE);
 
     cluster.abortHandover(GROUP, "a");
 
     eventually(() -> endlessRuns.size() == 2);
     assertThat(endlessRuns).containsOnly(lease.epoch());
-    assertThat(a.lease()).containsSame(lease);
+    assertThat(a.group().lease()).containsSame(lease);
     assertThat(cluster.active(GROUP)).containsExactly("a");
     assertThat(work.wasInterrupted()).isFalse();
   }
@@ -244,12 +246,12 @@ final class SlowHandoverTest {
 
     cluster.abortHandover(GROUP, "a");
     cluster.advanceTime(THREE_TTLS);
-    assertThat(a.role()).isEqualTo(Role.PASSIVE);
+    assertThat(a.group().role()).isEqualTo(Role.PASSIVE);
     work.finish();
 
-    eventually(() -> a.role() == Role.ACTIVE);
-    assertThat(a.lease().orElseThrow().epoch()).isGreaterThan(first.epoch());
-    assertThat(first.isActive()).isFalse();
+    eventually(() -> a.group().role() == Role.ACTIVE);
+    assertThat(a.group().lease().orElseThrow().epoch()).isGreaterThan(first.epoch());
+    assertThat(first.isValid()).isFalse();
     assertThat(work.wasInterrupted()).isFalse();
   }
 
@@ -258,12 +260,12 @@ final class SlowHandoverTest {
     Agent a = start(SLOW.abortAtDemoteDeadline(), holder());
     Lease lease = beginTask(a);
     cluster.switchover(GROUP, "b");
-    eventually(() -> a.role() == Role.PASSIVE);
+    eventually(() -> a.group().role() == Role.PASSIVE);
 
     cluster.advanceTime(DEMOTE.plus(TTL));
 
-    eventually(() -> a.role() == Role.ACTIVE);
-    assertThat(a.lease()).containsSame(lease);
+    eventually(() -> a.group().role() == Role.ACTIVE);
+    assertThat(a.group().lease()).containsSame(lease);
     assertThat(work.wasInterrupted()).isFalse();
   }
 
@@ -300,7 +302,7 @@ final class SlowHandoverTest {
 
     cluster.partition("a");
     cluster.advanceTime(lease.remainingToStop());
-    a.ready(); // any call makes the agent read its clock
+    a.group().ready(); // any call makes the agent read its clock
     cluster.advanceTime(TTL.dividedBy(25)); // two fifths of the margin
 
     eventually(work::wasInterrupted);
@@ -313,7 +315,7 @@ final class SlowHandoverTest {
   void aResignationWaitsForOnPassive() {
     Agent a = start(SLOW, holder().listener(work));
 
-    a.resign();
+    a.group().resign();
 
     eventually(() -> work.hasStarted() && cluster.active(GROUP).isEmpty());
     assertTheSuccessorWaitsForTheWork();
@@ -335,34 +337,34 @@ final class SlowHandoverTest {
   void closeKeepsRenewingALockAndTakesNoNewOne() throws Exception {
     Agent a = start(SLOW, holder());
     Agent c = cluster.agent(GROUP, "c").start();
-    HeldLock lock = a.locks().tryLock("job").orElseThrow();
+    HeldLock lock = a.group().locks().tryLock("job").orElseThrow();
 
     Future<?> closed = threads.submit(a::close);
 
     cluster.awaitActive(GROUP, "b");
     cluster.advanceTime(THREE_TTLS);
-    assertThat(lock.isHeld()).isTrue();
-    assertThat(c.locks().tryLock("job")).isEmpty();
-    assertThatThrownBy(() -> a.locks().tryLock("other"))
+    assertThat(lock.isValid()).isTrue();
+    assertThat(c.group().locks().tryLock("job")).isEmpty();
+    assertThatThrownBy(() -> a.group().locks().tryLock("other"))
         .isInstanceOf(LocksUnavailableException.class);
     lock.close();
     closed.get();
-    c.locks().tryLock("job").orElseThrow().close();
+    c.group().locks().tryLock("job").orElseThrow().close();
   }
 
   @Test
   void aLockHeldAtTheCloseTimeoutLastsUntilTheTtlEvenIfTheMemberRestarts(@TempDir Path state) {
     Agent a = start(SLOW, holder().stateDirectory(state).closeTimeout(Duration.ofMillis(100)));
     Agent c = cluster.agent(GROUP, "c").start();
-    assertThat(a.locks().tryLock("job")).isPresent();
+    assertThat(a.group().locks().tryLock("job")).isPresent();
 
     a.close();
     Agent restarted = holder().stateDirectory(state).start();
     eventually(restarted::isConnected);
 
-    assertThat(c.locks().tryLock("job")).isEmpty();
+    assertThat(c.group().locks().tryLock("job")).isEmpty();
     restarted.close();
     cluster.expire("a");
-    c.locks().tryLock("job").orElseThrow().close();
+    c.group().locks().tryLock("job").orElseThrow().close();
   }
 }

@@ -40,18 +40,18 @@ final class TestClusterTest {
     cluster.awaitActive("reports", "a");
     b = cluster.agent("reports", "b").start();
     cluster.awaitReady("reports", "b");
-    first = a.lease().orElseThrow();
+    first = a.group().lease().orElseThrow();
   }
 
   @Test
   void anExpiredMemberIsReplacedAndRejoins(TestCluster cluster) {
     cluster.expire("a");
 
-    assertThat(first.isActive()).isFalse();
+    assertThat(first.isValid()).isFalse();
     cluster.awaitActive("reports", "b");
-    assertThat(b.lease().orElseThrow().epoch()).isGreaterThan(first.epoch());
+    assertThat(b.group().lease().orElseThrow().epoch()).isGreaterThan(first.epoch());
     cluster.awaitReady("reports", "a");
-    assertThat(a.role()).isEqualTo(Role.PASSIVE);
+    assertThat(a.group().role()).isEqualTo(Role.PASSIVE);
   }
 
   @Test
@@ -61,7 +61,7 @@ final class TestClusterTest {
       cluster.advanceTime(Duration.ofSeconds(7));
     }
 
-    assertThat(first.isActive()).isTrue();
+    assertThat(first.isValid()).isTrue();
     assertThat(cluster.active("reports")).containsExactly("a");
   }
 
@@ -72,7 +72,7 @@ final class TestClusterTest {
     cluster.heal("a");
     cluster.advanceTime(OVER_THE_TTL);
 
-    assertThat(first.isActive()).isTrue();
+    assertThat(first.isValid()).isTrue();
   }
 
   @Test
@@ -80,7 +80,7 @@ final class TestClusterTest {
     cluster.partition("a");
     cluster.advanceTime(OVER_THE_TTL);
 
-    assertThat(a.role()).isEqualTo(Role.PASSIVE);
+    assertThat(a.group().role()).isEqualTo(Role.PASSIVE);
     cluster.awaitActive("reports", "b");
   }
 
@@ -90,17 +90,17 @@ final class TestClusterTest {
     cluster.advanceTime(OVER_THE_TTL);
     cluster.awaitActive("reports", "b");
 
-    assertThat(first.isActive()).isTrue();
+    assertThat(first.isValid()).isTrue();
     cluster.heal("a");
-    assertThat(first.isActive()).isFalse();
+    assertThat(first.isValid()).isFalse();
   }
 
   @Test
   void aSwitchoverMovesTheLease(TestCluster cluster) throws InterruptedException {
     cluster.switchover("reports", "b");
 
-    assertThat(b.awaitActive(TIMEOUT)).isPresent();
-    assertThat(first.isActive()).isFalse();
+    assertThat(b.group().awaitActive(TIMEOUT)).isPresent();
+    assertThat(first.isValid()).isFalse();
   }
 
   @Test
@@ -108,12 +108,14 @@ final class TestClusterTest {
     cluster.createGroup("mail", TestGroup.sharded(4));
     Agent c = cluster.agent("mail", "c").shards(IDLE).start();
     Agent d = cluster.agent("mail", "d").shards(IDLE).start();
-    await().atMost(TIMEOUT).until(() -> c.leases().size() == 2 && d.leases().size() == 2);
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> c.group().leases().size() == 2 && d.group().leases().size() == 2);
 
     cluster.expire("c");
 
     assertThat(cluster.active("reports")).containsExactly("a");
-    await().atMost(TIMEOUT).until(() -> c.leases().size() + d.leases().size() == 4);
+    await().atMost(TIMEOUT).until(() -> c.group().leases().size() + d.group().leases().size() == 4);
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.baton.example;
 
-import io.baton.fence.jdbc.Fence;
+import io.baton.fence.jdbc.GrantFence;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -48,8 +48,8 @@ record JobDatabase(String url, DataSource pool) {
   }
 
   /** Returns the fence of a group. Every write of the active member goes through it. */
-  Fence fence(String group, String member) {
-    return new Fence(pool, group, member);
+  GrantFence fence(String member) {
+    return new GrantFence(pool, member);
   }
 
   /** Opens a connection that is not pooled. On H2, it waits at most half a second for a lock. */
@@ -72,6 +72,6 @@ record JobDatabase(String url, DataSource pool) {
         create.execute(statement);
       }
     }
-    fence("", "").createTable();
+    fence("").createTable();
   }
 }

@@ -3,7 +3,7 @@ package io.baton.example;
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
 import io.baton.fence.FencedException;
-import io.baton.fence.jdbc.Fence;
+import io.baton.fence.jdbc.GrantFence;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -23,14 +23,14 @@ final class JobRunner {
   private final Lease lease;
   private final String member;
   private final LoopMonitor monitor;
-  private final Fence fence;
+  private final GrantFence fence;
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final Thread thread;
 
   /** Whether a coordinator has confirmed the lease in time. Only the worker thread uses this. */
   private boolean confirmed = true;
 
-  private JobRunner(Fence fence, Lease lease, String member, LoopMonitor monitor) {
+  private JobRunner(GrantFence fence, Lease lease, String member, LoopMonitor monitor) {
     this.fence = fence;
     this.lease = lease;
     this.member = member;
@@ -46,8 +46,8 @@ final class JobRunner {
    */
   static JobRunner start(JobDatabase database, Lease lease, String member, LoopMonitor monitor)
       throws SQLException {
-    Fence fence = database.fence(lease.group(), member);
-    fence.claim(lease.epoch());
+    GrantFence fence = database.fence(member);
+    fence.claim(lease);
     JobRunner runner = new JobRunner(fence, lease, member, monitor);
     runner.thread.start();
     return runner;
@@ -102,7 +102,7 @@ final class JobRunner {
    * this member as soon as a successor has started.
    */
   private void assertHeld() {
-    boolean confirmedNow = lease.isActive();
+    boolean confirmedNow = lease.isValid();
     lease.assertHeld();
     if (confirmed != confirmedNow) {
       confirmed = confirmedNow;
@@ -113,7 +113,7 @@ final class JobRunner {
   /** Runs the oldest pending job. Returns false if there is none. */
   private boolean runNext() throws SQLException {
     return fence.inTransaction(
-        lease.epoch(),
+        lease,
         transaction -> {
           OptionalLong job = JobRepository.next(transaction);
           if (job.isPresent()) {

@@ -44,7 +44,7 @@ public final class NodeMain {
     // Until ready() is called the member is SYNCING, and so not a candidate. It could not run jobs
     // without the database.
     awaitDatabase(database, monitor);
-    agent.ready();
+    agent.group().ready();
     EventOutput.print("ready", "group=" + options.group() + " member=" + options.member());
     standBy(role, monitor);
   }
@@ -82,12 +82,12 @@ public final class NodeMain {
     @Override
     public void heartbeat() {
       options.hangIfInjected();
-      agent.join().progress(NodeOptions.LOOP);
+      agent.join().group().progress(NodeOptions.LOOP);
     }
 
     @Override
     public void onFailure() {
-      agent.join().resign();
+      agent.join().group().resign();
     }
   }
 }

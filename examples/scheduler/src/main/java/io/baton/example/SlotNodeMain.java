@@ -30,12 +30,12 @@ public final class SlotNodeMain {
   private static void run(NodeOptions options) throws InterruptedException {
     SlotService service = new SlotService(options.member());
     Agent agent = options.agent().shards(service).start();
-    agent.ready();
+    agent.group().ready();
     EventOutput.print("ready", "group=" + options.group() + " member=" + options.member());
     while (true) {
       options.hangIfInjected();
       service.serve();
-      agent.progress(NodeOptions.LOOP);
+      agent.group().progress(NodeOptions.LOOP);
       TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
     }
   }

@@ -76,7 +76,7 @@ final class SlotService implements ShardListener {
     }
 
     synchronized boolean serve() {
-      if (ended || !lease.isActive()) {
+      if (ended || !lease.isValid()) {
         return false;
       }
       served++;

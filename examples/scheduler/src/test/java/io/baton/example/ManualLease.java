@@ -55,7 +55,7 @@ final class ManualLease implements Lease {
 
   @Override
   public void assertActive() {
-    if (!isActive()) {
+    if (!isValid()) {
       throw new NotActiveException("jobs", slot, epoch);
     }
   }
@@ -82,6 +82,6 @@ final class ManualLease implements Lease {
 
   @Override
   public Duration remaining() {
-    return isActive() ? Duration.ofSeconds(1) : Duration.ZERO;
+    return isValid() ? Duration.ofSeconds(1) : Duration.ZERO;
   }
 }

@@ -67,16 +67,16 @@ final class DevServerIT {
   void createsAGroupOnFirstJoinAndGrantsHigherEpochsAfterARestart() throws Exception {
     ChildProcess server = devServer();
     try (Agent agent = member("jobs", "a").start()) {
-      Lease first = agent.awaitActive(TIMEOUT).orElseThrow();
-      HeldLock lock = agent.locks().tryLock("report").orElseThrow();
+      Lease first = agent.group().awaitActive(TIMEOUT).orElseThrow();
+      HeldLock lock = agent.group().locks().tryLock("report").orElseThrow();
 
       server.kill9();
       devServer();
 
       Await.until("a new lease", TIMEOUT, () -> epochOf(agent) > first.epoch());
       assertThat(first.isHeld()).isFalse();
-      assertThat(lock.isHeld()).isFalse();
-      try (HeldLock next = agent.locks().tryLock("report").orElseThrow()) {
+      assertThat(lock.isValid()).isFalse();
+      try (HeldLock next = agent.group().locks().tryLock("report").orElseThrow()) {
         assertThat(next.epoch()).isGreaterThan(lock.epoch());
       }
     }
@@ -86,7 +86,7 @@ final class DevServerIT {
   void aShardListenerGetsAShardedGroup() throws Exception {
     devServer();
     try (Agent agent = member("orders", "a").shards(IDLE).start()) {
-      Await.until("all slots", TIMEOUT, () -> agent.leases().size() == 16);
+      Await.until("all slots", TIMEOUT, () -> agent.group().leases().size() == 16);
       assertThat(command("group describe orders")).contains("mode: sharded");
     }
   }
@@ -101,7 +101,7 @@ final class DevServerIT {
       awaitProblem(realAgent, "check the endpoints");
 
       try (Agent devAgent = member("jobs", "b").start()) {
-        assertThat(devAgent.awaitActive(TIMEOUT)).isPresent();
+        assertThat(devAgent.group().awaitActive(TIMEOUT)).isPresent();
         dev.kill9();
         realServer("second");
         awaitProblem(devAgent, "check the endpoints");
@@ -119,10 +119,10 @@ final class DevServerIT {
       assertThat(command("group create " + mode + " --mode " + options)).contains("mode: " + mode);
       try (Agent ready = member(mode, "a").shards(IDLE).start();
           Agent passive = member(mode, "b").shards(IDLE).readiness(Readiness.SYNCING).start();
-          HeldLock lock = passive.locks().tryLock("report").orElseThrow()) {
-        assertThat(passive.role()).isEqualTo(Role.PASSIVE);
-        assertThat(lock.isHeld()).isTrue();
-        assertThat(ready.locks().tryLock("report")).isEmpty();
+          HeldLock lock = passive.group().locks().tryLock("report").orElseThrow()) {
+        assertThat(passive.group().role()).isEqualTo(Role.PASSIVE);
+        assertThat(lock.isValid()).isTrue();
+        assertThat(ready.group().locks().tryLock("report")).isEmpty();
       }
     }
   }
@@ -131,7 +131,7 @@ final class DevServerIT {
   void tryLockWaitsDuringAShortOutageAndFailsImmediatelyDuringALongOne() throws Exception {
     ChildProcess server = devServer();
     try (Agent agent = member("jobs", "a").start()) {
-      assertThat(agent.awaitActive(TIMEOUT)).isPresent();
+      assertThat(agent.group().awaitActive(TIMEOUT)).isPresent();
       server.kill9();
 
       assertThat(timeToFail(agent)).isGreaterThan(Duration.ofSeconds(3));
@@ -152,13 +152,13 @@ final class DevServerIT {
 
   private static Duration timeToFail(Agent agent) {
     long startNanos = System.nanoTime();
-    assertThatThrownBy(() -> agent.locks().tryLock("report"))
+    assertThatThrownBy(() -> agent.group().locks().tryLock("report"))
         .isInstanceOf(LocksUnavailableException.class);
     return Duration.ofNanos(System.nanoTime() - startNanos);
   }
 
   private static long epochOf(Agent agent) {
-    return agent.lease().map(Lease::epoch).orElse(0L);
+    return agent.group().lease().map(Lease::epoch).orElse(0L);
   }
 
   private static void awaitProblem(Agent agent, String text) throws InterruptedException {

@@ -61,17 +61,17 @@ final class LogsAndHooksIT {
 
     operator.run("baton group create web --ttl 30s --timeout 1m");
     try (Agent one = member("one")) {
-      await().atMost(TIMEOUT).until(() -> one.role("web") == Role.ACTIVE);
+      await().atMost(TIMEOUT).until(() -> one.group("web").role() == Role.ACTIVE);
       try (Agent two = member("two")) {
         await()
             .atMost(TIMEOUT)
             .until(() -> operator.run("baton members --timeout 1m").matches("(?s).*two.*READY.*"));
-        one.setReadiness("web", Readiness.UNHEALTHY, "its disk is full");
+        one.group("web").setReadiness(Readiness.UNHEALTHY, "its disk is full");
 
         await()
             .atMost(TIMEOUT)
             .untilAsserted(() -> assertThat(hookOutput).hasContent("one two UNHEALTHY"));
-        assertThat(two.role("web")).isEqualTo(Role.ACTIVE);
+        assertThat(two.group("web").role()).isEqualTo(Role.ACTIVE);
       }
     }
     await().atMost(TIMEOUT).until(() -> startedMembers().contains("two"));
@@ -80,7 +80,7 @@ final class LogsAndHooksIT {
   private Agent member(String name) {
     Agent agent =
         Agent.builder().endpoints(cluster.apiAddress(0)).group("web").member(name).start();
-    agent.ready();
+    agent.group().ready();
     return agent;
   }
 

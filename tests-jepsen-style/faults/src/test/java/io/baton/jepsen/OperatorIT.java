@@ -91,12 +91,12 @@ final class OperatorIT {
   void switchesOverAndDrainsAndFindsTheSwitchoverInTheHistory() throws InterruptedException {
     operator.apply(Map.of("pay", SPEC));
     try (Agent a = member("pay", "a")) {
-      assertThat(a.awaitActive(TIMEOUT)).isPresent();
+      assertThat(a.group().awaitActive(TIMEOUT)).isPresent();
       try (Agent b = member("pay", "b")) {
         Switchover order = operator.switchover("pay", "b");
         Switchover.Result result = order.await(TIMEOUT);
         assertThat(result.active()).isEqualTo("b");
-        assertThat(result.epoch()).isEqualTo(b.lease().orElseThrow().epoch());
+        assertThat(result.epoch()).isEqualTo(b.group().lease().orElseThrow().epoch());
 
         List<Event> seen = new ArrayList<>();
         operator.watch("pay", order.response().getRevision(), event -> !seen.add(event));
@@ -106,7 +106,7 @@ final class OperatorIT {
             .isEqualTo("deployer");
 
         operator.drain("pay", "b").await(TIMEOUT);
-        assertThat(b.lease()).isEmpty();
+        assertThat(b.group().lease()).isEmpty();
         assertThat(group("pay").getDrainedList()).containsExactly("b");
         operator.undrain("pay", "b");
         assertThat(group("pay").getDrainedList()).isEmpty();
@@ -143,7 +143,9 @@ final class OperatorIT {
     List<String> names = IntStream.range(1_000, 2_010).mapToObj(i -> "Reports/" + i).toList();
     try (Agent a = member("many", "a")) {
       List<HeldLock> held =
-          names.parallelStream().map(name -> a.locks().tryLock(name).orElseThrow()).toList();
+          names.parallelStream()
+              .map(name -> a.group().locks().tryLock(name).orElseThrow())
+              .toList();
 
       List<LockClaim> listed = operator.locks("many");
 

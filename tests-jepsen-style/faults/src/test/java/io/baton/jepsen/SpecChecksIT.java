@@ -43,10 +43,10 @@ final class SpecChecksIT {
     try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(3))) {
       baton(cluster, "apply", "-f", spec.toString());
       try (Agent withCommands = member(cluster, "m1").allowSpecCommands(true).start()) {
-        withCommands.ready();
-        assertThat(withCommands.awaitActive(TIMEOUT)).isPresent();
+        withCommands.group().ready();
+        assertThat(withCommands.group().awaitActive(TIMEOUT)).isPresent();
         try (Agent withoutCommands = member(cluster, "m2").start()) {
-          withoutCommands.ready();
+          withoutCommands.group().ready();
           Await.until(
               "the standby", TIMEOUT, () -> baton(cluster, "members").matches("(?s).*m2.*READY.*"));
 
@@ -59,8 +59,8 @@ final class SpecChecksIT {
               """);
           baton(cluster, "apply", "-f", spec.toString());
 
-          assertThat(withoutCommands.awaitActive(TIMEOUT)).isPresent();
-          assertThat(withCommands.lease()).isEmpty();
+          assertThat(withoutCommands.group().awaitActive(TIMEOUT)).isPresent();
+          assertThat(withCommands.group().lease()).isEmpty();
           Await.until(
               "the handover to appear in the history",
               TIMEOUT,

@@ -5,10 +5,10 @@ import java.util.concurrent.Executor;
 
 /**
  * Runs each due time of a job on one member of a group. Get an instance from {@link
- * io.baton.agent.Agent#jobs(String)}, and make the same call on every member. Thread-safe.
+ * io.baton.agent.GroupHandle#jobs}, and make the same call on every member. Thread-safe.
  *
  * <pre>{@code
- * agent.jobs().schedule(
+ * agent.group().jobs().schedule(
  *     Job.named("invoices"),
  *     Schedule.fixedRate(Duration.ofHours(1)),
  *     run -> sendInvoices(run.dueTime(), run.epoch()));

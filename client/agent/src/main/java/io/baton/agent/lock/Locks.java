@@ -5,12 +5,12 @@ import java.util.Optional;
 
 /**
  * The distributed locks of one group, as used by one of its members. Get an instance from {@link
- * io.baton.agent.Agent#locks(String)}. Locks are granted in the order of their requests. If a
- * holder dies, its lock becomes free after the group's TTL. Thread-safe.
+ * io.baton.agent.GroupHandle#locks}. Locks are granted in the order of their requests. If a holder
+ * dies, its lock becomes free after the group's TTL. Thread-safe.
  *
  * <pre>{@code
  * Optional<HeldLock> lock =
- *     agent.locks().tryLock("TaskScheduler_dailyReport", ofMinutes(10), ofSeconds(30));
+ *     agent.group().locks().tryLock("TaskScheduler_dailyReport", ofMinutes(10), ofSeconds(30));
  * if (lock.isPresent()) {
  *   try (HeldLock held = lock.get()) {
  *     report(held.epoch());

@@ -7,7 +7,7 @@ import java.util.concurrent.locks.Lock;
  * conditions. Thread-safe.
  *
  * <pre>{@code
- * NamedLock lock = agent.locks().lock("exports");
+ * NamedLock lock = agent.group().locks().lock("exports");
  * lock.lock();
  * try {
  *   export(lock.heldLock().epoch());

@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  * themselves. Baton's lease excludes bridged instances from those of the next release, which have
  * no bridge.
  *
- * <p>{@link Agent#leases()} and the methods that take a slot consider only Baton's lease, so they
- * report the member as active while an old instance still leads. Use the methods without a slot.
+ * <p>{@link io.baton.agent.GroupHandle#leases()} and the methods that take a slot consider only
+ * Baton's lease, so they report the member as active while an old instance still leads. Use the
+ * methods without a slot.
  */
 public final class Bridge {
   private static final long POLL_MILLIS = 20;
@@ -120,7 +121,7 @@ public final class Bridge {
       } catch (InterruptedException interrupted) {
         return;
       }
-      agent.join().fail(lease.group(), "lost the old election");
+      agent.join().group(lease.group()).fail("lost the old election");
     }
 
     @Override

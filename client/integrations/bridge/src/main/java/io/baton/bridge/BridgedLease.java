@@ -50,7 +50,7 @@ final class BridgedLease implements Lease {
   @Override
   public void assertActive() {
     assertLeader();
-    lease.assertActive();
+    lease.assertValid();
   }
 
   @Override
@@ -61,7 +61,7 @@ final class BridgedLease implements Lease {
 
   @Override
   public boolean isActive() {
-    return isLeader() && lease.isActive();
+    return isLeader() && lease.isValid();
   }
 
   @Override

@@ -41,13 +41,13 @@ final class BridgeTest implements OldElection.Candidacy, RoleListener {
   @Test
   void isActiveOnlyWhileItAlsoLeadsTheOldElection(TestCluster cluster) throws Exception {
     Agent agent = startAndAwaitCandidacy(cluster);
-    assertThat(agent.role()).isEqualTo(Role.PASSIVE);
+    assertThat(agent.group().role()).isEqualTo(Role.PASSIVE);
 
     leads = true;
     cluster.awaitActive("reports", "a");
     leads = false;
 
-    assertThat(grantedLease.get().isActive()).isFalse();
+    assertThat(grantedLease.get().isValid()).isFalse();
     await().atMost(TIMEOUT).until(() -> steps.contains("withdraws"));
     assertThat(steps).startsWith("enters", "active", "passive", "withdraws");
   }
@@ -59,11 +59,13 @@ final class BridgeTest implements OldElection.Candidacy, RoleListener {
     cluster.awaitActive("reports", "a");
 
     boolean ran =
-        agent.runIfActive(
-            lease -> {
-              leads = false;
-              await().atMost(Duration.ofSeconds(5)).until(() -> !lease.isActive());
-            });
+        agent
+            .group()
+            .runIfActive(
+                lease -> {
+                  leads = false;
+                  await().atMost(Duration.ofSeconds(5)).until(() -> !lease.isValid());
+                });
 
     assertThat(ran).isTrue();
     assertThat(grantedLease.join().remainingToStop()).isZero();

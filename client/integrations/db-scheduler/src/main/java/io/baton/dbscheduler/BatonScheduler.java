@@ -22,7 +22,7 @@ import javax.sql.DataSource;
  * group's TTL instead of after six missed heartbeats.
  *
  * <pre>{@code
- * Scheduler scheduler = BatonScheduler.create(agent.locks(), dataSource, tasks).build();
+ * Scheduler scheduler = BatonScheduler.create(agent.group().locks(), dataSource, tasks).build();
  * scheduler.start();
  * }</pre>
  *
@@ -40,7 +40,7 @@ public final class BatonScheduler {
   /**
    * Returns a db-scheduler builder, which can build one scheduler.
    *
-   * @param locks the group's locks, from {@link io.baton.agent.Agent#locks}
+   * @param locks the group's locks, from {@link io.baton.agent.GroupHandle#locks}
    * @param database the database that has db-scheduler's table
    * @param tasks the tasks that the scheduler can execute
    */
@@ -51,7 +51,7 @@ public final class BatonScheduler {
   /**
    * Returns a db-scheduler builder for a list of tasks. The builder can build one scheduler.
    *
-   * @param locks the group's locks, from {@link io.baton.agent.Agent#locks}
+   * @param locks the group's locks, from {@link io.baton.agent.GroupHandle#locks}
    * @param database the database that has db-scheduler's table
    * @param tasks the tasks that the scheduler can execute
    */

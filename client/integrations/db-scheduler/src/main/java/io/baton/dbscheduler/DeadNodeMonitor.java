@@ -78,7 +78,7 @@ final class DeadNodeMonitor {
       while (!stopped) {
         List<HeldLock> expired =
             Stream.concat(name.lock().stream(), formerLocks.stream())
-                .filter(lock -> !lock.isHeld())
+                .filter(lock -> !lock.isValid())
                 .toList();
         attempt(() -> expired.forEach(this::moveToPlainName));
         TimeUnit.MILLISECONDS.sleep(expired.isEmpty() ? WATCH_MILLIS : REPEAT_MILLIS);

@@ -47,7 +47,7 @@ final class NodeName implements SchedulerName {
   @Override
   public String getName() {
     HeldLock lock = currentLock;
-    return lock != null && lock.isHeld() ? lock.name() : plain;
+    return lock != null && lock.isValid() ? lock.name() : plain;
   }
 
   Optional<HeldLock> lock() {
@@ -74,7 +74,7 @@ final class NodeName implements SchedulerName {
    */
   boolean isFailing() {
     HeldLock lock = currentLock;
-    if (lock == null || !lock.isHeld()) {
+    if (lock == null || !lock.isValid()) {
       return lock != null;
     }
     try {

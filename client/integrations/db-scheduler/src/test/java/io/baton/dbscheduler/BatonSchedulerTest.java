@@ -84,7 +84,7 @@ final class BatonSchedulerTest {
   private Scheduler startNode(String member, JdbcDataSource dataSource) {
     Agent agent = cluster.agent("jobs", member).closeTimeout(TIMEOUT).start();
     agents.add(agent);
-    Locks locks = instrument(member, agent.locks());
+    Locks locks = instrument(member, agent.group().locks());
     cluster.awaitActive("jobs", member);
     var task =
         Tasks.oneTime("job")

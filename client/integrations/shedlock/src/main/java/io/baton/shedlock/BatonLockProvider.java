@@ -15,7 +15,7 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * after the group's TTL or {@code lockAtLeastFor}, without waiting for {@code lockAtMostFor}.
  *
  * <pre>{@code
- * LockProvider provider = new BatonLockProvider(agent.locks());
+ * LockProvider provider = new BatonLockProvider(agent.group().locks());
  * }</pre>
  *
  * <p>If no coordinator is reachable, {@link #lock} throws {@link
@@ -32,7 +32,7 @@ public final class BatonLockProvider implements ExtensibleLockProvider {
 
   private final Locks locks;
 
-  /** Creates a provider for the locks of {@link io.baton.agent.Agent#locks}. */
+  /** Creates a provider for the locks of {@link io.baton.agent.GroupHandle#locks}. */
   public BatonLockProvider(Locks locks) {
     this.locks = locks;
   }

@@ -33,8 +33,8 @@ final class BatonLockProviderTest {
     cluster.createGroup("jobs", TestGroup.allActive());
     a =
         new BatonLockProvider(
-            cluster.agent("jobs", "a").closeTimeout(Duration.ofSeconds(1)).start().locks());
-    b = new BatonLockProvider(cluster.agent("jobs", "b").start().locks());
+            cluster.agent("jobs", "a").closeTimeout(Duration.ofSeconds(1)).start().group().locks());
+    b = new BatonLockProvider(cluster.agent("jobs", "b").start().group().locks());
     cluster.awaitActive("jobs", "a");
     cluster.awaitActive("jobs", "b");
   }
@@ -67,7 +67,7 @@ final class BatonLockProviderTest {
   void theCurrentLockIsClearedEvenIfAnotherThreadReleasesIt() {
     SimpleLock taken = lock(a, DAY, Duration.ZERO).orElseThrow();
     HeldLock current = BatonLockProvider.currentLock().orElseThrow();
-    assertThat(current.isHeld()).isTrue();
+    assertThat(current.isValid()).isTrue();
     SimpleLock extended = taken.extend(DAY, Duration.ZERO).orElseThrow();
 
     CompletableFuture.runAsync(extended::unlock).join();
@@ -99,7 +99,7 @@ final class BatonLockProviderTest {
 
   @Test
   void aFailedExtensionDoesNotReleaseTheLockOfARunningTask(TestCluster cluster) {
-    Locks locks = cluster.agent("jobs", "c").start().locks();
+    Locks locks = cluster.agent("jobs", "c").start().group().locks();
     cluster.awaitActive("jobs", "c");
     HeldLock held = locks.tryLock("Scheduler_report").orElseThrow();
     SimpleLock task =

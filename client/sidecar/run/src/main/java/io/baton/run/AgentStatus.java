@@ -85,7 +85,7 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
 
   @Override
   public void failed(String why, Duration retryAfter) {
-    agent().fail(group, why);
+    agent().group(group).fail(why);
     report(Readiness.UNHEALTHY, why);
     log("giving up on the command; this member is not a candidate for " + seconds(retryAfter));
   }
@@ -101,7 +101,7 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
 
   @Override
   public void giveUpLease(String why) {
-    agent().fail(group, why);
+    agent().group(group).fail(why);
   }
 
   @Override
@@ -128,12 +128,12 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
 
   private synchronized void publish() {
     if (withheld) {
-      agent().setReadiness(group, Readiness.SYNCING, "checking that the group suits --ip");
+      agent().group(group).setReadiness(Readiness.SYNCING, "checking that the group suits --ip");
     } else if (startProblem.isEmpty()) {
       boolean needed = onlyForVacancy && Vacancies.existIn(agent(), group);
-      agent().setReadiness(group, needed ? Readiness.READY : readiness, reason);
+      agent().group(group).setReadiness(needed ? Readiness.READY : readiness, reason);
     } else {
-      agent().setReadiness(group, Readiness.UNHEALTHY, startProblem);
+      agent().group(group).setReadiness(Readiness.UNHEALTHY, startProblem);
     }
   }
 

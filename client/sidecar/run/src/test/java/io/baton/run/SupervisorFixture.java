@@ -148,7 +148,7 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
 
     @Override
     public boolean isHeld() {
-      return isActive();
+      return isValid();
     }
 
     @Override

@@ -52,7 +52,7 @@ public final class IdleMember implements RoleListener {
             .member("n1")
             .listener(new IdleMember())
             .start()) {
-      agent.ready();
+      agent.group().ready();
       System.in.readAllBytes();
     }
   }

@@ -108,7 +108,7 @@ final class LockClient {
    */
   private void checkLock(Acquisition acquisition) {
     boolean superseded = board.highestEpoch(acquisition.number()) != acquisition.lock().epoch();
-    boolean valid = acquisition.lock().isHeld();
+    boolean valid = acquisition.lock().isValid();
     if (valid && superseded) {
       board.add(process, Count.HELD_TWICE);
     } else if (!valid && !acquisition.finished().getAndSet(true)) {

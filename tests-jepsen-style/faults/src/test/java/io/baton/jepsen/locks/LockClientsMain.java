@@ -35,7 +35,7 @@ public final class LockClientsMain {
               .member("client-" + client)
               .readiness(Readiness.READY)
               .start();
-      LockClient lockClient = new LockClient(board, process, client, agent.locks());
+      LockClient lockClient = new LockClient(board, process, client, agent.group().locks());
       lockClients.add(lockClient);
       new Thread(() -> run(lockClient), "client-" + client).start();
     }

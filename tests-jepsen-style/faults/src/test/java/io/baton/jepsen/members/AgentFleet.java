@@ -87,7 +87,7 @@ public final class AgentFleet implements AutoCloseable {
 
   private long active() {
     return agents.stream()
-        .filter(agent -> agent.lease(agent.groups().iterator().next()).isPresent())
+        .filter(agent -> agent.group(agent.groups().iterator().next()).lease().isPresent())
         .count();
   }
 

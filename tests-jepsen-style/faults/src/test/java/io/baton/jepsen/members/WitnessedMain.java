@@ -90,7 +90,7 @@ public final class WitnessedMain implements RoleListener {
   }
 
   private static boolean holdLock(Agent agent, String name) throws InterruptedException {
-    NamedLock lock = agent.locks(GROUP).lock("lock-" + name);
+    NamedLock lock = agent.group(GROUP).locks().lock("lock-" + name);
     lock.lockInterruptibly();
     try {
       printAndBlock("locked " + name);
@@ -103,7 +103,7 @@ public final class WitnessedMain implements RoleListener {
   private static RunResult runJob(Agent agent, String name, Instant due)
       throws InterruptedException {
     Job job = Job.named("job-" + name).maxAttempts(2).retryDelay(Duration.ZERO);
-    return agent.jobs(GROUP).runOnce(job, due, run -> printAndBlock("running " + name));
+    return agent.group(GROUP).jobs().runOnce(job, due, run -> printAndBlock("running " + name));
   }
 
   private static void meddle(Path directory) throws IOException {

@@ -64,7 +64,7 @@ public final class BrowserHost {
 
   private void reportReadiness(String member, Readiness readiness, String reason) {
     Agent agent = Objects.requireNonNull(agents.get(member));
-    agent.groups().forEach(group -> agent.setReadiness(group, readiness, reason));
+    agent.groups().forEach(group -> agent.group(group).setReadiness(readiness, reason));
   }
 
   private Agent start(List<String> fields) {

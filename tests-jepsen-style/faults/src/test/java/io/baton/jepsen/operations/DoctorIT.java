@@ -67,7 +67,7 @@ final class DoctorIT {
                   .member("m" + i)
                   .start()));
     }
-    agents.forEach(Agent::ready);
+    agents.forEach(agent -> agent.group().ready());
     doctor.expect(0);
     wrongClocks();
     slowAndFullDisks();

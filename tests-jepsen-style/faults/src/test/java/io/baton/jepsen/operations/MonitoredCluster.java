@@ -66,6 +66,7 @@ final class MonitoredCluster {
                   .member(id)
                   .http(addressOf(id))
                   .start())
+          .group()
           .ready();
     }
     members.values().forEach(this::awaitReady);

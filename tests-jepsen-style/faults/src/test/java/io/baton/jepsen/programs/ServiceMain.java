@@ -32,7 +32,13 @@ public final class ServiceMain {
   }
 
   public static void main(String[] arguments) throws InterruptedException {
-    Agent.builder().endpoints(arguments[0]).group(arguments[1]).member(MEMBER).start().ready();
+    Agent.builder()
+        .endpoints(arguments[0])
+        .group(arguments[1])
+        .member(MEMBER)
+        .start()
+        .group()
+        .ready();
     new CountDownLatch(1).await();
   }
 }

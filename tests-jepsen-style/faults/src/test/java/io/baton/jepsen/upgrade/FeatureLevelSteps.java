@@ -96,7 +96,7 @@ final class FeatureLevelSteps {
 
   private RunResult.Status runJob(Duration maxLateness) throws InterruptedException {
     Job job = Job.named("report").maxLateness(maxLateness);
-    return agent.jobs().runOnce(job, dueTime, run -> runs++).status();
+    return agent.group().jobs().runOnce(job, dueTime, run -> runs++).status();
   }
 
   /** Kills and restarts all coordinators, and checks that the job does not run again. */

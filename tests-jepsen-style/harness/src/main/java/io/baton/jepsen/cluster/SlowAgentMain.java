@@ -43,7 +43,7 @@ public final class SlowAgentMain implements AgentExtension {
   @Override
   public boolean run(Agent agent, String[] args) {
     switch (args[0]) {
-      case "fail" -> agent.fail(group, "requested by the test");
+      case "fail" -> agent.group(group).fail("requested by the test");
       case "slow-stop" ->
           nextStop.set(new Plan(Long.parseLong(args[1]), args[2].equals("exclusive")));
       case "slow-task" ->
@@ -67,7 +67,7 @@ public final class SlowAgentMain implements AgentExtension {
 
   private void runTask(Agent agent, long millis) {
     try {
-      agent.runIfActive(lease -> work(millis, () -> write(lease, Lease::remaining, true)));
+      agent.group().runIfActive(lease -> work(millis, () -> write(lease, Lease::remaining, true)));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -137,7 +137,7 @@ final class GroupRuntime {
 
   /** Returns the slot's lease if it is currently valid and not being released. Thread-safe. */
   Optional<HeldLease> heldLeases(int slot) {
-    return Optional.ofNullable(heldLeases.get(slot)).filter(HeldLease::isActive);
+    return Optional.ofNullable(heldLeases.get(slot)).filter(HeldLease::isValid);
   }
 
   /**
@@ -153,7 +153,7 @@ final class GroupRuntime {
    * Thread-safe.
    */
   List<HeldLease> heldLeases() {
-    return heldLeases.values().stream().filter(HeldLease::isActive).toList();
+    return heldLeases.values().stream().filter(HeldLease::isValid).toList();
   }
 
   MemberProgress updatePosition(long newPosition) {

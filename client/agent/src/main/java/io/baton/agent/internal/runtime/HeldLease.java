@@ -35,7 +35,7 @@ final class HeldLease implements Lease {
 
   @Override
   public void assertActive() {
-    if (!isActive()) {
+    if (!isValid()) {
       throw isHeld()
           ? NotActiveException.unconfirmed(group(), slot(), epoch())
           : new NotActiveException(group(), slot(), epoch());

@@ -67,18 +67,18 @@ class AgentEndToEndTest {
     try (Agent agent = builder().start()) {
       awaitJoined();
       long epoch = coordinator.grant("orders");
-      Lease lease = agent.awaitActive(Duration.ofSeconds(5)).orElseThrow();
+      Lease lease = agent.group().awaitActive(Duration.ofSeconds(5)).orElseThrow();
       assertThat(lease.epoch()).isEqualTo(epoch);
-      lease.assertActive();
-      assertThat(agent.role()).isEqualTo(Role.ACTIVE);
+      lease.assertValid();
+      assertThat(agent.group().role()).isEqualTo(Role.ACTIVE);
       await().until(() -> coordinator.hasReceivedStarted(epoch));
 
       coordinator.revoke("orders", Cause.CAUSE_SWITCHOVER);
 
       await().until(() -> coordinator.hasReceivedStopped(epoch));
       assertThat(listener.calls()).containsExactly("active " + epoch, "passive SWITCHOVER");
-      assertThatThrownBy(lease::assertActive).isInstanceOf(NotActiveException.class);
-      assertThat(agent.role()).isEqualTo(Role.PASSIVE);
+      assertThatThrownBy(lease::assertValid).isInstanceOf(NotActiveException.class);
+      assertThat(agent.group().role()).isEqualTo(Role.PASSIVE);
     }
   }
 
@@ -87,9 +87,9 @@ class AgentEndToEndTest {
     try (Agent agent = builder().start()) {
       awaitJoined();
       long epoch = coordinator.grant("orders");
-      assertThat(agent.awaitActive(Duration.ofSeconds(5))).isPresent();
+      assertThat(agent.group().awaitActive(Duration.ofSeconds(5))).isPresent();
 
-      agent.resign("orders", "exit code 137: out of memory");
+      agent.group("orders").resign("exit code 137: out of memory");
 
       await().until(() -> coordinator.hasReceivedStopped(epoch));
       assertThat(
@@ -108,12 +108,12 @@ class AgentEndToEndTest {
     try (Agent agent = builder().start()) {
       awaitJoined();
       long epoch = coordinator.grant("orders");
-      Lease lease = agent.awaitActive(Duration.ofSeconds(5)).orElseThrow();
+      Lease lease = agent.group().awaitActive(Duration.ofSeconds(5)).orElseThrow();
 
       coordinator.stopResponding();
 
       await().until(() -> listener.calls().contains("passive DEADLINE"));
-      assertThat(lease.isActive()).isFalse();
+      assertThat(lease.isValid()).isFalse();
       coordinator.resumeResponding();
       await().until(() -> coordinator.hasReceivedStopped(epoch));
     }
@@ -125,28 +125,28 @@ class AgentEndToEndTest {
     try (Agent agent = builder().start()) {
       awaitJoined();
       coordinator.grant("orders");
-      Lease lease = agent.awaitActive(Duration.ofSeconds(5)).orElseThrow();
+      Lease lease = agent.group().awaitActive(Duration.ofSeconds(5)).orElseThrow();
 
       coordinator.stopResponding();
-      await().until(() -> !lease.isActive());
+      await().until(() -> !lease.isValid());
 
       lease.assertHeld();
-      assertThat(agent.role()).isEqualTo(Role.ACTIVE);
-      assertThat(agent.leases()).isEmpty();
-      assertThat(agent.owns(0)).isFalse();
-      assertThatThrownBy(() -> agent.assertOwns(0))
+      assertThat(agent.group().role()).isEqualTo(Role.ACTIVE);
+      assertThat(agent.group().leases()).isEmpty();
+      assertThat(agent.group().owns(0)).isFalse();
+      assertThatThrownBy(() -> agent.group().assertOwns(0))
           .hasMessageContaining("epoch " + lease.epoch())
           .isInstanceOfSatisfying(
               NotActiveException.class, e -> assertThat(e.isUnconfirmed()).isTrue());
-      assertThatThrownBy(lease::assertActive)
+      assertThatThrownBy(lease::assertValid)
           .isInstanceOfSatisfying(
               NotActiveException.class, e -> assertThat(e.isUnconfirmed()).isTrue());
       assertThat(listener.calls()).hasSize(1);
 
       coordinator.resumeResponding();
-      await().until(lease::isActive);
+      await().until(lease::isValid);
       coordinator.stopResponding();
-      await().until(() -> !lease.isActive());
+      await().until(() -> !lease.isValid());
       coordinator.endSession();
       coordinator.resumeResponding();
 
@@ -154,7 +154,7 @@ class AgentEndToEndTest {
       assertThatThrownBy(lease::assertHeld)
           .isInstanceOfSatisfying(
               NotActiveException.class, e -> assertThat(e.isUnconfirmed()).isFalse());
-      assertThat(agent.role()).isEqualTo(Role.PASSIVE);
+      assertThat(agent.group().role()).isEqualTo(Role.PASSIVE);
     }
   }
 
@@ -169,7 +169,7 @@ class AgentEndToEndTest {
           @Override
           public void onActive(Lease granted) throws Exception {
             coordinator.stopResponding();
-            await().until(() -> !granted.isActive());
+            await().until(() -> !granted.isValid());
             super.onActive(granted);
           }
         };
@@ -185,7 +185,7 @@ class AgentEndToEndTest {
 
       await().until(() -> slow.calls().contains("task " + epoch));
 
-      assertThat(agent.awaitActive(Duration.ofSeconds(5))).isPresent();
+      assertThat(agent.group().awaitActive(Duration.ofSeconds(5))).isPresent();
       coordinator.resumeResponding();
     }
   }
@@ -195,7 +195,7 @@ class AgentEndToEndTest {
     Agent agent = builder().start();
     awaitJoined();
     long epoch = coordinator.grant("orders");
-    assertThat(agent.awaitActive(Duration.ofSeconds(5))).isPresent();
+    assertThat(agent.group().awaitActive(Duration.ofSeconds(5))).isPresent();
 
     agent.close();
 
@@ -238,7 +238,7 @@ class AgentEndToEndTest {
     try (Agent agent = builder().start()) {
       awaitJoined();
       coordinator.grant("orders");
-      Lease lease = agent.awaitActive(Duration.ofSeconds(5)).orElseThrow();
+      Lease lease = agent.group().awaitActive(Duration.ofSeconds(5)).orElseThrow();
 
       coordinator.breakStream();
 
@@ -247,7 +247,7 @@ class AgentEndToEndTest {
               () ->
                   coordinator.received().stream()
                       .anyMatch(m -> m.hasOpen() && m.getOpen().getSession() != 0));
-      lease.assertActive();
+      lease.assertValid();
       assertThat(listener.calls()).hasSize(1);
     }
   }
@@ -260,11 +260,13 @@ class AgentEndToEndTest {
           new Thread(
               () -> {
                 try {
-                  agent.runWhileActive(
-                      lease -> {
-                        listener.record("task " + lease.epoch());
-                        new CountDownLatch(1).await();
-                      });
+                  agent
+                      .group()
+                      .runWhileActive(
+                          lease -> {
+                            listener.record("task " + lease.epoch());
+                            new CountDownLatch(1).await();
+                          });
                 } catch (InterruptedException e) {
                   listener.record("interrupted from outside");
                 }
@@ -297,11 +299,11 @@ class AgentEndToEndTest {
             @Override
             public String getMessage() {
               if (second.get() == 0) {
-                long first = agent.lease().orElseThrow().epoch();
+                long first = agent.group().lease().orElseThrow().epoch();
                 coordinator.revoke("orders", Cause.CAUSE_SWITCHOVER);
                 await().until(() -> coordinator.hasReceivedStopped(first));
                 second.set(coordinator.grant("orders"));
-                await().until(() -> agent.lease().isPresent());
+                await().until(() -> agent.group().lease().isPresent());
               }
               return "slow";
             }
@@ -318,7 +320,7 @@ class AgentEndToEndTest {
       awaitJoined();
       coordinator.grant("orders");
       await().until(() -> listener.calls().contains("task " + second));
-      agent.lease().orElseThrow().assertActive();
+      agent.group().lease().orElseThrow().assertValid();
     }
   }
 
@@ -326,7 +328,7 @@ class AgentEndToEndTest {
     new Thread(
             () -> {
               try {
-                agent.runWhileActive(task);
+                agent.group().runWhileActive(task);
               } catch (InterruptedException e) {
                 throw new AssertionError(e);
               }
@@ -355,7 +357,7 @@ class AgentEndToEndTest {
       await().until(() -> coordinator.hasReceivedStopped(epoch));
       assertThat(blocked.calls())
           .containsExactly("active " + epoch, "interrupted", "passive PROMOTION_TIMEOUT");
-      assertThat(agent.role()).isEqualTo(Role.PASSIVE);
+      assertThat(agent.group().role()).isEqualTo(Role.PASSIVE);
     }
   }
 
@@ -381,7 +383,7 @@ class AgentEndToEndTest {
         builder().listener(uninterruptible).emergencyHook(lease -> emergency.countDown()).start()) {
       awaitJoined();
       coordinator.grant("orders");
-      assertThat(agent.awaitActive(Duration.ofSeconds(5))).isPresent();
+      assertThat(agent.group().awaitActive(Duration.ofSeconds(5))).isPresent();
 
       coordinator.stopResponding();
 
@@ -428,7 +430,7 @@ class AgentEndToEndTest {
 
       coordinator.grant("orders");
 
-      assertThat(agent.awaitActive(Duration.ofSeconds(5))).isPresent();
+      assertThat(agent.group().awaitActive(Duration.ofSeconds(5))).isPresent();
       stuck.countDown();
     }
   }

@@ -23,7 +23,7 @@ class AgentMetersTest extends AgentWithCoordinator {
   private long activate(Agent agent) throws InterruptedException {
     await().atMost(TIMEOUT).until(() -> !joins().isEmpty());
     long epoch = coordinator.grant("orders");
-    assertThat(agent.awaitActive(TIMEOUT)).isPresent();
+    assertThat(agent.group().awaitActive(TIMEOUT)).isPresent();
     return epoch;
   }
 

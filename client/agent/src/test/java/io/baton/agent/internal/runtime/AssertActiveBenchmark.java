@@ -27,11 +27,11 @@ final class AssertActiveBenchmark {
         Thread.onSpinWait();
       }
       coordinator.grant("g");
-      Lease lease = agent.awaitActive(Duration.ofSeconds(5)).orElseThrow();
+      Lease lease = agent.group().awaitActive(Duration.ofSeconds(5)).orElseThrow();
       for (int round = 1; round <= 5; round++) {
         long start = System.nanoTime();
         for (int i = 0; i < CALLS; i++) {
-          lease.assertActive();
+          lease.assertValid();
         }
         System.out.printf(
             "round %d: %d ns per assertActive%n", round, (System.nanoTime() - start) / CALLS);

@@ -79,7 +79,7 @@ class BatchedListenerCallsTest {
 
       await().until(() -> coordinator.hasReceivedStarted(first + 2));
 
-      assertThat(agent.role("g")).isEqualTo(Role.ACTIVE);
+      assertThat(agent.group("g").role()).isEqualTo(Role.ACTIVE);
       assertThat(shards.assigned).containsExactly(List.of(0, 1, 2));
     }
   }
@@ -94,7 +94,7 @@ class BatchedListenerCallsTest {
 
       await().until(() -> coordinator.hasReceivedStopped(first + 2));
 
-      assertThat(agent.leases("g")).isEmpty();
+      assertThat(agent.group("g").leases()).isEmpty();
       assertThat(shards.assigned).isEmpty();
       assertThat(shards.revoked).isEmpty();
     }

@@ -53,7 +53,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
       awaitReadiness("UNHEALTHY check db: connection refused");
       broken.set(false);
       awaitReadiness("READY");
-      agent.syncing();
+      agent.group().syncing();
       awaitReadiness("SYNCING waiting for the service to call ready()");
     }
   }
@@ -76,7 +76,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
                 OFTEN);
     try (Agent agent = builder.start()) {
       awaitReadiness("READY");
-      assertThat(agent.lease()).isEmpty();
+      assertThat(agent.group().lease()).isEmpty();
       assertThat(runs).hasValue(0);
       long epoch = coordinator.grant("orders");
       await().until(() -> runs.get() > 3);
@@ -108,7 +108,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
       awaitReadiness("READY");
       long epoch = coordinator.grant("orders");
       await().until(() -> runs.get() > 0);
-      assertThat(agent.lease()).isEmpty();
+      assertThat(agent.group().lease()).isEmpty();
       coordinator.revoke("orders", io.baton.proto.v1.Cause.CAUSE_SWITCHOVER);
       await().until(() -> coordinator.hasReceivedStopped(epoch));
     }
@@ -137,7 +137,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
       awaitReadiness("READY");
       coordinator.specChecks(disk("data", data));
       coordinator.grant("orders");
-      await().until(() -> agent.lease().isPresent());
+      await().until(() -> agent.group().lease().isPresent());
       awaitReadiness("READY");
 
       Files.delete(data);
@@ -265,7 +265,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
           new Thread(
               () -> {
                 while (moving.get()) {
-                  agent.progress("poll");
+                  agent.group().progress("poll");
                   Thread.onSpinWait();
                 }
               });
@@ -273,7 +273,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
       awaitReadiness("READY");
       moving.set(false);
       awaitReadiness("UNHEALTHY check poll: no progress for more than 1000 ms");
-      assertThatThrownBy(() -> agent.progress("other")).hasMessageContaining("other");
+      assertThatThrownBy(() -> agent.group().progress("other")).hasMessageContaining("other");
     }
   }
 }

@@ -79,7 +79,7 @@ class CloseTest {
               .closeTimeout(Duration.ofHours(1))
               .start();
       if (args[1].equals("task")) {
-        agent.runWhileActive(lease -> System.exit(SERVICE_EXIT_CODE));
+        agent.group().runWhileActive(lease -> System.exit(SERVICE_EXIT_CODE));
       }
       Thread.currentThread().join();
     }
@@ -141,11 +141,11 @@ class CloseTest {
     AgentRuntime runtime = new AgentRuntime();
     Agent agent = member(coordinator.address()).listener(listener).runtime(runtime).start();
     long epoch = grantOnceJoined();
-    Lease lease = agent.awaitActive(Duration.ofSeconds(30)).orElseThrow();
+    Lease lease = agent.group().awaitActive(Duration.ofSeconds(30)).orElseThrow();
 
     runtime.close();
 
-    assertThat(lease.isActive()).isFalse();
+    assertThat(lease.isValid()).isFalse();
     assertThat(listener.calls()).containsExactly("active " + epoch, "passive CLOSING");
     agent.close();
   }

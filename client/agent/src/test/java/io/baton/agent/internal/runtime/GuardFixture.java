@@ -226,7 +226,7 @@ final class GuardFixture {
     if (now >= coveredUntil) {
       boolean awake = now > wokeAt + noticeMillis * MILLI;
       if (awake || !stackOverflows) { // a stack overflow may delay the watchdog's first tick
-        assertThat(agent.lease(GROUP)).as("the agent's lease after the TTL").isEmpty();
+        assertThat(agent.group(GROUP).lease()).as("the agent's lease after the TTL").isEmpty();
       }
       if (awake) {
         assertThat(activeEpochs).as("epochs without an onPassive after the TTL").isEmpty();
@@ -266,7 +266,7 @@ final class GuardFixture {
   }
 
   boolean isActive() {
-    return agent.lease(GROUP).isPresent();
+    return agent.group(GROUP).lease().isPresent();
   }
 
   /** Grants the slot if it is free, as a real coordinator would. */

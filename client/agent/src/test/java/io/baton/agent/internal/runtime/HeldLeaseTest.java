@@ -52,16 +52,16 @@ class HeldLeaseTest {
                     runtime))) {
       await().until(() -> coordinator.received().stream().anyMatch(m -> m.hasJoin()));
       coordinator.grant("g");
-      Lease lease = agent.awaitActive(Duration.ofSeconds(5)).orElseThrow();
-      lease.assertActive();
+      Lease lease = agent.group().awaitActive(Duration.ofSeconds(5)).orElseThrow();
+      lease.assertValid();
       assertThat(lease.remaining()).isEqualTo(Duration.ofMillis(740));
       runtime.watchdog().close();
 
       clock.nanos.addAndGet(739_999_999);
-      lease.assertActive();
+      lease.assertValid();
       clock.nanos.addAndGet(1);
 
-      assertThatThrownBy(lease::assertActive).isInstanceOf(NotActiveException.class);
+      assertThatThrownBy(lease::assertValid).isInstanceOf(NotActiveException.class);
       assertThat(lease.remaining()).isZero();
       assertThat(listener.calls()).hasSize(1);
     }

@@ -34,7 +34,7 @@ final class LockOutageTest extends AgentWithCoordinator {
           builder().runtime(runtime).closeTimeout(Duration.ZERO).locksFailFast(false).start();
       beginLongOutage(agent);
 
-      var attempt = new FutureTask<>(() -> agent.locks().acquire(LockRequest.of("report")));
+      var attempt = new FutureTask<>(() -> agent.group().locks().acquire(LockRequest.of("report")));
       Thread caller = new Thread(attempt);
       caller.start();
 
@@ -51,7 +51,7 @@ final class LockOutageTest extends AgentWithCoordinator {
       beginLongOutage(agent);
 
       long startNanos = System.nanoTime();
-      assertThatThrownBy(() -> agent.locks().tryLock("report"))
+      assertThatThrownBy(() -> agent.group().locks().tryLock("report"))
           .isInstanceOf(LocksUnavailableException.class)
           .hasMessageContaining("no coordinator");
 

@@ -54,7 +54,7 @@ class LostClassPathTest {
     @Override
     public void onPassive(Lease lease, Cause cause) {
       try {
-        lease.assertActive();
+        lease.assertValid();
       } catch (NotActiveException e) {
         callLog.add("passive");
       }

@@ -55,7 +55,7 @@ final class OldCoordinatorTest {
                     assertThat(listener.calls())
                         .containsExactly(
                             "active " + firstEpoch, "passive SWITCHOVER", "active " + secondEpoch));
-        assertThat(agent.lease().orElseThrow().epoch()).isEqualTo(secondEpoch);
+        assertThat(agent.group().lease().orElseThrow().epoch()).isEqualTo(secondEpoch);
       }
       assertThat(listener.calls()).endsWith("passive CLOSING");
       assertThat(coordinator.isFinished()).isTrue();

@@ -78,7 +78,7 @@ class PeersEndToEndTest {
   private Lease cutOff(Agent a) throws InterruptedException {
     peer(coordinatorOfA);
     long epoch = coordinatorOfA.grant(GROUP);
-    Lease lease = a.awaitActive(Duration.ofSeconds(5)).orElseThrow();
+    Lease lease = a.group().awaitActive(Duration.ofSeconds(5)).orElseThrow();
     await().until(() -> coordinatorOfA.hasReceivedStarted(epoch));
     coordinatorOfA.sendPeers(GROUP, peer(coordinatorOfB));
     await()
@@ -96,12 +96,12 @@ class PeersEndToEndTest {
       Agent b = agent(coordinatorOfB, "b", new RecordingListener());
       Lease lease = cutOff(a);
 
-      await().during(LONGER_THAN_LEASE_AND_PROMISE).until(lease::isActive);
-      lease.assertActive();
+      await().during(LONGER_THAN_LEASE_AND_PROMISE).until(lease::isValid);
+      lease.assertValid();
       b.close();
 
       await().until(() -> listenerOfA.calls().contains("passive DEADLINE"));
-      assertThat(lease.isActive()).isFalse();
+      assertThat(lease.isValid()).isFalse();
     }
   }
 
@@ -113,19 +113,19 @@ class PeersEndToEndTest {
           new RecordingListener() {
             @Override
             public void onActive(Lease granted) throws Exception {
-              overlapped.set(a.lease().isPresent());
+              overlapped.set(a.group().lease().isPresent());
               super.onActive(granted);
             }
           };
       try (Agent b = agent(coordinatorOfB, "b", listenerOfB)) {
         Lease lease = cutOff(a);
-        await().during(Duration.ofSeconds(2)).until(lease::isActive);
+        await().during(Duration.ofSeconds(2)).until(lease::isValid);
 
         coordinatorOfB.grant(GROUP);
 
-        assertThat(b.awaitActive(Duration.ofSeconds(20))).isPresent();
+        assertThat(b.group().awaitActive(Duration.ofSeconds(20))).isPresent();
         assertThat(overlapped).isFalse();
-        assertThat(lease.isActive()).isFalse();
+        assertThat(lease.isValid()).isFalse();
       }
     }
   }

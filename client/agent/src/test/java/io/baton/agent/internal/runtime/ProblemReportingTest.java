@@ -77,9 +77,9 @@ final class ProblemReportingTest {
   void reportsThatReadyWasNotCalled() {
     try (Agent agent = builder().start()) {
       awaitReported(agent, "SYNCING", "waiting for the service to call ready()");
-      agent.ready();
+      agent.group().ready();
       awaitNoProblem(agent);
-      agent.unhealthy();
+      agent.group().unhealthy("");
       awaitReported(agent, "UNHEALTHY", "the service reported itself unhealthy");
       assertThat(log.warnings())
           .containsExactly("group orders: the service reported itself unhealthy");
@@ -135,7 +135,7 @@ final class ProblemReportingTest {
       awaitNoProblem(agent);
       long epoch = coordinator.grant("orders");
       await().until(() -> coordinator.hasReceivedStarted(epoch));
-      agent.resign();
+      agent.group().resign();
       awaitReported(agent, "READY", expected);
       await().until(() -> log.hasWarning("group orders: " + expected, "flush failed"));
     }
@@ -239,11 +239,11 @@ final class ProblemReportingTest {
   void aProgramThatManagesReadinessGetsNoAdviceAboutReadyOrDaemonThreads() {
     try (Agent agent = builder().readiness(Readiness.SYNCING).start()) {
       awaitReported(agent, "SYNCING", "the service is not ready");
-      agent.ready();
+      agent.group().ready();
       awaitNoProblem(agent);
-      agent.syncing();
+      agent.group().syncing();
       awaitReported(agent, "SYNCING", "the service is not ready");
-      agent.unhealthy("last line");
+      agent.group().unhealthy("last line");
       await().until(() -> log.warnings().contains("group orders: last line"));
       assertThat(log.lines()).noneMatch(line -> line.contains("daemon threads"));
     }

@@ -79,16 +79,18 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
       new AgentMetrics(agent).bindTo(registry);
       AgentEngine engine = ((RunningAgent) agent).engine();
 
-      agent.runIfActive(
-          lease -> {
-            coordinator.requestRelease(GROUP, true);
-            await().until(() -> !engine.roleSnapshot(GROUP).isActive());
-            assertThat(lease.isActive()).isTrue();
-            assertThat(lease.demoteDeadline()).isEqualTo(Duration.ofSeconds(2));
-            assertThat(engine.roleSnapshot(GROUP).stopping()).isTrue();
-            assertThat(registry.get("baton.agent.active").gauge().value()).isZero();
-            assertThat(agent.owns(0)).isFalse();
-          });
+      agent
+          .group()
+          .runIfActive(
+              lease -> {
+                coordinator.requestRelease(GROUP, true);
+                await().until(() -> !engine.roleSnapshot(GROUP).isActive());
+                assertThat(lease.isValid()).isTrue();
+                assertThat(lease.demoteDeadline()).isEqualTo(Duration.ofSeconds(2));
+                assertThat(engine.roleSnapshot(GROUP).stopping()).isTrue();
+                assertThat(registry.get("baton.agent.active").gauge().value()).isZero();
+                assertThat(agent.group().owns(0)).isFalse();
+              });
 
       await().until(() -> stops(registry, "clean") == 1);
       assertThat(stops(registry, "forced")).isZero();
@@ -127,7 +129,7 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
   void aFailureIsALapseThatOlderClustersAlsoCountAsOne() {
     RecordingListener listener = new RecordingListener();
     try (Agent agent = active(builder().listener(listener))) {
-      agent.fail(GROUP, "exit code 137");
+      agent.group(GROUP).fail("exit code 137");
 
       await().until(() -> coordinator.hasReceivedStopped(epoch));
       assertThat(listener.calls()).endsWith("passive FAILED");
@@ -153,19 +155,21 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
                 },
                 CheckSettings.DEFAULT.every(Duration.ofMillis(10)).thresholds(1, 1));
     try (Agent agent = active(checked)) {
-      agent.runIfActive(
-          lease -> {
-            coordinator.requestRelease(GROUP, true);
-            await().until(() -> agent.role() == Role.PASSIVE);
-            up.set(false);
-            long before = coordinator.keepAlives();
-            await().until(() -> coordinator.keepAlives() > before);
-            assertThat(coordinator.readiness())
-                .noneMatch(message -> message.startsWith("UNHEALTHY"));
+      agent
+          .group()
+          .runIfActive(
+              lease -> {
+                coordinator.requestRelease(GROUP, true);
+                await().until(() -> agent.group().role() == Role.PASSIVE);
+                up.set(false);
+                long before = coordinator.keepAlives();
+                await().until(() -> coordinator.keepAlives() > before);
+                assertThat(coordinator.readiness())
+                    .noneMatch(message -> message.startsWith("UNHEALTHY"));
 
-            coordinator.requestRelease(GROUP, false);
-            awaitReadiness("UNHEALTHY check port: connection refused");
-          });
+                coordinator.requestRelease(GROUP, false);
+                awaitReadiness("UNHEALTHY check port: connection refused");
+              });
     }
   }
 

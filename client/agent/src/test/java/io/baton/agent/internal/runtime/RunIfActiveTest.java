@@ -65,7 +65,7 @@ final class RunIfActiveTest {
 
   private static long activate(FakeCoordinator server, Agent agent) throws InterruptedException {
     long epoch = server.grant(GROUP);
-    assertThat(agent.awaitActive(Duration.ofSeconds(20))).isPresent();
+    assertThat(agent.group().awaitActive(Duration.ofSeconds(20))).isPresent();
     return epoch;
   }
 
@@ -83,18 +83,20 @@ final class RunIfActiveTest {
       for (Agent member : List.of(first, second)) {
         Runnable job =
             () ->
-                member.runIfActive(
-                    lease -> {
-                      maxConcurrent.accumulateAndGet(running.incrementAndGet(), Math::max);
-                      workers.add(member);
-                      started.countDown();
-                      if (member == first) { // keep working after the lease is revoked
-                        await().until(() -> member.role() == Role.PASSIVE);
-                        long keepAlivesBefore = coordinator.keepAlives();
-                        await().until(() -> coordinator.keepAlives() > keepAlivesBefore);
-                      }
-                      running.decrementAndGet();
-                    });
+                member
+                    .group()
+                    .runIfActive(
+                        lease -> {
+                          maxConcurrent.accumulateAndGet(running.incrementAndGet(), Math::max);
+                          workers.add(member);
+                          started.countDown();
+                          if (member == first) { // keep working after the lease is revoked
+                            await().until(() -> member.group().role() == Role.PASSIVE);
+                            long keepAlivesBefore = coordinator.keepAlives();
+                            await().until(() -> coordinator.keepAlives() > keepAlivesBefore);
+                          }
+                          running.decrementAndGet();
+                        });
         var unused = timers.scheduleWithFixedDelay(job, 0, 1, TimeUnit.MILLISECONDS);
       }
       long epoch = activate(coordinator, first);
@@ -115,8 +117,8 @@ final class RunIfActiveTest {
   @Test
   void aPassiveMemberRunsNothing() {
     try (Agent agent = agent(coordinator, new RecordingListener())) {
-      assertThat(agent.runIfActive(lease -> fail())).isFalse();
-      assertThat(agent.runIfActive(0, lease -> fail())).isFalse();
+      assertThat(agent.group().runIfActive(lease -> fail())).isFalse();
+      assertThat(agent.group().runIfActive(0, lease -> fail())).isFalse();
     }
   }
 
@@ -130,14 +132,16 @@ final class RunIfActiveTest {
       long epoch = activate(coordinator, agent);
       assertThatThrownBy(
               () ->
-                  agent.runIfActive(
-                      lease -> {
-                        throw new IOException("epoch " + lease.epoch());
-                      }))
+                  agent
+                      .group()
+                      .runIfActive(
+                          lease -> {
+                            throw new IOException("epoch " + lease.epoch());
+                          }))
           .isInstanceOf(IOException.class)
           .hasMessage("epoch " + epoch);
-      assertThat(agent.role()).isEqualTo(Role.ACTIVE);
-      assertThat(agent.runIfActive(GROUP, 0, Lease::assertActive)).isTrue();
+      assertThat(agent.group().role()).isEqualTo(Role.ACTIVE);
+      assertThat(agent.group(GROUP).runIfActive(0, Lease::assertValid)).isTrue();
     }
   }
 
@@ -150,27 +154,29 @@ final class RunIfActiveTest {
         new RoleListener() {
           @Override
           public void onActive(Lease lease) {
-            ran.add("onActive " + itself.join().runIfActive(l -> {}));
+            ran.add("onActive " + itself.join().group().runIfActive(l -> {}));
           }
 
           @Override
           public void onPassive(Cause cause) {
-            ran.add("onPassive " + itself.join().runIfActive(l -> {}));
+            ran.add("onPassive " + itself.join().group().runIfActive(l -> {}));
           }
         };
     try (Agent agent = agent(coordinator, listener)) {
       assertThat(itself.complete(agent)).isTrue();
       long epoch = activate(coordinator, agent);
       boolean outer =
-          agent.runIfActive(
-              lease -> {
-                ran.add("inner " + agent.runIfActive(l -> {}));
-                assertThatThrownBy(() -> agent.runWhileActive(l -> {}))
-                    .isInstanceOf(IllegalStateException.class);
-                coordinator.revoke(GROUP, SWITCHOVER);
-                await().until(() -> agent.role() == Role.PASSIVE);
-                ran.add("revoked " + agent.runIfActive(l -> {}));
-              });
+          agent
+              .group()
+              .runIfActive(
+                  lease -> {
+                    ran.add("inner " + agent.group().runIfActive(l -> {}));
+                    assertThatThrownBy(() -> agent.group().runWhileActive(l -> {}))
+                        .isInstanceOf(IllegalStateException.class);
+                    coordinator.revoke(GROUP, SWITCHOVER);
+                    await().until(() -> agent.group().role() == Role.PASSIVE);
+                    ran.add("revoked " + agent.group().runIfActive(l -> {}));
+                  });
       assertThat(outer).isTrue();
       await().until(() -> coordinator.hasReceivedStopped(epoch));
       assertThat(ran)
@@ -185,16 +191,18 @@ final class RunIfActiveTest {
       long epoch = activate(brief, agent);
       List<String> ended = new ArrayList<>();
       boolean ran =
-          agent.runIfActive(
-              lease -> {
-                brief.stopResponding();
-                try {
-                  new CountDownLatch(1).await();
-                } catch (InterruptedException e) {
-                  ended.add("interrupted, active: " + lease.isActive());
-                  Thread.currentThread().interrupt();
-                }
-              });
+          agent
+              .group()
+              .runIfActive(
+                  lease -> {
+                    brief.stopResponding();
+                    try {
+                      new CountDownLatch(1).await();
+                    } catch (InterruptedException e) {
+                      ended.add("interrupted, active: " + lease.isValid());
+                      Thread.currentThread().interrupt();
+                    }
+                  });
       assertThat(ran).isTrue();
       assertThat(ended).containsExactly("interrupted, active: false");
       assertThat(Thread.currentThread().isInterrupted()).isFalse();

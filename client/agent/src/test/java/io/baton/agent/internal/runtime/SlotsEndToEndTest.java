@@ -43,24 +43,24 @@ final class SlotsEndToEndTest extends AgentWithCoordinator {
     Shards shards = new Shards();
     try (Agent agent = builder().shards(shards).start()) {
       await().until(() -> !joins().isEmpty());
-      assertThatThrownBy(() -> agent.assertOwns(2)).isInstanceOf(NotActiveException.class);
+      assertThatThrownBy(() -> agent.group().assertOwns(2)).isInstanceOf(NotActiveException.class);
 
       long first = coordinator.grantSlots("orders", 4);
 
       await().until(() -> coordinator.hasReceivedStarted(first + 3));
       assertThat(shards.calls).containsExactly("assigned [0, 1, 2, 3]");
-      assertThat(agent.owns(2)).isTrue();
-      assertThat(agent.owns(4)).isFalse();
-      assertThat(agent.assertOwns(2).epoch()).isEqualTo(first + 2);
-      assertThat(agent.leases()).extracting(Lease::slot).containsExactly(0, 1, 2, 3);
+      assertThat(agent.group().owns(2)).isTrue();
+      assertThat(agent.group().owns(4)).isFalse();
+      assertThat(agent.group().assertOwns(2).epoch()).isEqualTo(first + 2);
+      assertThat(agent.group().leases()).extracting(Lease::slot).containsExactly(0, 1, 2, 3);
 
       coordinator.revoke("orders", io.baton.proto.v1.Cause.CAUSE_SWITCHOVER);
 
       await().until(() -> coordinator.hasReceivedStopped(first + 3));
       assertThat(shards.calls)
           .containsExactly("assigned [0, 1, 2, 3]", "revoked [0, 1, 2, 3] SWITCHOVER");
-      assertThat(agent.owns(2)).isFalse();
-      assertThat(agent.leases()).isEmpty();
+      assertThat(agent.group().owns(2)).isFalse();
+      assertThat(agent.group().leases()).isEmpty();
     }
   }
 
@@ -82,15 +82,15 @@ final class SlotsEndToEndTest extends AgentWithCoordinator {
   void theOwnerOfAKeyIsTheActiveMemberOfItsSlot() {
     try (Agent agent = builder().start()) {
       await().until(() -> !joins().isEmpty());
-      assertThat(agent.ownerOf("customer-7")).isEmpty();
+      assertThat(agent.group().ownerOf("customer-7")).isEmpty();
       int slot = Slots.of("customer-7", 16);
 
       coordinator.sendGroupView("orders", 16, member(slot, true), member((slot + 1) % 16, true));
-      await().until(() -> agent.ownerOf("customer-7").isPresent());
-      assertThat(agent.ownerOf("customer-7").orElseThrow().slot()).isEqualTo(slot);
+      await().until(() -> agent.group().ownerOf("customer-7").isPresent());
+      assertThat(agent.group().ownerOf("customer-7").orElseThrow().slot()).isEqualTo(slot);
 
       coordinator.sendGroupView("orders", 16, member(slot, false));
-      await().until(() -> agent.ownerOf("customer-7").isEmpty());
+      await().until(() -> agent.group().ownerOf("customer-7").isEmpty());
     }
   }
 

@@ -99,7 +99,7 @@ public final class AddressKeeper implements AutoCloseable {
         break;
       }
       // A standby renews less often, so a new lease can be too short until its first renewal.
-      lease.assertActive();
+      lease.assertValid();
       Thread.sleep(REFRESH_MILLIS / 10);
     }
     thread.execute(
