@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.raft.durability.StorageListener;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -31,12 +33,15 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests Baton's workarounds for Ratis's default behaviour. The manual lists the numbered pitfalls.
  */
+@Tag(Tier.GATE)
+@Tag(Area.COORDINATORS)
 class RatisPitfallsTest {
   @TempDir Path root;
   private TestCluster cluster;

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Verifies that the shipped manifests are consistent, and use only fields that the Kubernetes API
  * defines.
  */
-@EnableKubernetesMockClient(crud = true)
+@EnableKubernetesMockClient(crud = true, https = false)
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ExamplesTest {
   private static final Path EXAMPLES = Path.of("../../../deploy/src/main/dist/examples");

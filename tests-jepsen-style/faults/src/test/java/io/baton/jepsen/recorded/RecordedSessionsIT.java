@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.jepsen.inprocess.CommandLine;
 import io.baton.jepsen.inprocess.FrozenClockCoordinator;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * clock is controlled by the test, so the duration of the replay does not matter. {@code
  * OldCoordinatorTest} covers the opposite case, the current agent with older coordinators.
  */
+@Tag(Tier.GATE)
+@Tag(Area.UPGRADES)
 @Timeout(600)
 final class RecordedSessionsIT {
   private static final Path RECORDED = Path.of("../../proto/src/recorded");
