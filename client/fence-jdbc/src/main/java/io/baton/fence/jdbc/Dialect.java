@@ -108,6 +108,14 @@ interface Dialect {
         .collect(Collectors.joining("."));
   }
 
+  /** Returns the time on the database's clock, in Unix milliseconds. */
+  default long nowMillis(Sql sql) throws SQLException {
+    return sql.list(
+            "SELECT CAST(1000 * EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) AS BIGINT)",
+            row -> row.getLong(1))
+        .get(0);
+  }
+
   /** Reads the resource's row without locking it. */
   default FenceRow read(Sql sql, String resource) throws SQLException {
     return sql.row(resource, "");

@@ -52,6 +52,7 @@ public final class Fence {
   public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final long SPARE_CONNECTION_MILLIS = 100;
+  private static final long REPAIR_MILLIS = 2_000;
   private static final long RECONNECT_PAUSE_MILLIS = 50;
 
   private final DataSource database;
@@ -230,15 +231,52 @@ public final class Fence {
    *
    * @return false if the due time is already stored, in which case the caller must skip its work
    * @throws FencedException if the epoch is superseded; the caller must roll back
-   * @throws SQLException as for {@link #check}, or if a later due time has committed
+   * @throws SQLException as for {@link #check}, or if a later due time has committed. One that was
+   *     more than ten minutes ahead of the database's clock does not block current due times
    * @throws IllegalStateException if the connection is in auto-commit mode
    */
   public boolean recordDueTime(Connection connection, long epoch, Instant dueTime)
       throws SQLException {
+    return record(connection, epoch, DueTimeRow.ofSchedule(resource), dueTime);
+  }
+
+  /**
+   * Like {@link #recordDueTime}, for a run that an operator has requested. Such runs have a record
+   * of their own, so they neither skip nor supersede a due time of the schedule.
+   *
+   * @param requestTime the run's due time, which is the time of the request
+   */
+  public boolean recordRequestedRun(Connection connection, long epoch, Instant requestTime)
+      throws SQLException {
+    return record(connection, epoch, DueTimeRow.ofRequestedRuns(resource), requestTime);
+  }
+
+  private boolean record(Connection connection, long epoch, DueTimeRow row, Instant dueTime)
+      throws SQLException {
     check(connection, epoch);
-    return table
-        .dialect(connection)
-        .bounded(connection, timeout.toMillis(), sql -> DueTimeRow.advance(sql, resource, dueTime));
+    Dialect dialect = table.dialect(connection);
+    try {
+      return dialect.bounded(
+          connection, timeout.toMillis(), sql -> row.advance(sql, dialect, dueTime.toEpochMilli()));
+    } catch (DueTimeRow.MissingFloorException e) {
+      // The caller rolls back, so the repair needs a transaction of its own.
+      Optional<Connection> spare = SpareConnection.tryAcquire(database, REPAIR_MILLIS);
+      if (spare.isPresent()) {
+        try {
+          Transaction.use(
+              spare.get(),
+              own ->
+                  Transaction.run(
+                      own,
+                      c ->
+                          dialect.bounded(
+                              c, REPAIR_MILLIS, sql -> row.addMissingFloor(sql, dialect))));
+        } catch (SQLException unrepaired) {
+          e.addSuppressed(unrepaired);
+        }
+      }
+      throw e;
+    }
   }
 
   /**

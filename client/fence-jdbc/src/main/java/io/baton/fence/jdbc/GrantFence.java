@@ -119,7 +119,9 @@ public final class GrantFence {
    * @throws FencedException if the run is superseded
    */
   public boolean recordDueTime(Connection connection, JobRun run) throws SQLException {
-    return of(run).recordDueTime(connection, run.epoch(), run.dueTime());
+    return run.isRequested()
+        ? of(run).recordRequestedRun(connection, run.epoch(), run.dueTime())
+        : of(run).recordDueTime(connection, run.epoch(), run.dueTime());
   }
 
   /**

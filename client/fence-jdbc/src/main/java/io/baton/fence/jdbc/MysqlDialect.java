@@ -70,6 +70,12 @@ sealed class MysqlDialect implements Dialect permits GaleraDialect {
   }
 
   @Override
+  public long nowMillis(Sql sql) throws SQLException {
+    // Rounded up, because no due time that has passed may look as if it were still to come.
+    return sql.list("SELECT 1000 * UNIX_TIMESTAMP() + 999", row -> row.getLong(1)).get(0);
+  }
+
+  @Override
   public String schemaFile() {
     return "mysql.sql";
   }
