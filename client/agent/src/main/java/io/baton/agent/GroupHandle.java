@@ -39,6 +39,13 @@ public interface GroupHandle {
   Duration demoteDeadline();
 
   /**
+   * Returns whether an operator has drained the member, which then gets no leases, locks or runs.
+   */
+  default boolean isDrained() {
+    return false;
+  }
+
+  /**
    * Returns the member's current role in the group.
    *
    * <p>The role can change at any moment, so do not use it to guard work: {@code if (role() ==

@@ -17,7 +17,7 @@ final class FakeJobStore implements JobStore {
   private final Map<String, LocalJobRecord> records = new HashMap<>();
   private final Clock clock;
   private final FakeLocks locks;
-  private long lastEpoch;
+
   private volatile boolean closed;
 
   FakeJobStore(Clock clock, FakeLocks locks) {
@@ -36,7 +36,7 @@ final class FakeJobStore implements JobStore {
     }
     return new Response(
         record.status(clock.millis()),
-        granted ? new FakeClaim(name, record, ++lastEpoch) : null,
+        granted ? new FakeClaim(name, record, locks.epochForJob(name)) : null,
         null);
   }
 

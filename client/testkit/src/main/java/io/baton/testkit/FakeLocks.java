@@ -1,6 +1,7 @@
 package io.baton.testkit;
 
 import io.baton.agent.Agent;
+import io.baton.agent.Grant;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.identity.MemberIds;
 import io.baton.agent.internal.lock.GroupLocks;
@@ -28,6 +29,7 @@ final class FakeLocks implements Locks {
 
   private final String group;
   private @Nullable Agent agent;
+  private long lastJobEpoch;
   private boolean closed;
 
   FakeLocks(String group) {
@@ -44,6 +46,10 @@ final class FakeLocks implements Locks {
       agent =
           Agent.builder().local(true).group(group).member(NAME).readiness(Readiness.READY).start();
       Locks started = agent.locks();
+      // A lock's epoch must be greater than that of every earlier run of the job with its name.
+      for (long epoch = 0; epoch < lastJobEpoch; epoch++) {
+        started.tryLock(NAME).ifPresent(HeldLock::close);
+      }
       jobLocks.replaceAll((name, none) -> started.tryLock(name));
       if (closed) {
         agent.close();
@@ -63,6 +69,14 @@ final class FakeLocks implements Locks {
     }
     jobLocks.put(name, held);
     return true;
+  }
+
+  /** Returns the epoch for a run that has just taken its lock. */
+  synchronized long epochForJob(String name) {
+    return jobLocks
+        .getOrDefault(name, Optional.empty())
+        .map(HeldLock::epoch)
+        .orElseGet(() -> ++lastJobEpoch);
   }
 
   synchronized void unlockForJob(String name) {
@@ -99,5 +113,10 @@ final class FakeLocks implements Locks {
   @Override
   public NamedLock readLock(String name) {
     return locks().readLock(name);
+  }
+
+  @Override
+  public Optional<Grant> heldByCurrentThread(String name) {
+    return locks().heldByCurrentThread(name);
   }
 }

@@ -1,5 +1,6 @@
 package io.baton.agent.lock;
 
+import io.baton.agent.Grant;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -77,4 +78,15 @@ public interface Locks {
    * @param name the lock's name
    */
   NamedLock readLock(String name);
+
+  /**
+   * Returns the valid grant of a lock that the calling thread has acquired in any way, also as the
+   * run of a job. Code that may be called with or without the lock can use it to avoid waiting for
+   * itself. This method does not block.
+   *
+   * @param name the lock's name
+   */
+  default Optional<Grant> heldByCurrentThread(String name) {
+    return Optional.empty();
+  }
 }

@@ -1,6 +1,7 @@
 package io.baton.agent.internal.lock;
 
 import io.baton.agent.AgentProblem;
+import io.baton.agent.Grant;
 import io.baton.agent.internal.protocol.LockClaim;
 import io.baton.agent.internal.runtime.AgentEngine;
 import io.baton.agent.lock.HeldLock;
@@ -140,5 +141,10 @@ public final class GroupLocks implements Locks {
   @Override
   public NamedLock readLock(String name) {
     return threadLocks.of(LockRequest.of(name).permits(LockRequest.SHARED));
+  }
+
+  @Override
+  public Optional<Grant> heldByCurrentThread(String name) {
+    return LockGrant.ofCurrentThread(engine, group, name).map(grant -> grant);
   }
 }

@@ -10,6 +10,10 @@ import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LockLostException;
 import io.baton.agent.lock.LockRequest;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +26,10 @@ final class LockGrant implements HeldLock {
    * How long a caller waits for a response, or for an outage to end. It is longer than an election.
    */
   static final long RESPONSE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** The claims that each thread has submitted. Any thread may close one, so they are weak. */
+  private static final ThreadLocal<Set<LockGrant>> SUBMITTED =
+      ThreadLocal.withInitial(() -> Collections.newSetFromMap(new WeakHashMap<>()));
 
   private final AgentEngine engine;
   private final String group;
@@ -46,6 +54,17 @@ final class LockGrant implements HeldLock {
     this.engine = engine;
     this.group = group;
     this.claim = engine.driveAndGet((core, now) -> core.claim(now, group, terms, changes::release));
+    SUBMITTED.get().add(this);
+  }
+
+  /** Returns a valid grant of the lock that the calling thread has claimed. */
+  static Optional<LockGrant> ofCurrentThread(AgentEngine engine, String group, String name) {
+    return SUBMITTED.get().stream()
+        .filter(
+            each ->
+                each.engine.equals(engine) && each.group.equals(group) && each.name().equals(name))
+        .filter(each -> !each.released.get() && each.isValid())
+        .findAny();
   }
 
   /** Converts a duration to nanoseconds, saturating at {@code Long.MAX_VALUE}. */

@@ -402,6 +402,11 @@ public final class AgentCore {
     return member(group).demoteNanos();
   }
 
+  /** Returns whether the coordinators have last reported the member as drained. */
+  public boolean isDrained(String group) {
+    return member(group).isDrained();
+  }
+
   /** Returns whether the agent has a current membership in the group. */
   public boolean isJoined(String group) {
     return member(group).current() != null;

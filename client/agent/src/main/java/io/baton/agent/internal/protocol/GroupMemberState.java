@@ -46,6 +46,10 @@ final class GroupMemberState {
     this.claims = new LockClaims(config.group());
   }
 
+  boolean isDrained() {
+    return reportedState.isDrained();
+  }
+
   long demoteNanos() {
     return demoteNanos;
   }

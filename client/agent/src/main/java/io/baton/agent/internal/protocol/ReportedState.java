@@ -101,6 +101,10 @@ final class ReportedState {
     sentProgress = MemberProgress.NONE;
   }
 
+  boolean isDrained() {
+    return drained;
+  }
+
   /** Records whether an operator has drained the member. */
   void drained(boolean value) {
     drained = value;

@@ -187,6 +187,10 @@ public final class AgentEngine {
     return core.assignment(group);
   }
 
+  synchronized boolean isDrained(String group) {
+    return core.isDrained(group);
+  }
+
   synchronized long demoteNanos(String group) {
     return core.demoteNanos(group);
   }

@@ -45,6 +45,11 @@ final class RunningGroup implements GroupHandle {
   }
 
   @Override
+  public boolean isDrained() {
+    return engine.isDrained(name);
+  }
+
+  @Override
   public Optional<Lease> lease() {
     return runtime.active().held().map(lease -> lease);
   }
