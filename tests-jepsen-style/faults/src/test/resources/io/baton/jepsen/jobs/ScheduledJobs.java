@@ -1,6 +1,6 @@
 package trial;
 
-import io.baton.spring.CurrentRun;
+import io.baton.spring.CurrentGrant;
 import javax.sql.DataSource;
 import org.springframework.stereotype.Component;
 
@@ -16,7 +16,7 @@ public class ScheduledJobs {
   }
 
   private void run() {
-    work.run(CurrentRun.get().name(), CurrentRun.get().dueTime());
+    work.run(CurrentGrant.run().name(), CurrentGrant.run().dueTime());
   }
 
   // METHODS

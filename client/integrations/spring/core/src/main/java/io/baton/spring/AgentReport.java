@@ -2,7 +2,9 @@ package io.baton.spring;
 
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Agent;
+import io.baton.agent.GroupHandle;
 import io.baton.spring.internal.ConfiguredGroups;
+import io.baton.spring.internal.GroupHandles;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -41,11 +43,11 @@ public final class AgentReport {
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("group", group);
     details.put("member", membership.member());
-    details.put("role", agent.role(group).name());
-    agent.lease(group).ifPresent(lease -> details.put("epoch", lease.epoch()));
+    GroupHandle handle = GroupHandles.of(agent, group);
+    details.put("role", handle.role().name());
+    handle.lease().ifPresent(lease -> details.put("epoch", lease.epoch()));
     details.put(
-        "active",
-        agent.activeMembers(group).stream().map(ActiveMember::member).distinct().toList());
+        "active", handle.activeMembers().stream().map(ActiveMember::member).distinct().toList());
     return details;
   }
 }

@@ -7,6 +7,7 @@ import io.baton.agent.runtime.AgentRuntime;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.ExtendedProperties;
+import io.baton.spring.internal.GroupHandles;
 import io.baton.spring.internal.LeaseGuard;
 import io.baton.spring.internal.TransactionFencing;
 import io.baton.spring.internal.config.AgentFactory;
@@ -190,7 +191,7 @@ public final class BatonAutoConfiguration {
   @Lazy
   @ConditionalOnMissingBean
   Locks batonLocks(Agent agent, ConfiguredGroups groups) {
-    return agent.locks(groups.defaultGroup().group());
+    return GroupHandles.of(agent, groups.defaultGroup().group()).locks();
   }
 
   @Bean

@@ -1,32 +1,18 @@
 package io.baton.spring;
 
 import io.baton.agent.job.JobRun;
-import io.baton.spring.internal.RunScope;
 
 /**
  * Gives a {@link RunOnce} method its due time, attempt and fencing token.
  *
- * <pre>{@code
- * LocalDate day = LocalDate.ofInstant(CurrentRun.get().dueTime(), ZoneOffset.UTC);
- * }</pre>
+ * @deprecated use {@link CurrentGrant#run}
  */
+@Deprecated(since = "0.4.0")
 public final class CurrentRun {
   private CurrentRun() {}
 
-  /**
-   * Returns the run on this thread, even if it has lost its lock.
-   *
-   * @throws IllegalStateException if the thread is not in a scheduled run of a {@link RunOnce}
-   *     method
-   */
+  /** Same as {@link CurrentGrant#run}. */
   public static JobRun get() {
-    return RunScope.current()
-        .map(RunScope::run)
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "no run: this thread is not in a scheduled run of a @RunOnce method. A direct"
-                        + " call is not a run. To run without coordinators, set baton.local=true"
-                        + " instead of baton.enabled=false"));
+    return CurrentGrant.run();
   }
 }

@@ -9,7 +9,7 @@ import org.springframework.aot.hint.annotation.Reflective;
 
 /**
  * Marks a bean method that runs only while this instance is active. A planned handover waits for
- * the method and its transaction, and {@link CurrentLease} returns the lease that it runs under.
+ * the method and its transaction, and {@link CurrentGrant} returns the lease that it runs under.
  *
  * <p>On a passive instance a {@code void} method is skipped, and any other method throws {@link
  * io.baton.agent.NotActiveException}. As with {@code @Transactional}, a call from within the same

@@ -10,7 +10,7 @@ import org.springframework.aot.hint.annotation.Reflective;
 /**
  * Runs each due time of a {@code @Scheduled} method on one instance, whether active or passive. The
  * latest due time that passed while all instances were down is made up, and the coordinators report
- * runs that were missed, failed or were interrupted. {@link CurrentRun} returns the due time.
+ * runs that were missed, failed or were interrupted. {@link CurrentGrant} returns the due time.
  *
  * <pre>
  * &#64;Scheduled(cron = "0 0 6 * * *", zone = "Europe/Berlin")
@@ -22,7 +22,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>With {@code baton.fence.enabled}, the transaction of a method that is itself {@code
  * Transactional} commits at most once per due time, even if the run is retried.
  *
- * <p>The annotation does not affect direct calls of the method. Its strings may have placeholders.
+ * <p>A direct call of the method through its bean waits for the job's lock, is fenced, and is
+ * interrupted if it loses the lock. It has no due time, and is not recorded. The annotation's
+ * strings may have placeholders.
  */
 @Documented
 @Reflective
@@ -43,4 +45,24 @@ public @interface RunOnce {
 
   /** The delay before a failed attempt is retried. An interrupted attempt is retried at once. */
   String retryDelay() default "10s";
+
+  /**
+   * How long a run or a direct call may take, such as {@code 30m}. It then loses the job's lock and
+   * is interrupted, and the next run can start. By default, there is no limit.
+   */
+  String maxRunTime() default "";
+
+  /**
+   * Whether to halt the JVM if a run has lost the job's lock, and ignores the interrupt. Use it if
+   * two runs must never overlap, and their work cannot be fenced.
+   */
+  boolean haltWhenStuck() default false;
+
+  /**
+   * Whether the method must never run without the job's lock. By default, a direct call that cannot
+   * request the lock, because no coordinator responds or the member is drained, runs with a
+   * warning. With this attribute it throws {@link io.baton.agent.lock.LocksUnavailableException},
+   * and startup fails if the bean's direct calls cannot be intercepted.
+   */
+  boolean strict() default false;
 }

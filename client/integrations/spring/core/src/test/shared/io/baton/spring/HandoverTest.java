@@ -59,7 +59,7 @@ final class HandoverTest {
     @Scheduled(fixedDelay = 20)
     @OnlyWhileActive
     void send() throws InterruptedException {
-      Lease lease = CurrentLease.get();
+      Lease lease = CurrentGrant.lease();
       diary.add(member + " begins");
       mayFinish.await();
       lease.assertActive();
@@ -69,7 +69,7 @@ final class HandoverTest {
 
     @OnlyWhileActive
     long epoch() {
-      return CurrentLease.get().epoch();
+      return CurrentGrant.lease().epoch();
     }
   }
 
@@ -232,12 +232,12 @@ final class HandoverTest {
     @Async
     @OnlyWhileActive
     Future<Long> send() {
-      return CompletableFuture.completedFuture(CurrentLease.get().epoch());
+      return CompletableFuture.completedFuture(CurrentGrant.lease().epoch());
     }
 
     @OnlyWhileActive
     long prepare() {
-      return CurrentLease.get().epoch();
+      return CurrentGrant.lease().epoch();
     }
   }
 

@@ -37,7 +37,7 @@ final class Inbox {
 
     private static long epoch() {
       try {
-        return CurrentLease.get().epoch();
+        return CurrentGrant.lease().epoch();
       } catch (IllegalStateException e) {
         return 0;
       }

@@ -263,7 +263,7 @@ final class PauseTest {
           await().atMost(Diary.TIMEOUT).until(() -> diary.lines().size() == 4);
 
           instances.cluster.partition("a");
-          instances.cluster.advanceTime(CurrentLease.get().remaining());
+          instances.cluster.advanceTime(CurrentGrant.lease().remaining());
           assertThatThrownBy(job::runOrThrow).isInstanceOf(NotActiveException.class);
         });
 

@@ -30,6 +30,7 @@ final class PropertyCoverageTest {
           "check",
           "crashWitnessMarker",
           "emergencyHook",
+          "forOneCommand",
           "listener",
           "onResync",
           "readiness",

@@ -93,7 +93,7 @@ final class RunOnceFailoverTest {
     Runnable body =
         () ->
             diary.add(
-                member + " ran " + Duration.between(due, CurrentRun.get().dueTime()).toSeconds());
+                member + " ran " + Duration.between(due, CurrentGrant.run().dueTime()).toSeconds());
     ConfigurableApplicationContext context = start(member, clock, dailyAt(seconds), body);
     await().atMost(Diary.TIMEOUT).until(() -> clock.readByJob);
     return context;
@@ -132,7 +132,7 @@ final class RunOnceFailoverTest {
   @Test
   void aDailyRateRunsOnceAcrossTwoStartsAndAHandover() {
     List<Instant> runs = new CopyOnWriteArrayList<>();
-    Runnable body = () -> runs.add(CurrentRun.get().dueTime());
+    Runnable body = () -> runs.add(CurrentGrant.run().dueTime());
     ConfigurableApplicationContext a = start("a", Clock.systemUTC(), "rate=24h", body);
     ConfigurableApplicationContext b = start("b", Clock.systemUTC(), "rate=24h", body);
 
@@ -163,7 +163,7 @@ final class RunOnceFailoverTest {
         "b",
         Clock.systemUTC(),
         dailyAt("0"),
-        () -> diary.add("b made attempt " + CurrentRun.get().attempt()));
+        () -> diary.add("b made attempt " + CurrentGrant.run().attempt()));
 
     instances.cluster.freeze("a");
     instances.cluster.advanceTime(Duration.ofSeconds(70));

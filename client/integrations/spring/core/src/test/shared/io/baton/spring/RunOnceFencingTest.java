@@ -7,8 +7,11 @@ import io.baton.agent.Agent;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import io.baton.testkit.FakeAgent;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -43,7 +47,7 @@ class RunOnceFencingTest {
     @RunOnce(name = "pay", maxAttempts = 3, retryDelay = "0s")
     public void pay() {
       new JdbcTemplate(database)
-          .update("INSERT INTO payment VALUES (?)", "attempt " + CurrentRun.get().attempt());
+          .update("INSERT INTO payment VALUES (?)", "attempt " + CurrentGrant.run().attempt());
       afterWrite.run();
     }
   }
@@ -84,7 +88,7 @@ class RunOnceFencingTest {
   }
 
   private static void failFirstAttempt() {
-    if (CurrentRun.get().attempt() == 1) {
+    if (CurrentGrant.run().attempt() == 1) {
       throw new IllegalStateException("the first attempt fails");
     }
   }
@@ -183,5 +187,43 @@ class RunOnceFencingTest {
 
     assertThat(closed).succeedsWithin(Diary.TIMEOUT);
     assertThat(diary.lines()).endsWith("resume", "closing with [attempt 1]");
+  }
+
+  @Test
+  void anInstanceWithoutItsDatabaseLeavesTheRunToAnother() {
+    AtomicBoolean cutOff = new AtomicBoolean();
+    CompletableFuture<Boolean> poolTimeout = new CompletableFuture<>();
+    DataSource database =
+        new DelegatingDataSource(applications.database()) {
+          @Override
+          public Connection getConnection() throws SQLException {
+            if (cutOff.get()) {
+              diary.add("a waits for its pool");
+              poolTimeout.join();
+            }
+            return super.getConnection();
+          }
+        };
+    Consumer<GenericApplicationContext> unreliable =
+        beans -> {
+          beans.registerBean(
+              "cut", DataSource.class, () -> database, bean -> bean.setPrimary(true));
+          beans.registerBean("afterWrite", Runnable.class, () -> () -> {});
+        };
+    try {
+      GenericApplicationContext a = (GenericApplicationContext) applications.start("a", unreliable);
+      applications.instances.cluster.awaitActive(Instances.GROUP, "a");
+      cutOff.set(true);
+      a.registerBean(Payments.class);
+      a.getBean(Payments.class);
+      diary.awaitLine("a waits for its pool");
+
+      applications.start("b", job(Payments.class, () -> diary.add("b ran")));
+
+      diary.awaitLine("b ran");
+      assertThat(applications.payments()).containsExactly("attempt 1");
+    } finally {
+      poolTimeout.complete(true);
+    }
   }
 }

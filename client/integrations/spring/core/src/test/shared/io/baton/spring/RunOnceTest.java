@@ -54,7 +54,7 @@ final class RunOnceTest {
     @Scheduled(fixedRateString = "${period:1h}", initialDelayString = "${delay:0}")
     @RunOnce
     void run() {
-      diary.add(CurrentRun.get().name());
+      diary.add(CurrentGrant.run().name());
     }
 
     /** Makes the bean a proxy. */
@@ -83,7 +83,7 @@ final class RunOnceTest {
       ((GenericApplicationContext) context).removeBeanDefinition("job");
       agent.jobs().advanceTime(Duration.ofHours(2));
       assertThat(diary.lines()).hasSize(4);
-      assertThatThrownBy(CurrentRun::get).hasMessageContaining("not in a scheduled run");
+      assertThatThrownBy(CurrentGrant::run).hasMessageContaining("not in a scheduled run");
     }
   }
 

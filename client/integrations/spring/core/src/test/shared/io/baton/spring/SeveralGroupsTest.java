@@ -34,7 +34,7 @@ final class SeveralGroupsTest {
 
     @OnlyWhileActive(group = "billing")
     void bill() {
-      diary.add(member + " bills in " + CurrentLease.get().group());
+      diary.add(member + " bills in " + CurrentGrant.lease().group());
     }
 
     @OnActive(group = "billing")

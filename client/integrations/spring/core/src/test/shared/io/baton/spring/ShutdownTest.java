@@ -6,12 +6,17 @@ import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.lock.Locks;
 import io.baton.shedlock.BatonLockProvider;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -82,5 +87,36 @@ final class ShutdownTest {
               return diary.lines().contains("b runs");
             });
     assertThat(diary.lines()).containsExactly("a begins", "a ends", "b runs");
+  }
+
+  @Test
+  @Tag(Tier.SOAK)
+  @Tag(Area.JOBS)
+  void aStandbyWaitsForItsWorkUntilTheDemoteDeadline() {
+    instances.start("a", beans -> {});
+    instances.cluster.awaitActive(GROUP, "a");
+    ConfigurableApplicationContext standby =
+        instances.start(
+            "b",
+            beans -> beans.registerBean(Jobs.class),
+            "spring.lifecycle.timeout-per-shutdown-phase=1ms");
+    instances.cluster.awaitReady(GROUP, "b");
+    Jobs jobs = standby.getBean(Jobs.class);
+    new Thread(
+            () ->
+                jobs.locked(
+                    () -> {
+                      diary.add("holds " + CurrentGrant.get().resource());
+                      mayFinish.join();
+                    }))
+        .start();
+    diary.awaitLine("holds reports/locks/report");
+
+    CompletableFuture<Void> closed = CompletableFuture.runAsync(standby::close);
+
+    // Spring's timeout and the time to react to an interrupt add up to 2 s.
+    await().during(Duration.ofSeconds(3)).until(() -> !closed.isDone());
+    mayFinish.complete(true);
+    assertThat(closed).succeedsWithin(Diary.TIMEOUT);
   }
 }

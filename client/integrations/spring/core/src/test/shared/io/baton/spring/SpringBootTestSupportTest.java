@@ -37,7 +37,7 @@ final class SpringBootTestSupportTest {
 
     @OnlyWhileActive
     String group() {
-      return CurrentLease.get().group();
+      return CurrentGrant.lease().group();
     }
   }
 

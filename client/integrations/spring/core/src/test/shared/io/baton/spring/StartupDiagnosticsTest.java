@@ -79,7 +79,7 @@ final class StartupDiagnosticsTest {
   void aDisabledStarterPointsToLocalMode(CapturedOutput output) {
     assertThat(report(output, NeedsLocks.class, "baton.enabled=false"))
         .contains("baton.local=true");
-    assertThatThrownBy(CurrentLease::get).hasMessageContaining("baton.local=true");
+    assertThatThrownBy(CurrentGrant::lease).hasMessageContaining("baton.local=true");
   }
 
   static class WrongGroup {

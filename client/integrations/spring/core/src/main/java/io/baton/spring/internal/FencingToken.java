@@ -17,8 +17,7 @@ public record FencingToken(String group, String resource, long epoch) {
    * for any other slot.
    */
   public static FencingToken of(Lease lease) {
-    String resource = lease.slot() == 0 ? lease.group() : lease.group() + "/" + lease.slot();
-    return new FencingToken(lease.group(), resource, lease.epoch());
+    return new FencingToken(lease.group(), lease.resource(), lease.epoch());
   }
 
   /** Returns the token of a lock. The resource is {@code GROUP/locks/NAME}. */

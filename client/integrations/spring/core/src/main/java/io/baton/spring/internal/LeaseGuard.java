@@ -30,7 +30,7 @@ public final class LeaseGuard {
   }
 
   /**
-   * Runs the task in a {@link LeaseScope} if the instance is active in the group, or is starting
+   * Runs the task in a {@link GrantScope} if the instance is active in the group, or is starting
    * its listeners for that role. If the thread is already under a lease of the group, the task runs
    * under that lease, because skipping a step would leave the caller's work half done.
    *
@@ -39,12 +39,12 @@ public final class LeaseGuard {
    * @return whether the task ran
    */
   public <E extends Exception> boolean runIfActive(String group, LeaseTask<E> task) throws E {
-    Optional<Lease> enclosing = LeaseScope.current(group);
+    Optional<Lease> enclosing = GrantScope.lease(group);
     if (enclosing.isPresent()) {
       task.run(enclosing.get());
       return true;
     }
-    return agent.get().runIfActive(group, lease -> runUnder(lease, task))
+    return GroupHandles.of(agent.get(), group).runIfActive(lease -> runUnder(lease, task))
         || runIfPrepared(group, task);
   }
 
@@ -66,7 +66,8 @@ public final class LeaseGuard {
             runUnder(prepared, task);
           }
         };
-    return agent.get().runIfActive(group, prepared.slot(), ifSameEpoch) && ran.get();
+    return GroupHandles.of(agent.get(), group).runIfActive(prepared.slot(), ifSameEpoch)
+        && ran.get();
   }
 
   /**
@@ -75,7 +76,7 @@ public final class LeaseGuard {
    */
   public <E extends Exception> void runUnder(Lease lease, LeaseTask<E> task) throws E {
     FencingToken token = FencingToken.of(lease);
-    LeaseScope scope = LeaseScope.enter(lease);
+    GrantScope scope = GrantScope.enter(lease);
     try (scope) {
       fencing.get().coverEnclosingTransaction(token);
       task.run(lease);

@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Marks the current thread as running a job, until the scope is closed. An open scope includes a
- * {@link FenceScope} for the run. Only the thread that opened a scope may use it.
+ * {@link GrantScope} for the run. Only the thread that opened a scope may use it.
  */
 public final class RunScope implements AutoCloseable {
   private static final ThreadLocal<RunScope> CURRENT = new ThreadLocal<>();
 
   private final JobRun run;
   private final Method method;
-  private final FenceScope fenceScope;
+  private final GrantScope grantScope;
   private final FencingToken token;
   private final @Nullable RunScope outer = CURRENT.get();
   private boolean inMethod;
@@ -24,7 +24,7 @@ public final class RunScope implements AutoCloseable {
     this.run = run;
     this.method = method;
     this.token = token;
-    this.fenceScope = FenceScope.enter(token);
+    this.grantScope = GrantScope.enter(run, token);
   }
 
   /** Opens a scope for a run of the given method. */
@@ -72,7 +72,7 @@ public final class RunScope implements AutoCloseable {
 
   @Override
   public void close() {
-    fenceScope.close();
+    grantScope.close();
     if (outer == null) {
       CURRENT.remove();
     } else {

@@ -39,7 +39,7 @@ public final class LocalCoordination implements Coordination {
    */
   static void awaitPromotion(Agent agent, String group) {
     try {
-      if (agent.awaitActive(group, Duration.ofSeconds(30)).isEmpty()) {
+      if (agent.group(group).awaitActive(Duration.ofSeconds(30)).isEmpty()) {
         LOG.warn(
             "This instance has not become active in group {}: {}",
             group,

@@ -1,5 +1,7 @@
 package io.baton.spring.internal.fence;
 
+import io.baton.agent.job.JobRun;
+import io.baton.fence.jdbc.Fence;
 import io.baton.spring.internal.FenceScope;
 import io.baton.spring.internal.FencingToken;
 import java.lang.reflect.InvocationHandler;
@@ -7,7 +9,6 @@ import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,7 +34,7 @@ final class FencedConnection implements InvocationHandler {
   /** Stores a due time in the open transaction. {@code unwrap} finds it behind other proxies. */
   interface DueTimeStore {
     /** Returns false if the due time has already committed. */
-    boolean record(FencingToken token, Instant dueTime) throws SQLException;
+    boolean record(FencingToken token, JobRun run) throws SQLException;
   }
 
   /** The class of SQLSTATEs with which a database reports that it has rolled back. */
@@ -145,10 +146,14 @@ final class FencedConnection implements InvocationHandler {
     return result;
   }
 
-  private boolean recordDueTime(FencingToken token, Instant dueTime) throws SQLException {
+  private boolean recordDueTime(FencingToken token, JobRun run) throws SQLException {
     inTransaction = true;
     used.add(token);
-    boolean recorded = fences.of(token).recordDueTime(target, token.epoch(), dueTime);
+    Fence fence = fences.of(token);
+    boolean recorded =
+        run.isRequested()
+            ? fence.recordRequestedRun(target, token.epoch(), run.dueTime())
+            : fence.recordDueTime(target, token.epoch(), run.dueTime());
     checked.add(token);
     return recorded;
   }

@@ -2,6 +2,7 @@ package io.baton.spring.internal.fence;
 
 import io.baton.fence.FencedException;
 import io.baton.spring.internal.ConfigurationException;
+import io.baton.spring.internal.EnclosingTransaction;
 import io.baton.spring.internal.FencingToken;
 import io.baton.spring.internal.TransactionFencing;
 import java.sql.SQLException;

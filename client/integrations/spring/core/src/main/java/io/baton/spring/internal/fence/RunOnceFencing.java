@@ -69,7 +69,7 @@ final class RunOnceFencing extends AbstractBeanFactoryAwareAdvisingPostProcessor
       if (store == null) {
         return true;
       }
-      boolean recorded = store.record(scope.token(), scope.run().dueTime());
+      boolean recorded = store.record(scope.token(), scope.run());
       scope.onDueTimeStored();
       return recorded;
     } catch (SQLException e) {

@@ -3,7 +3,6 @@ package io.baton.spring.internal.fence;
 import io.baton.agent.lock.HeldLock;
 import io.baton.shedlock.BatonLockProvider;
 import io.baton.spring.internal.ConfiguredGroups;
-import io.baton.spring.internal.FenceScope;
 import io.baton.spring.internal.FencingToken;
 import io.baton.spring.internal.TransactionFencing;
 import java.sql.SQLException;
@@ -17,8 +16,8 @@ import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 
 /**
- * Fences {@code @SchedulerLock} methods by the epoch of their lock. The advice is the innermost
- * one, so ShedLock has taken the lock when it runs. A method whose lock is not from {@link
+ * Claims the epoch of a {@code @SchedulerLock} method's lock. The advice is the innermost one, so
+ * ShedLock has taken the lock, and its scope is open. A method whose lock is not from {@link
  * BatonLockProvider} has no epoch, and is not fenced.
  */
 final class SchedulerLockFencing extends AbstractBeanFactoryAwareAdvisingPostProcessor {
@@ -42,8 +41,7 @@ final class SchedulerLockFencing extends AbstractBeanFactoryAwareAdvisingPostPro
       return invocation.proceed();
     }
     FencingToken token = FencingToken.of(groups.get().defaultGroup().group(), lock);
-    FenceScope scope = FenceScope.enter(token);
-    try (scope) {
+    try {
       claim(token);
       return invocation.proceed();
     } catch (Exception e) {

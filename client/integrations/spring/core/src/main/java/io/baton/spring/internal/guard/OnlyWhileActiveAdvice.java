@@ -4,9 +4,9 @@ import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
 import io.baton.spring.OnlyWhileActive;
 import io.baton.spring.internal.ConfiguredGroups;
+import io.baton.spring.internal.GrantScope;
 import io.baton.spring.internal.Invocations;
 import io.baton.spring.internal.LeaseGuard;
-import io.baton.spring.internal.LeaseScope;
 import io.baton.spring.internal.listeners.MessageDelivery;
 import java.lang.reflect.Method;
 import java.util.concurrent.atomic.AtomicReference;
@@ -45,10 +45,14 @@ final class OnlyWhileActiveAdvice implements MethodInterceptor {
     boolean orThrow = annotation != null && annotation.orThrow();
     boolean handlesMessage = MessageDelivery.onGuardedCall(group);
     if (orThrow) {
-      LeaseScope.current(group).ifPresent(Lease::assertHeld);
+      GrantScope.lease(group).ifPresent(Lease::assertHeld);
     }
     AtomicReference<Object> result = new AtomicReference<>();
-    if (guard.get().runIfActive(group, lease -> result.set(Invocations.proceed(invocation)))) {
+    if (guard
+        .get()
+        .runIfActive(
+            group,
+            lease -> result.set(PendingResults.await(method, Invocations.proceed(invocation))))) {
       return result.get();
     }
     skippedCalls

@@ -10,18 +10,23 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.Advisor;
 import org.springframework.aop.ClassFilter;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -34,6 +39,7 @@ public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvi
 
   private final List<Class<? extends Annotation>> annotations;
   private final Supplier<ConfiguredGroups> groups;
+  private boolean asyncIsWoven;
 
   /**
    * Creates the post-processor. Its collaborators are looked up at their first use.
@@ -64,7 +70,30 @@ public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvi
     if (AnnotationUtils.isCandidateClass(type, annotations)) {
       ReflectionUtils.doWithMethods(type, this::validate, this::isGuarded);
     }
-    return super.postProcessAfterInitialization(bean, name);
+    Object guarded = super.postProcessAfterInitialization(bean, name);
+    if (guarded instanceof Advised proxy && !proxy.isFrozen()) {
+      moveBehindAsync(proxy);
+    }
+    return guarded;
+  }
+
+  /** With {@code @EnableAsync(order = ...)}, that advisor may have been added before the guard. */
+  private void moveBehindAsync(Advised proxy) {
+    Advisor guard = Objects.requireNonNull(advisor);
+    Advisor[] chain = proxy.getAdvisors();
+    for (int i = chain.length - 1; i > 0 && chain[0].equals(guard); i--) {
+      if (AsyncMethods.switchesThreads(chain[i])) {
+        proxy.removeAdvisor(0);
+        proxy.addAdvisor(i, guard);
+        return;
+      }
+    }
+  }
+
+  @Override
+  public void setBeanFactory(BeanFactory beans) {
+    super.setBeanFactory(beans);
+    asyncIsWoven = beans.containsBean(TaskManagementConfigUtils.ASYNC_EXECUTION_ASPECT_BEAN_NAME);
   }
 
   private boolean isGuarded(Method method) {
@@ -84,6 +113,14 @@ public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvi
           method.toString(),
           "can return before its work is done, so a handover could not wait for that work",
           "Make it a blocking method. It may return a Future only if it is also @Async.");
+    }
+    if (asyncIsWoven
+        && method.getReturnType() == void.class
+        && AsyncMethods.hasAsyncAnnotation(method)) {
+      throw new ConfigurationException(
+          method.toString(),
+          "is @Async in AspectJ mode, which switches threads behind the guard",
+          "Call the guarded method from an @Async method of another bean.");
     }
     OnlyWhileActive annotation =
         AnnotatedElementUtils.findMergedAnnotation(method, OnlyWhileActive.class);

@@ -1,8 +1,11 @@
 package io.baton.spring.internal.guard;
 
+import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LocksUnavailableException;
 import io.baton.shedlock.BatonLockProvider;
 import io.baton.spring.internal.ConfiguredGroups;
+import io.baton.spring.internal.FencingToken;
+import io.baton.spring.internal.GrantScope;
 import java.lang.reflect.Method;
 import java.util.concurrent.atomic.AtomicBoolean;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
@@ -29,7 +32,7 @@ import org.springframework.scheduling.annotation.Schedules;
  * it.
  *
  * <p>One advice runs outside ShedLock's and one inside it, so the outer advice can determine
- * whether the method itself has begun.
+ * whether the method itself has begun. The inner advice also opens the lock's {@link GrantScope}.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass({BatonLockProvider.class, SchedulerLock.class})
@@ -46,7 +49,7 @@ public final class SchedulerLockSkips {
 
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static AdviceInstaller batonInsideSchedulerLock() {
+  static AdviceInstaller batonInsideSchedulerLock(BeanFactory beans) {
     return new AdviceInstaller(
         false,
         call -> {
@@ -54,7 +57,15 @@ public final class SchedulerLockSkips {
               instanceof AtomicBoolean begun) {
             begun.set(true);
           }
-          return call.proceed();
+          HeldLock lock = BatonLockProvider.currentLock().orElse(null);
+          if (lock == null) {
+            return call.proceed();
+          }
+          String group = beans.getBean(ConfiguredGroups.class).defaultGroup().group();
+          GrantScope scope = GrantScope.enter(lock, FencingToken.of(group, lock));
+          try (scope) {
+            return call.proceed();
+          }
         });
   }
 

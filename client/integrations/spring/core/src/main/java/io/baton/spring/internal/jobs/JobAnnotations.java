@@ -68,15 +68,25 @@ final class JobAnnotations {
     }
   }
 
-  private Job job(RunOnce runOnce, Class<?> beanClass) {
+  /**
+   * Returns the job's name and options. Throws {@code IllegalArgumentException} if one is invalid.
+   */
+  Job job(RunOnce runOnce, Class<?> beanClass) {
     String name =
         runOnce.name().isEmpty()
             ? ClassUtils.getUserClass(beanClass).getSimpleName() + "." + method.getName()
             : resolve(runOnce.name());
-    return Job.named(name)
-        .maxLateness(parse("maxLateness", resolve(runOnce.maxLateness()), TimeUnit.MILLISECONDS))
-        .maxAttempts(runOnce.maxAttempts())
-        .retryDelay(parse("retryDelay", resolve(runOnce.retryDelay()), TimeUnit.MILLISECONDS));
+    Job job =
+        Job.named(name)
+            .haltWhenStuck(runOnce.haltWhenStuck())
+            .maxLateness(
+                parse("maxLateness", resolve(runOnce.maxLateness()), TimeUnit.MILLISECONDS))
+            .maxAttempts(runOnce.maxAttempts())
+            .retryDelay(parse("retryDelay", resolve(runOnce.retryDelay()), TimeUnit.MILLISECONDS));
+    String limit = resolve(runOnce.maxRunTime());
+    return limit.isEmpty()
+        ? job
+        : job.maxRunTime(parse("maxRunTime", limit, TimeUnit.MILLISECONDS));
   }
 
   private Optional<Schedule> schedule(Scheduled scheduled) {

@@ -3,9 +3,11 @@ package io.baton.spring.internal.jobs;
 import io.baton.agent.Agent;
 import io.baton.agent.job.Jobs;
 import io.baton.spring.internal.ConfiguredGroups;
+import io.baton.spring.internal.GroupHandles;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
@@ -30,10 +32,16 @@ public final class JobsConfiguration {
   }
 
   @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static DirectCallProcessor batonDirectCallProcessor(ConfigurableListableBeanFactory beans) {
+    return new DirectCallProcessor(beans);
+  }
+
+  @Bean
   @Lazy
   @ConditionalOnMissingBean
   Jobs batonJobs(Agent agent, ConfiguredGroups groups) {
-    return agent.jobs(groups.defaultGroup().group());
+    return GroupHandles.of(agent, groups.defaultGroup().group()).jobs();
   }
 
   @Bean

@@ -6,6 +6,7 @@ import io.baton.agent.job.Jobs;
 import io.baton.agent.job.ScheduledJob;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
+import io.baton.spring.internal.GroupHandles;
 import io.baton.spring.internal.TransactionFencing;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -97,7 +98,7 @@ final class JobsLifecycle implements SmartLifecycle, DisposableBean {
         String group = beans.getBean(ConfiguredGroups.class).defaultGroup().group();
         JobTask task =
             new MethodTask(definition, job.call(), group, beans.getBean(TransactionFencing.class));
-        Jobs groupJobs = beans.getBean(Agent.class).jobs(group);
+        Jobs groupJobs = GroupHandles.of(beans.getBean(Agent.class), group).jobs();
         started.put(
             job.name(), StartedJob.start(groupJobs, definition, task, available.of(definition)));
         LOG.info("Scheduled job {} in group {}: {}", job.name(), group, definition.schedule());

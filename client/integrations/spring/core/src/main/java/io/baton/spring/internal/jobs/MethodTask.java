@@ -8,6 +8,7 @@ import io.baton.spring.internal.RunScope;
 import io.baton.spring.internal.TransactionFencing;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
+import java.sql.SQLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +22,15 @@ final class MethodTask implements JobTask {
   private final String group;
   private final TransactionFencing fencing;
   private volatile boolean warnUnlessStored;
+
+  /**
+   * Whether the latest fence claim has failed. The next fitness check then waits for the connection
+   * pool, which costs the other instances nothing, because the run is not claimed meanwhile.
+   */
+  private volatile boolean claimFailed;
+
+  /** Whether that check has passed, so the database is at worst slow, and worth waiting for. */
+  private volatile boolean recovered;
 
   MethodTask(JobDefinition definition, Runnable call, String group, TransactionFencing fencing) {
     this.method = definition.method();
@@ -39,10 +49,25 @@ final class MethodTask implements JobTask {
   }
 
   @Override
+  public void checkFitness() throws SQLException {
+    recovered = false;
+    fencing.requireReachable(/* failFast= */ !claimFailed);
+    recovered = claimFailed;
+    claimFailed = false;
+  }
+
+  @Override
+  public void prepare(JobRun run) throws SQLException {
+    claimFailed = true;
+    fencing.claim(FencingToken.of(group, run), /* failFast= */ !recovered);
+    claimFailed = false;
+  }
+
+  @Override
   public void run(JobRun run) throws Exception {
     FencingToken token = FencingToken.of(group, run);
     try {
-      fencing.claim(token, /* failFast= */ false);
+
       callInScope(run, token);
     } catch (RuntimeException e) {
       // Spring wraps checked exceptions, but the outcome depends on the original type.

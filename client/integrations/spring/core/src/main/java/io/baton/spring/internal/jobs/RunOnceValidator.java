@@ -58,6 +58,7 @@ final class RunOnceValidator implements BeanPostProcessor, Ordered {
 
   private static void validateSignature(Method method, Object bean, Class<?> type) {
     if (AsyncMethods.isAsynchronous(method)
+        || AsyncMethods.switchesThreads(bean, method)
         || AnnotatedElementUtils.hasAnnotation(type, Async.class)) {
       throw new ConfigurationException(
           method.toString(),
@@ -68,7 +69,7 @@ final class RunOnceValidator implements BeanPostProcessor, Ordered {
       throw new ConfigurationException(
           method.toString(),
           "has @RunOnce, but has parameters or a result",
-          "Make it a void method without parameters. CurrentRun.get() returns the due time.");
+          "Make it a void method without parameters. CurrentGrant.run() returns the due time.");
     }
     int notProxied = Modifier.PRIVATE | Modifier.FINAL | Modifier.STATIC;
     if (AopUtils.isCglibProxy(bean) && (method.getModifiers() & notProxied) != 0) {

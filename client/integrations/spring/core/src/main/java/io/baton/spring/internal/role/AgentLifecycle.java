@@ -3,6 +3,7 @@ package io.baton.spring.internal.role;
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
 import io.baton.spring.internal.ConfiguredGroups;
+import io.baton.spring.internal.GroupHandles;
 import java.util.List;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
@@ -91,12 +92,12 @@ public final class AgentLifecycle
   }
 
   private void becomeCandidate() {
-    groups.forEach(group -> agent.setReadiness(group, Readiness.READY));
+    groups.forEach(group -> GroupHandles.of(agent, group).ready());
     afterReady.run();
   }
 
   private void withdraw(String reason) {
-    groups.forEach(group -> agent.setReadiness(group, Readiness.SYNCING, reason));
+    groups.forEach(group -> GroupHandles.of(agent, group).setReadiness(Readiness.SYNCING, reason));
   }
 
   @Override
@@ -113,7 +114,7 @@ public final class AgentLifecycle
     running = false;
     if (!closed) {
       withdraw(STOPPED);
-      groups.forEach(group -> agent.resign(group, STOPPED));
+      groups.forEach(group -> GroupHandles.of(agent, group).resign(STOPPED));
     }
   }
 

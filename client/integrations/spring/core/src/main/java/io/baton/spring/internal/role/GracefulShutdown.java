@@ -1,7 +1,7 @@
 package io.baton.spring.internal.role;
 
 import io.baton.agent.Agent;
-import io.baton.agent.Lease;
+import io.baton.spring.internal.GroupHandles;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Objects;
@@ -57,8 +57,7 @@ public final class GracefulShutdown implements Runnable {
 
   private Duration longestDemoteDeadline() {
     return agent.groups().stream()
-        .flatMap(group -> agent.leases(group).stream())
-        .map(Lease::demoteDeadline)
+        .map(group -> GroupHandles.of(agent, group).demoteDeadline())
         .max(Comparator.naturalOrder())
         .orElse(Duration.ZERO);
   }

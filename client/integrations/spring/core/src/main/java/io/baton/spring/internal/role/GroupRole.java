@@ -8,7 +8,7 @@ import io.baton.spring.BecameActive;
 import io.baton.spring.BecamePassive;
 import io.baton.spring.internal.FenceScope;
 import io.baton.spring.internal.FencingToken;
-import io.baton.spring.internal.LeaseScope;
+import io.baton.spring.internal.GrantScope;
 import io.baton.spring.internal.SafeCallbacks;
 import io.baton.spring.internal.TransactionFencing;
 import io.baton.spring.internal.listeners.GroupListeners;
@@ -64,7 +64,7 @@ final class GroupRole implements RoleListener {
     }
     promoted = lease;
     fencing.get().claim(FencingToken.of(lease), /* failFast= */ false);
-    LeaseScope scope = LeaseScope.enter(lease);
+    GrantScope scope = GrantScope.enter(lease);
     try (scope) {
       for (RoleMethod method : all.onActive()) {
         lease.assertHeld();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.baton.spring.RunOnce;
 import io.baton.spring.internal.ConfigurationException;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +21,11 @@ import org.springframework.util.ClassUtils;
 final class JobAnnotationsTest {
   interface Methods {
     @Scheduled(cron = "${cron:0 30  2 * * *}", zone = "${zone:Europe/Berlin}")
-    @RunOnce(name = "${name:invoices}", maxLateness = "${late:PT6H}")
+    @RunOnce(
+        name = "${name:invoices}",
+        maxLateness = "${late:PT6H}",
+        maxRunTime = "${limit:5m}",
+        haltWhenStuck = true)
     void nightly();
 
     @Scheduled(cron = "0 0 18 * * *", zone = "UTC")
@@ -120,5 +125,13 @@ final class JobAnnotationsTest {
     assertThatThrownBy(() -> read(method))
         .isInstanceOf(ConfigurationException.class)
         .hasMessageContainingAll(method, message);
+  }
+
+  @Test
+  void aJobCanLimitItsRunsAndHaltIfOneIsStuck() {
+    assertThat(read("nightly").orElseThrow().job().maxRunTime()).contains(Duration.ofMinutes(5));
+    assertThat(read("nightly").orElseThrow().job().haltWhenStuck()).isTrue();
+    assertThat(read("rate").orElseThrow().job().maxRunTime()).isEmpty();
+    assertThat(read("rate").orElseThrow().job().haltWhenStuck()).isFalse();
   }
 }

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.baton.agent.Cause;
 import io.baton.agent.NotActiveException;
 import io.baton.fence.FencedException;
-import io.baton.spring.CurrentLease;
+import io.baton.spring.CurrentGrant;
 import io.baton.spring.internal.LeaseGuard;
 import io.baton.spring.internal.TransactionFencing;
 import io.baton.testkit.FakeAgent;
@@ -115,7 +115,7 @@ final class DeliveryGateTest {
     gate.deliver(
         () -> {
           agent.requestRelease();
-          assertThat(CurrentLease.get()).isSameAs(lease);
+          assertThat(CurrentGrant.lease()).isSameAs(lease);
         });
 
     assertThat(container.running).isFalse();

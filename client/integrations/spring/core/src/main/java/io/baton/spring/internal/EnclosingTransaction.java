@@ -1,17 +1,12 @@
-package io.baton.spring.internal.fence;
+package io.baton.spring.internal;
 
-import io.baton.spring.internal.FenceScope;
-import io.baton.spring.internal.FencingToken;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
-/**
- * Keeps a {@link FenceScope} open until the commit of a Spring transaction that began before the
- * scope was opened.
- */
-final class EnclosingTransaction {
+/** Extends a guard to the end of a Spring transaction that began before the guarded method. */
+public final class EnclosingTransaction {
   private static final boolean SPRING_TX =
       ClassUtils.isPresent(
           "org.springframework.transaction.support.TransactionSynchronization",
@@ -19,13 +14,36 @@ final class EnclosingTransaction {
 
   private EnclosingTransaction() {}
 
-  static boolean exists() {
+  /** Returns whether this thread is in a Spring transaction. */
+  public static boolean exists() {
     return SPRING_TX && TransactionSynchronizationManager.isSynchronizationActive();
   }
 
-  static void fenceCommit(FencingToken token) {
+  /** Fences the commit of this thread's transaction, if there is one. */
+  public static void fenceCommit(FencingToken token) {
     if (exists()) {
       CommitScope.register(token);
+    }
+  }
+
+  /** Runs the action when this thread's transaction has ended, or now if there is none. */
+  public static void afterEnd(Runnable action) {
+    if (exists()) {
+      AfterEnd.register(action);
+    } else {
+      action.run();
+    }
+  }
+
+  /** This class is loaded only if spring-tx is present. */
+  private record AfterEnd(Runnable action) implements TransactionSynchronization {
+    static void register(Runnable action) {
+      TransactionSynchronizationManager.registerSynchronization(new AfterEnd(action));
+    }
+
+    @Override
+    public void afterCompletion(int status) {
+      action.run();
     }
   }
 

@@ -1,0 +1,171 @@
+package io.baton.spring.internal.jobs;
+
+import io.baton.agent.Agent;
+import io.baton.agent.Grant;
+import io.baton.agent.GroupHandle;
+import io.baton.agent.ProblemCode;
+import io.baton.agent.job.Job;
+import io.baton.agent.lock.HeldLock;
+import io.baton.agent.lock.LockRequest;
+import io.baton.agent.lock.Locks;
+import io.baton.agent.lock.LocksUnavailableException;
+import io.baton.spring.internal.ConfiguredGroups;
+import io.baton.spring.internal.EnclosingTransaction;
+import io.baton.spring.internal.FencingToken;
+import io.baton.spring.internal.GrantScope;
+import io.baton.spring.internal.GroupHandles;
+import io.baton.spring.internal.Invocations;
+import io.baton.spring.internal.TransactionFencing;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.BeanFactory;
+
+/**
+ * Guards the calls of one {@code @RunOnce} method that are not scheduled runs. Such a call waits
+ * for the job's lock, is fenced, and is interrupted if it loses the lock. It is never skipped.
+ * Thread-safe.
+ */
+final class DirectCall {
+  private static final Logger LOG = LoggerFactory.getLogger(DirectCall.class);
+
+  /** A waiting call notices an outage or a drain after this time. */
+  private static final Duration WAIT_STEP = Duration.ofSeconds(10);
+
+  private static final int STEPS_PER_WARNING = 6;
+
+  private final BeanFactory beans;
+  private final Job job;
+  private final boolean strict;
+
+  DirectCall(BeanFactory beans, Job job, boolean strict) {
+    this.beans = beans;
+    this.job = job;
+    this.strict = strict;
+  }
+
+  @Nullable Object invoke(MethodInvocation call) throws Exception {
+    String group = beans.getBean(ConfiguredGroups.class).defaultGroup().group();
+    String resource = FencingToken.lockResource(group, job.name());
+    if (GrantScope.covers(resource)) {
+      return Invocations.proceed(call);
+    }
+    Optional<Grant> own;
+    HeldLock lock = null;
+    try {
+      GroupHandle handle = handleOf(group);
+      own = handle.locks().heldByCurrentThread(job.name());
+      if (own.isEmpty()) {
+        awaitDatabase();
+        lock = acquire(handle);
+      }
+    } catch (LocksUnavailableException e) {
+      if (strict) {
+        throw e;
+      }
+      LOG.warn(
+          "Calling {} without its lock and fence, so it can overlap with a run of the job: {}. To refuse such calls, set strict = true in @RunOnce",
+          call.getMethod(),
+          e.getMessage());
+      return Invocations.proceed(call);
+    }
+    return lock == null
+        ? callUnder(own.orElseThrow(), group, call)
+        : superviseAndRelease(lock, group, call);
+  }
+
+  private GroupHandle handleOf(String group) {
+    GroupHandle handle;
+    try {
+      handle = GroupHandles.of(beans.getBean(Agent.class), group);
+    } catch (BeansException e) {
+      // Creating the agent can involve the bean that makes this call.
+      throw new LocksUnavailableException(
+          job.name(), ProblemCode.UNAVAILABLE, "the agent is not available: " + e.getMessage());
+    }
+    Locks locks = handle.locks();
+    if (locks == null) {
+      throw new LocksUnavailableException(job.name(), "the Agent bean is a mock without locks");
+    }
+    return handle;
+  }
+
+  /** An instance without its database must not hold the lock while it waits for a connection. */
+  private void awaitDatabase() {
+    try {
+      if (!EnclosingTransaction.exists()) {
+        fencing().requireReachable(/* failFast= */ false);
+      }
+    } catch (SQLException e) {
+      throw cannotFence(e);
+    }
+  }
+
+  private HeldLock acquire(GroupHandle handle) {
+    LockRequest request =
+        LockRequest.of(job.name())
+            .holdTimes(job.maxRunTime().orElse(LockRequest.FOREVER), Duration.ZERO);
+    try {
+      Optional<HeldLock> lock = handle.locks().acquire(request);
+      for (long step = 0; lock.isEmpty(); step++) {
+        if (handle.isDrained()) {
+          throw new LocksUnavailableException(
+              job.name(), ProblemCode.NOT_READY, "this member is drained");
+        }
+        if (step > 0 && step % STEPS_PER_WARNING == 0) {
+          LOG.warn(
+              "A direct call has waited {} s for the lock of job {}; baton locks shows the holder",
+              WAIT_STEP.toSeconds() * step,
+              job.name());
+        }
+        lock = handle.locks().acquire(request.waitTimeout(WAIT_STEP));
+      }
+      return lock.get();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(
+          "interrupted while waiting for the lock of job " + job.name(), e);
+    }
+  }
+
+  private @Nullable Object superviseAndRelease(HeldLock lock, String group, MethodInvocation call)
+      throws Exception {
+    try {
+      return lock.supervise(() -> callUnder(lock, group, call));
+    } finally {
+      // The writes of a caller's transaction belong to the job until they have committed.
+      EnclosingTransaction.afterEnd(lock::close);
+    }
+  }
+
+  private @Nullable Object callUnder(Grant grant, String group, MethodInvocation call)
+      throws Exception {
+    FencingToken token =
+        new FencingToken(group, FencingToken.lockResource(group, job.name()), grant.epoch());
+    try {
+      fencing().claimForCaller(token);
+    } catch (SQLException e) {
+      throw cannotFence(e);
+    }
+    GrantScope scope = GrantScope.enter(grant, token);
+    try (scope) {
+      return Invocations.proceed(call);
+    } catch (Exception e) {
+      throw fencing().explain(e, token).<Exception>map(fenced -> fenced).orElse(e);
+    }
+  }
+
+  private TransactionFencing fencing() {
+    return beans.getBean(TransactionFencing.class);
+  }
+
+  private IllegalStateException cannotFence(SQLException e) {
+    return new IllegalStateException(
+        "cannot claim the fence of job " + job.name() + ": " + e.getMessage(), e);
+  }
+}
