@@ -95,6 +95,7 @@ class AgentEngineTest {
         Duration.ZERO,
         Duration.ofSeconds(5),
         false,
+        false,
         true,
         true,
         lease -> {},
