@@ -129,6 +129,14 @@
           <parameter>
             <excludes>
               <exclude>io.baton.agent.internal</exclude>
+              <!-- japicmp reports a default method as abstract if it overrides one of a new interface, here Grant. -->
+              <exclude>io.baton.agent.Lease#resource()</exclude>
+              <exclude>io.baton.agent.Lease#isValid()</exclude>
+              <exclude>io.baton.agent.Lease#assertValid()</exclude>
+              <exclude>io.baton.agent.lock.HeldLock#isValid()</exclude>
+              <exclude>io.baton.agent.lock.HeldLock#assertValid()</exclude>
+              <exclude>io.baton.agent.job.JobRun#isValid()</exclude>
+              <exclude>io.baton.agent.job.JobRun#assertValid()</exclude>
             </excludes>
           </parameter>
         </configuration>
@@ -145,6 +153,11 @@
                   <path>${project.basedir}/../../proto/src/recorded/released/agent-0.1.0.jar</path>
                 </file>
               </oldVersion>
+              <parameter>
+                <excludes combine.children="append">
+                  <exclude>io.baton.agent.Lease#isReleaseRequested()</exclude>
+                </excludes>
+              </parameter>
             </configuration>
           </execution>
         </executions>

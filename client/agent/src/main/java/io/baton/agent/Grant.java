@@ -1,5 +1,6 @@
 package io.baton.agent;
 
+import io.baton.agent.lock.LockLostException;
 import java.time.Duration;
 
 /**
@@ -27,7 +28,10 @@ public interface Grant {
    * the lease of slot 0, {@code GROUP/SLOT} for that of another slot, and {@code GROUP/locks/NAME}
    * for a lock or a job.
    */
-  String resource();
+  default String resource() {
+    throw new UnsupportedOperationException(
+        getClass().getName() + " does not implement resource()");
+  }
 
   /**
    * Returns the fencing token, which is greater than that of every earlier grant of the same {@link
@@ -36,16 +40,22 @@ public interface Grant {
   long epoch();
 
   /** Returns whether the grant is valid right now, so that no successor can have begun. */
-  boolean isValid();
+  default boolean isValid() {
+    return !remaining().isZero();
+  }
 
   /**
    * Verifies that the grant {@linkplain #isValid is valid}. Let the exception end the work: the
    * agent does not count it as a failure of the task.
    *
    * @throws NotActiveException if this is a lease that is not valid
-   * @throws io.baton.agent.lock.LockLostException if this is a lock or run that is not valid
+   * @throws LockLostException if this is a lock or run that is not valid
    */
-  void assertValid();
+  default void assertValid() {
+    if (!isValid()) {
+      throw new LockLostException(resource(), epoch());
+    }
+  }
 
   /** Returns how long the grant stays valid without another renewal, or zero if it is not valid. */
   Duration remaining();
@@ -55,5 +65,7 @@ public interface Grant {
    * the agent or a handover is waiting for it. Long work can poll this to stop at a convenient
    * point, while the grant is still valid.
    */
-  boolean isReleaseRequested();
+  default boolean isReleaseRequested() {
+    return !isValid();
+  }
 }

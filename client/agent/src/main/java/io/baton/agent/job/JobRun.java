@@ -39,17 +39,6 @@ public interface JobRun extends Grant {
   long epoch();
 
   @Override
-  default String resource() {
-    throw new UnsupportedOperationException(
-        getClass().getName() + " does not implement resource()");
-  }
-
-  @Override
-  default boolean isReleaseRequested() {
-    return !isValid();
-  }
-
-  @Override
   default boolean isValid() {
     return isHeld();
   }

@@ -25,17 +25,6 @@ public interface HeldLock extends Grant, AutoCloseable {
   long epoch();
 
   @Override
-  default String resource() {
-    throw new UnsupportedOperationException(
-        getClass().getName() + " does not implement resource()");
-  }
-
-  @Override
-  default boolean isReleaseRequested() {
-    return !isValid();
-  }
-
-  @Override
   default boolean isValid() {
     return isHeld();
   }
