@@ -171,7 +171,8 @@ public final class Vacancy {
             || takenFrom.contains(better.member())
             || failedToStart.getOrDefault(better.member(), 0L) == joined
             || (outranks && !ledger.hasServed(lineage))
-            || (outranks && better.log().lastEpoch() >= lineage);
+            || (better.log().lastEpoch() > ledger.lineageOf(better)
+                && better.log().lastEpoch() >= lineage);
     return known ? KnownViolation.STALE_PROMOTION : null;
   }
 }
