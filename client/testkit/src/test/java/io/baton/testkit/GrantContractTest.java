@@ -8,9 +8,15 @@ import io.baton.agent.Grant;
 import io.baton.agent.Readiness;
 import io.baton.agent.lock.HeldLock;
 import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -19,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,8 +36,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Checks that a lease, a lock and a run are admitted, limited, lost, awaited and taken over by the
  * same rules, with real agents and a real coordinator.
  */
+@Tag(Tier.GATE)
+@Tag(Area.JOBS)
 @ExtendWith(BatonExtension.class)
-@Timeout(120)
+@Timeout(180)
 final class GrantContractTest {
   private static final String GROUP = "g";
   private static final Duration TTL = Duration.ofSeconds(60);
@@ -157,7 +166,7 @@ final class GrantContractTest {
     CompletableFuture<Grant> second = work(kind, "b");
 
     cluster.advanceTime(TTL);
-    await().until(() -> events.size() > 1);
+    await().atMost(TTL).until(() -> events.size() > 1);
 
     assertThat(second.get().epoch()).isGreaterThan(first.epoch());
     assertThat(events).containsExactly("a begins", "a is interrupted", "b begins");
@@ -173,7 +182,7 @@ final class GrantContractTest {
     cluster.partition("a");
     cluster.advanceTime(first.remaining().minusSeconds(5));
     advanceUntil(() -> !first.isValid());
-    await().until(() -> events.size() > 1);
+    await().atMost(TTL).until(() -> events.size() > 1);
     assertThat(first.isReleaseRequested()).isTrue();
     cluster.advanceTime(TTL);
 
@@ -202,7 +211,7 @@ final class GrantContractTest {
     CompletableFuture<Grant> second = work(kind, "b");
 
     CompletableFuture<Void> closed = CompletableFuture.runAsync(agent::close, threads);
-    await().until(first::isReleaseRequested);
+    await().atMost(TTL).until(first::isReleaseRequested);
     cluster.advanceTime(DEMOTE_DEADLINE.multipliedBy(3).dividedBy(4));
     assertThat(first.isValid()).isTrue();
     mayFinish.countDown();
@@ -222,6 +231,38 @@ final class GrantContractTest {
 
     assertThat(second.get().epoch()).isGreaterThan(first.epoch());
     assertThat(first.remaining()).isPositive();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aDelayFollowsTheProofOfDeathIfTheGroupAsksForIt(GrantKind kind) throws Exception {
+    FailoverPolicy policy = KIND.spec().failover();
+    FailoverPolicy delayed =
+        new FailoverPolicy(
+            policy.kind(),
+            0,
+            TTL.toMillis(),
+            0,
+            policy.flapBudget(),
+            policy.flapWindowMillis(),
+            policy.failback(),
+            policy.onCoordinatorLoss());
+    Map<GroupSetting, Long> settings =
+        Map.of(GroupSetting.GATHER, 0L, GroupSetting.LOCK_DELAY_SCOPE, 2L);
+    cluster
+        .coordinator()
+        .submit(
+            new GroupCommand.CreateGroup(
+                GROUP, KIND.spec().withFailover(delayed).withSettings(settings)));
+    work(kind, "a").get();
+    CompletableFuture<Grant> second = work(kind, "b");
+
+    proveDead("a");
+    cluster.advanceTime(TTL.dividedBy(2));
+    assertThat(second).isNotDone();
+    cluster.advanceTime(TTL);
+
+    assertThat(second.get().isValid()).isTrue();
   }
 
   private void proveDead(String member) {

@@ -9,12 +9,17 @@ import io.baton.agent.job.JobTask;
  * only if no fit one does. Not thread-safe.
  */
 final class Admission {
+  /** How long a failed preparation counts, if the member gets no run with which to disprove it. */
+  private static final long UNFIT_MILLIS = 60_000;
+
   private final Job job;
   private final JobTask task;
   private final JobLog log;
 
   /** The due time of the last run that this member could not prepare, until it prepares one. */
   private long unpreparedMillis = DueTimes.NONE;
+
+  private long failedAtMillis;
 
   Admission(Job job, JobTask task, JobLog log) {
     this.job = job;
@@ -35,7 +40,10 @@ final class Admission {
       log.unfit(job, e);
       return request.asUnfit();
     }
-    return unpreparedMillis == DueTimes.NONE ? request : request.asUnfit();
+    boolean failedRecently =
+        unpreparedMillis != DueTimes.NONE
+            && Math.abs(job.clock().millis() - failedAtMillis) < UNFIT_MILLIS;
+    return failedRecently ? request.asUnfit() : request;
   }
 
   void onPrepared() {
@@ -49,6 +57,7 @@ final class Admission {
   boolean onPreparationFailed(long dueMillis) {
     boolean first = unpreparedMillis != dueMillis;
     unpreparedMillis = dueMillis;
+    failedAtMillis = job.clock().millis();
     return first;
   }
 }
