@@ -296,7 +296,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A job of group {{ $labels.group }} has a record that is far ahead of the leader's clock."
-          action: "Find the job with: baton jobs {{ $labels.group }} --problems, or baton history {{ $labels.group }}. Check the clocks of the coordinators and of the members."
+          action: "Find the job with: baton jobs {{ $labels.group }} --problems, or baton history {{ $labels.group }}. Correct the clocks of the coordinators and the members. Then take a new backup, because lock epochs have jumped ahead."
 
       - alert: BatonJobScheduleConflict
         expr: |

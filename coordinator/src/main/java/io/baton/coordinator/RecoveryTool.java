@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.spi.ToolProvider;
@@ -40,9 +41,10 @@ import java.util.stream.Stream;
  * and {@code baton recover}. The CLI looks this tool up by name, so it does not depend on any
  * server class.
  *
- * <p>The arguments are the action, the backup file, optionally {@code --alone} and {@code
- * --vouched-by=NAME}, and the arguments of {@code baton server}. An action that starts with {@code
- * plan-} is a dry run: it prints what would happen and changes nothing.
+ * <p>The arguments are the action, the backup file, optionally {@code --alone}, {@code
+ * --min-lock-epoch=N} and {@code --vouched-by=NAME}, and the arguments of {@code baton server}. An
+ * action that starts with {@code plan-} is a dry run: it prints what would happen and changes
+ * nothing.
  */
 public final class RecoveryTool implements ToolProvider {
   private static final int EXIT_FAILURE = 1;
@@ -50,6 +52,7 @@ public final class RecoveryTool implements ToolProvider {
   private static final int EXIT_REFUSED = 5;
   private static final String ALONE = "--alone";
   private static final String VOUCHED_BY = "--vouched-by=";
+  private static final String MIN_LOCK_EPOCH = "--min-lock-epoch=";
 
   /** Creates the tool. Called by the service loader. */
   public RecoveryTool() {}
@@ -99,13 +102,17 @@ public final class RecoveryTool implements ToolProvider {
 
   /** Removes this tool's own options from the arguments, and returns them. */
   private static RestoreOptions takeOptions(List<String> arguments) {
-    String vouched =
-        arguments.stream()
-            .filter(each -> each.startsWith(VOUCHED_BY))
-            .findFirst()
-            .orElse(VOUCHED_BY);
-    arguments.remove(vouched);
-    return new RestoreOptions(arguments.remove(ALONE), vouched.substring(VOUCHED_BY.length()));
+    return new RestoreOptions(
+        arguments.remove(ALONE),
+        takeValue(arguments, VOUCHED_BY).orElse(""),
+        takeValue(arguments, MIN_LOCK_EPOCH).map(Long::parseLong).orElse(0L));
+  }
+
+  private static Optional<String> takeValue(List<String> arguments, String prefix) {
+    Optional<String> option =
+        arguments.stream().filter(each -> each.startsWith(prefix)).findFirst();
+    option.ifPresent(arguments::remove);
+    return option.map(each -> each.substring(prefix.length()));
   }
 
   private static ServerConfig config(List<String> arguments)
@@ -225,7 +232,8 @@ public final class RecoveryTool implements ToolProvider {
           "  baton snapshot restore "
               + file
               + " --config FILE"
-              + (options.shortensWait() ? " --old-cluster-is-down" : ""));
+              + (options.shortensWait() ? " --old-cluster-is-down" : "")
+              + (options.minLockEpoch() == 0 ? "" : " " + MIN_LOCK_EPOCH + options.minLockEpoch()));
       out.print("Then start all of them. ");
     }
     out.println("Never start a coordinator from an older data directory again.");

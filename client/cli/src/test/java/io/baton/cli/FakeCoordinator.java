@@ -61,6 +61,8 @@ import io.baton.proto.v1.RemoveCoordinatorRequest;
 import io.baton.proto.v1.RemoveCoordinatorResponse;
 import io.baton.proto.v1.RevokeRequest;
 import io.baton.proto.v1.RevokeResponse;
+import io.baton.proto.v1.RunJobRequest;
+import io.baton.proto.v1.RunJobResponse;
 import io.baton.proto.v1.StartReplicaTaskRequest;
 import io.baton.proto.v1.StartReplicaTaskResponse;
 import io.baton.proto.v1.SwitchoverRequest;
@@ -318,6 +320,11 @@ final class FakeCoordinator implements AutoCloseable {
     @Override
     public void deleteJob(DeleteJobRequest request, StreamObserver<DeleteJobResponse> observer) {
       answer(request, DeleteJobResponse.class, observer);
+    }
+
+    @Override
+    public void runJob(RunJobRequest request, StreamObserver<RunJobResponse> observer) {
+      answer(request, RunJobResponse.class, observer);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.baton.health.JobHealth;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.DeleteJobRequest;
 import io.baton.proto.v1.DeleteJobResponse;
@@ -14,7 +15,9 @@ import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.JobOutcome;
+import io.baton.proto.v1.JobProblem;
 import io.baton.proto.v1.JobRecord;
+import io.baton.proto.v1.JobRunRecord;
 import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.ListJobsRequest;
 import io.baton.proto.v1.ListJobsResponse;
@@ -23,11 +26,13 @@ import io.baton.proto.v1.ListLocksResponse;
 import io.baton.proto.v1.LockClaim;
 import io.baton.proto.v1.ReleaseLockRequest;
 import io.baton.proto.v1.ReleaseLockResponse;
+import io.baton.proto.v1.RunJobResponse;
 import io.grpc.Status;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code baton jobs} and {@code baton locks} with their subcommands. */
@@ -46,6 +51,14 @@ final class JobsAndLocksTest {
           .setDetail("disk full")
           .setMissedDueMillis(7_200_000)
           .setNextDueMillis(10_800_000)
+          .build();
+  private static final JobRunRecord REQUESTED =
+      JobRunRecord.newBuilder()
+          .setDueMillis(7_300_000)
+          .setRequested(true)
+          .setOutcome(JobOutcome.JOB_OUTCOME_RUNNING)
+          .setMember("b")
+          .setStartedMillis(7_300_000)
           .build();
   private static final String CONTROLS = "a\033[2J\2332J\r\u202eb";
 
@@ -118,6 +131,81 @@ final class JobsAndLocksTest {
     assertThat(coordinator.requests(ListLocksRequest.class))
         .extracting(ListLocksRequest::getGroup)
         .containsOnly("release");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "jobs run, run",
+    "jobs suspend --problems, suspend",
+    "jobs --local resume -o wide, resume"
+  })
+  void listsTheJobsOfAGroupThatIsNamedLikeASubcommand(String line, String group) {
+    coordinator.replies(ListJobsResponse.getDefaultInstance());
+
+    assertThat(run(line).code()).isZero();
+    assertThat(coordinator.requests(ListJobsRequest.class))
+        .extracting(ListJobsRequest::getGroup)
+        .containsOnly(group);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "JOB_OUTCOME_SUCCEEDED, false, 0, succeeded on b after 1.00 s",
+    "JOB_OUTCOME_FAILED, false, 1, failed on b",
+    "JOB_OUTCOME_INTERRUPTED, true, 1, the request has expired"
+  })
+  void aRequestedRunDecidesTheExitCode(
+      JobOutcome outcome, boolean notStarted, int code, String text) {
+    JobRunRecord.Builder ended =
+        REQUESTED.toBuilder()
+            .setOutcome(outcome)
+            .setNotStarted(notStarted)
+            .setEndedMillis(7_301_000);
+    coordinator
+        .replies(GetStatusResponse.newBuilder().setFeatureLevel(4).build())
+        .replies(RunJobResponse.newBuilder().setRequestedMillis(REQUESTED.getDueMillis()).build())
+        .replies(
+            ListJobsResponse.newBuilder()
+                .addJobs(FAILED.toBuilder().setRequestedRun(REQUESTED))
+                .build())
+        .replies(
+            ListJobsResponse.newBuilder()
+                .addJobs(FAILED.toBuilder().setRequestedRun(ended))
+                .build());
+
+    CommandRun run = run("jobs run g report");
+
+    assertThat(run.code()).isEqualTo(code);
+    assertThat(run.out() + run.err()).contains(text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"run", "suspend", "resume"})
+  void ordersNeedFeatureLevel4(String order) {
+    coordinator.replies(GetStatusResponse.newBuilder().setFeatureLevel(3).build());
+
+    assertThat(run("jobs " + order + " g report").err()).contains("feature level 4 is required");
+  }
+
+  @Test
+  void showsTheRunningAndTheRecentRuns() {
+    JobRecord.Builder job =
+        FAILED.toBuilder()
+            .setAsOfMillis(7_305_000)
+            .setSuspended(true)
+            .addProblems(JobProblem.JOB_PROBLEM_OVERRUN)
+            .setRequestedRun(REQUESTED)
+            .addRecentRuns(JobHealth.latestRun(FAILED).toBuilder().clearDetail());
+    coordinator.replies(ListJobsResponse.newBuilder().addJobs(job).build());
+
+    assertThat(run("jobs").out().replaceAll(" {2,}", "|"))
+        .contains(
+            "RUNNING|5.00 s|b|SUSPENDED; OVERRUN: takes far longer than the schedule allows; requested run");
+    assertThat(run("jobs g --job report --runs").out().replaceAll(" {2,}", "|").lines())
+        .containsExactly(
+            "GROUP|JOB|DUE|OUTCOME|DURATION|RUNNER|STARTED|NOTE",
+            "g|report|1970-01-01T02:01:40Z|RUNNING|5.00 s|b|1970-01-01T02:01:40Z|requested run",
+            "g|report|1970-01-01T01:00:00Z|FAILED|2.50 s|a|1970-01-01T01:00:01Z");
   }
 
   @Test

@@ -89,6 +89,13 @@ public final class BackupFormatter {
           "Locks:     if this backup was already restored with Baton 0.3.0 or older, or with a wrong"
               + " clock, wait until it is 70 minutes old, or lock epochs can decrease");
     }
+    if (options.minLockEpoch() != 0) {
+      lines.add("Locks:     epochs continue above " + options.minLockEpoch());
+    } else if (state.locks().nextEpoch(0) > 1) {
+      lines.add(
+          "Locks:     if a coordinator's clock was ahead at any time since this backup, epochs"
+              + " decrease unless you pass --min-lock-epoch");
+    }
     lines.addAll(describeWait(backup, options));
     groups(state, group -> StateRestorer.needsPause(state, group))
         .ifPresent(

@@ -34,7 +34,8 @@ public final class BackupRestorer {
   /** Restores a backup into a directory that contains no data. */
   public static void restore(Backup backup, Path path, String coordinator, RestoreOptions options)
       throws IOException {
-    ClusterState seed = StateRestorer.seed(backup.state(), System.currentTimeMillis());
+    ClusterState seed =
+        StateRestorer.seed(backup.state(), System.currentTimeMillis(), options.minLockEpoch());
     Map<Entity.Key, Optional<Entity>> retentions = new HashMap<>();
     seed.historyRetentions()
         .values()

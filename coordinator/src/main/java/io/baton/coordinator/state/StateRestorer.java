@@ -110,6 +110,14 @@ public final class StateRestorer {
    * @param nowMillis the wall clock, which only decides {@link #skipsLockEpochs}
    */
   public static ClusterState seed(ClusterState old, long nowMillis) {
+    return seed(old, nowMillis, 0);
+  }
+
+  /**
+   * Returns the initial state, in which lock epochs continue above the given one. Neither the
+   * backup nor the clock can tell how far a wrong clock has advanced them since the backup.
+   */
+  public static ClusterState seed(ClusterState old, long nowMillis, long minLockEpoch) {
     ClusterInfo info = old.cluster();
     int level = Math.max(FeatureLevel.SECOND, info.featureLevel());
     List<Entity> kept = new ArrayList<>();
@@ -144,8 +152,15 @@ public final class StateRestorer {
     old.jobs().all().forEach(kept::add);
     kept.addAll(minHoldTimes(old));
     LockEpoch epoch = old.locks().epoch();
+    if (!epoch.equals(LockEpoch.NONE) && skipsLockEpochs(old, nowMillis)) {
+      epoch = epoch.restored();
+    }
+    if (minLockEpoch > epoch.last()) {
+      // Later claims may have had epochs that the operator has not seen.
+      epoch = new LockEpoch(minLockEpoch).restored();
+    }
     if (!epoch.equals(LockEpoch.NONE)) {
-      kept.add(skipsLockEpochs(old, nowMillis) ? epoch.restored() : epoch);
+      kept.add(epoch);
     }
     return ClusterState.restore(kept.stream());
   }

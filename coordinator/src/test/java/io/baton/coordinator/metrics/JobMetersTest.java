@@ -118,6 +118,27 @@ final class JobMetersTest {
     assertThat(node.scrape()).containsEntry("baton_groups_without_active", 1.0);
   }
 
+  @Test
+  void aRunThatTakesTooLongCountsButAnAttemptThatNeverBeganDoesNot() {
+    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FOURTH, "0.4.0"));
+    Member member = joinNewGroup("g");
+    request(member, "a", JobCommand.Action.CLAIM);
+    var release = new LockCommand.Release(member.session(), member.group(), claims, 0);
+    node.accept(
+        new JobCommand.FinishJob(release, new JobAttempt.Result(Status.INTERRUPTED, "", true)));
+    request(member, "a", JobCommand.Action.CLAIM);
+    node.millis += 2 * 86_400_000L;
+    node.accept(new JobCommand.ReviewJob("g", "a"));
+
+    assertThat(node.scrape())
+        .containsEntry("baton_group_jobs_with_problem{group=g,problem=overrun}", 1.0)
+        .containsEntry("baton_job_problems_total{problem=overrun}", 1.0)
+        .containsEntry("baton_jobs_with_problem{problem=interrupted}", 0.0)
+        .containsEntry("baton_job_problems_total{problem=interrupted}", 0.0)
+        .containsEntry(
+            "baton_group_last_job_problem_timestamp_seconds{group=g,problem=interrupted}", 0.0);
+  }
+
   private static RocksStore open(Path directory) throws IOException {
     return new RocksStore(directory, Disks.UNLIMITED, IllegalStateException::new);
   }

@@ -94,6 +94,51 @@ final class JobMessagesTest {
     assertThat(next.log.proposed).allMatch(round -> round.requests().size() <= 100);
   }
 
+  @Test
+  void membersLearnOfARequestAndOfADueTimeThatIsFreeAgain() {
+    raiseLevel(4);
+    request("job", Action.CLAIM);
+    send(
+        new FromAgent.FinishJob(
+            new FromAgent.Release(Cluster.GROUP, number, 0),
+            new JobAttempt.Result(JobAttempt.Status.INTERRUPTED, "", true)));
+    assertThat(announced()).containsExactly("job");
+    request("job", Action.CLAIM);
+    assertThat(announced()).isEmpty();
+
+    cluster.accept(new JobCommand.RunJob(Cluster.GROUP, "job"));
+    assertThat(announced()).containsExactly("job");
+    cluster.leader().wallMillis = 2_001;
+    cluster.run(100);
+    assertThat(cluster.history(HistoryEvent.Type.JOB_REQUEST_EXPIRED)).hasSize(1);
+    assertThat(announced()).isEmpty();
+  }
+
+  @Test
+  void aClaimThatOnlyPassesADueTimeOfASuspensionIsRefusedWithTheRecord() {
+    raiseLevel(4);
+    send(
+        new FromAgent.RequestJob(
+            lock("job"),
+            Action.REGISTER,
+            0,
+            0,
+            new JobTiming("rate", 1_000, 1_000, 0),
+            false,
+            false));
+    cluster.accept(new JobCommand.SuspendJob(Cluster.GROUP, "job", true));
+    cluster.accept(new JobCommand.SuspendJob(Cluster.GROUP, "job", false));
+
+    assertThat(request("job", Action.CLAIM))
+        .hasFieldOrPropertyWithValue("refused.code", Code.CONFLICT)
+        .hasFieldOrPropertyWithValue("job.record.schedule.nextDueMillis", 2_000L)
+        .hasFieldOrPropertyWithValue("job.record.supervision.control.suspended", true);
+  }
+
+  private List<String> announced() {
+    return agent.stream.last(ToAgent.Assignment.class).requestedJobs();
+  }
+
   private void raiseLevel(int level) {
     cluster.accept(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
   }

@@ -16,7 +16,9 @@ import io.baton.coordinator.state.model.JobAttempt.Status;
 import io.baton.coordinator.state.model.JobProblem;
 import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.JobTiming;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.StateLimits;
+import io.baton.health.ReadinessCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -197,6 +199,77 @@ final class JobsTest {
     assertThat(restored.types()).contains(HistoryEvent.Type.JOB_INTERRUPTED);
     assertThat(restored.state().jobs().count(GROUP))
         .isEqualTo(new JobTable.Count(1, 0, Map.of(JobProblem.INTERRUPTED, 1)));
+  }
+
+  @Test
+  void aRestoreCanContinueAboveTheEpochsOfAClockThatWasAhead() {
+    cluster.accept(new ClusterCommand.RaiseLevel(4, "0.4.0"));
+    ClusterState backup = ClusterState.restore(cluster.entities());
+    cluster.setNextMillis(DUE + 9_000 * HOUR);
+    cluster.accept(claim(a, cluster.nextMillis(), 1));
+    long fenced = job().last().epoch();
+
+    assertThat(epochAfterRestore(backup, 0)).isLessThan(fenced);
+    assertThat(epochAfterRestore(backup, fenced)).isGreaterThan(fenced);
+  }
+
+  private static long epochAfterRestore(ClusterState backup, long minLockEpoch) {
+    StateFixture restored = new StateFixture(StateRestorer.seed(backup, DUE + HOUR, minLockEpoch));
+    restored.setNextMillis(DUE + HOUR);
+    restored.accept(new ClusterCommand.Restore("new", 1_000, List.of()));
+    return restored.state().locks().nextEpoch(restored.nextMillis());
+  }
+
+  @Test
+  void aFutureRecordOfLevel3IsAProblemButIsNotSetAside() {
+    cluster.setNextMillis(DUE + 9_000 * HOUR);
+    cluster.accept(claim(a, cluster.nextMillis(), 1));
+    finish(a, Status.SUCCEEDED, false);
+    cluster.setNextMillis(DUE);
+    assertConflict(claim(a, DUE, 1), "later due time");
+    assertThat(job().problems()).isEmpty();
+
+    cluster.accept(new ClusterCommand.RaiseLevel(4, "0.4.0"));
+    cluster.accept(new JobCommand.ReviewJob(GROUP, NAME));
+    assertThat(job().problems()).containsExactly(JobProblem.FUTURE_RECORD);
+    assertConflict(claim(a, DUE, 1), "later due time");
+  }
+
+  @Test
+  void aMemberOfAnOlderBatonOnceCountsAsFit() {
+    cluster.accept(new ClusterCommand.RaiseLevel(4, "0.4.0"));
+    long joined = cluster.membership(b, GROUP).joinRevision();
+    String detail = ReadinessCode.COMMAND_MEMBER.detail("");
+    cluster.accept(
+        new AgentCommand.SetReadiness(b, GROUP, joined, MemberReadiness.SYNCING, detail));
+
+    cluster.accept(claim(b, DUE, 1));
+    assertThat(job().last().isRunning()).isTrue();
+  }
+
+  @Test
+  void recentRunsAndRequestsAreBounded() {
+    cluster.accept(new ClusterCommand.RaiseLevel(4, "0.4.0"));
+    for (int i = 0; i < 12; i++) {
+      cluster.accept(claim(a, DUE + i, 1));
+      finish(a, Status.SUCCEEDED, false);
+    }
+    assertThat(job().supervision().runs().recent()).hasSize(10);
+
+    for (int i = 0; i < 20_000; i++) {
+      cluster.state().jobs().put(JobState.empty(GROUP, "job-" + i, ""));
+    }
+    cluster.accept(claim(a, DUE + 12, 1));
+    finish(a, Status.FAILED, false);
+    assertThat(job().supervision().runs().recent())
+        .extracting(run -> run.dueMillis() - DUE)
+        .containsExactly(12L, 11L, 10L, 9L);
+
+    for (int i = 0; i < StateLimits.MAX_REQUESTED_JOBS; i++) {
+      cluster.accept(new JobCommand.RunJob(GROUP, "job-" + i));
+    }
+    assertThat(cluster.send(new JobCommand.RunJob(GROUP, NAME)))
+        .hasFieldOrPropertyWithValue("code", Code.LIMIT);
   }
 
   @Test

@@ -394,6 +394,69 @@ tests:
           - {labels: '{alertname="BatonJobInterrupted", group="lasting"}', value: 1}
       - {expr: *firing, eval_time: 17m}
 
+  - name: BatonJobOverrun fires while the problem lasts, and for ten minutes after one that no scrape saw
+    interval: 1m
+    input_series:
+      - *scraped
+      - *led
+      - {series: 'baton_group_jobs_with_problem{instance="n1", group="lasting", problem="overrun"}', values: 0 0 1x13 0x4}
+      - {series: 'baton_group_jobs_with_problem{instance="n1", group="brief", problem="overrun"}', values: 0x20}
+      - {series: 'baton_group_last_job_problem_timestamp_seconds{instance="n1", group="brief", problem="overrun"}', values: 0 0 100x18}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 1m}
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="BatonJobOverrun", group="brief"}', value: 1}
+          - {labels: '{alertname="BatonJobOverrun", group="lasting"}', value: 1}
+      - expr: *firing
+        eval_time: 13m
+        exp_samples:
+          - {labels: '{alertname="BatonJobOverrun", group="lasting"}', value: 1}
+      - {expr: *firing, eval_time: 17m}
+
+  - name: BatonJobFutureRecord fires while the problem lasts, and for ten minutes after one that no scrape saw
+    interval: 1m
+    input_series:
+      - *scraped
+      - *led
+      - {series: 'baton_group_jobs_with_problem{instance="n1", group="lasting", problem="future_record"}', values: 0 0 1x13 0x4}
+      - {series: 'baton_group_jobs_with_problem{instance="n1", group="brief", problem="future_record"}', values: 0x20}
+      - {series: 'baton_group_last_job_problem_timestamp_seconds{instance="n1", group="brief", problem="future_record"}', values: 0 0 100x18}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 1m}
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="BatonJobFutureRecord", group="brief"}', value: 1}
+          - {labels: '{alertname="BatonJobFutureRecord", group="lasting"}', value: 1}
+      - expr: *firing
+        eval_time: 13m
+        exp_samples:
+          - {labels: '{alertname="BatonJobFutureRecord", group="lasting"}', value: 1}
+      - {expr: *firing, eval_time: 17m}
+
+  - name: BatonJobScheduleConflict fires while the problem lasts, and for ten minutes after one that no scrape saw
+    interval: 1m
+    input_series:
+      - *scraped
+      - *led
+      - {series: 'baton_group_jobs_with_problem{instance="n1", group="lasting", problem="schedule_conflict"}', values: 0 0 1x13 0x4}
+      - {series: 'baton_group_jobs_with_problem{instance="n1", group="brief", problem="schedule_conflict"}', values: 0x20}
+      - {series: 'baton_group_last_job_problem_timestamp_seconds{instance="n1", group="brief", problem="schedule_conflict"}', values: 0 0 100x18}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 1m}
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="BatonJobScheduleConflict", group="brief"}', value: 1}
+          - {labels: '{alertname="BatonJobScheduleConflict", group="lasting"}', value: 1}
+      - expr: *firing
+        eval_time: 13m
+        exp_samples:
+          - {labels: '{alertname="BatonJobScheduleConflict", group="lasting"}', value: 1}
+      - {expr: *firing, eval_time: 17m}
+
   - name: a group that is used only for jobs needs neither an active member nor a standby
     interval: 1m
     input_series:

@@ -25,7 +25,7 @@ public final class DueTimesAreAccountedFor extends Invariant {
     if (record.missedDueMillis() != 0 && !ledger.missed.contains(record.missedDueMillis())) {
       recordViolation(ledger + " missed " + record.missedDueMillis() + " without a history event");
     }
-    if (!expectsNextDueTime(ledger)) {
+    if (!ledger.wasAhead && !expectsNextDueTime(ledger)) {
       recordViolation(ledger + " does not expect its next due time: " + record);
     }
   }

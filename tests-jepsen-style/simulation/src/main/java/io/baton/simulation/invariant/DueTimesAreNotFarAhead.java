@@ -1,5 +1,6 @@
 package io.baton.simulation.invariant;
 
+import io.baton.coordinator.state.model.JobAttempt;
 import io.baton.coordinator.state.model.JobState;
 import io.baton.simulation.tracking.JobLedger;
 
@@ -15,7 +16,10 @@ public final class DueTimesAreNotFarAhead extends Invariant {
   }
 
   public void onRecordChanged(JobLedger ledger, JobState before, long leaderMillis) {
-    check(ledger, before.last().dueMillis(), ledger.record().last().dueMillis(), leaderMillis);
+    // A record without an outcome only continues after a due time that was claimed earlier.
+    if (ledger.record().last().status() != JobAttempt.Status.NEVER_RUN) {
+      check(ledger, before.last().dueMillis(), ledger.record().last().dueMillis(), leaderMillis);
+    }
     check(ledger, before.missedDueMillis(), ledger.record().missedDueMillis(), leaderMillis);
   }
 

@@ -18,7 +18,9 @@ public final class DueTimesStartOnce extends Invariant {
       recordViolation(start + " " + starts + " times");
     } else if (epoch > ledger.succeeded.getOrDefault(dueMillis, Long.MAX_VALUE)) {
       recordViolation(start + " after its success was recorded");
-    } else if (previous != null && previous.getValue().dueMillis() > dueMillis) {
+    } else if (!ledger.wasAhead
+        && previous != null
+        && previous.getValue().dueMillis() > dueMillis) {
       recordViolation(start + " after the due time " + previous.getValue().dueMillis());
     }
   }

@@ -29,6 +29,12 @@ public final class JobLedger {
   /** The due times that the record has shown as succeeded, and its epoch when it first did. */
   public final NavigableMap<Long, Long> succeeded = new TreeMap<>();
 
+  /**
+   * Whether the record has been far ahead of a leader's clock. From feature level 4 on, due times
+   * can then run out of order, and the record expects the right one only after a member's request.
+   */
+  public boolean wasAhead;
+
   private JobState record;
 
   JobLedger(String group, SimJob job) {

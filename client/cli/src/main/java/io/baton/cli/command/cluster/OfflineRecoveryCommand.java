@@ -18,6 +18,9 @@ import picocli.CommandLine.Option;
  * server's {@code baton-recovery} tool does the work.
  */
 final class OfflineRecoveryCommand {
+  /** The highest epoch that any clock can cause. */
+  private static final long MAX_LOCK_EPOCH = 1L << 61;
+
   @Option(
       names = "--config",
       required = true,
@@ -51,6 +54,15 @@ final class OfflineRecoveryCommand {
               + " raised no group's ttl or lock-delay. Each group then waits for its own ttl and"
               + " lock-delay instead of lease.max-ttl. Recorded in the history.")
   boolean oldClusterIsDown;
+
+  @Option(
+      names = "--min-lock-epoch",
+      paramLabel = "EPOCH",
+      description =
+          "Continue lock epochs above this one, such as the highest that your fences have stored."
+              + " Needed if a coordinator's clock was ahead since the backup. Use the same value on"
+              + " every coordinator.")
+  long minLockEpoch;
 
   @Option(
       names = "--dry-run",
@@ -90,6 +102,13 @@ final class OfflineRecoveryCommand {
         .forEach(arguments::add);
     if (alone) {
       arguments.add("--alone");
+    }
+    if (minLockEpoch < 0 || minLockEpoch > MAX_LOCK_EPOCH) {
+      throw new CommandFailure(
+          ExitCode.USAGE, "--min-lock-epoch: must be between 0 and " + MAX_LOCK_EPOCH);
+    }
+    if (minLockEpoch != 0) {
+      arguments.add("--min-lock-epoch=" + minLockEpoch);
     }
     if (oldClusterIsDown) {
       arguments.add("--vouched-by=" + context.streams().user());
