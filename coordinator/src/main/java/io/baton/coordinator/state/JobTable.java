@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JobTable {
   private final TreeMap<String, TreeMap<String, JobState>> byGroup = new TreeMap<>();
-  private final TreeSet<JobState> byDeadline = orderedBy(JobState::deadlineMillis);
-  private final TreeSet<JobState> byReview = orderedBy(JobReview::nextMillis);
-  private final TreeSet<JobState> byHorizon = orderedBy(JobReview::horizonMillis);
+  private final NavigableSet<JobState> byDeadline = orderedBy(JobState::deadlineMillis);
+  private final NavigableSet<JobState> byReview = orderedBy(JobReview::nextMillis);
+  private final NavigableSet<JobState> byHorizon = orderedBy(JobReview::horizonMillis);
   private final NameIndex openRequests = new NameIndex();
   private final NameIndex withdrawn = new NameIndex();
   private final TreeMap<String, Count> counts = new TreeMap<>();
@@ -79,7 +80,7 @@ public final class JobTable {
 
   JobTable() {}
 
-  private static TreeSet<JobState> orderedBy(ToLongFunction<JobState> millis) {
+  private static NavigableSet<JobState> orderedBy(ToLongFunction<JobState> millis) {
     return new TreeSet<>(
         Comparator.comparingLong(millis)
             .thenComparing(JobState::group)

@@ -4,7 +4,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.JobEvent;
 import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.Outcome.Code;
-import io.baton.coordinator.state.model.HistoryEvent.Type;
+import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.function.Function;
@@ -60,7 +60,7 @@ final class JobOperatorDecisions {
     return new JobUpdate(job)
         .then(
             job.with(job.control().withRequest(millis)),
-            new JobEvent.Noted(Type.JOB_RUN_REQUESTED, job, "", millis))
+            new JobEvent.Noted(HistoryEvent.Type.JOB_RUN_REQUESTED, job, "", millis))
         .accept();
   }
 
@@ -75,7 +75,7 @@ final class JobOperatorDecisions {
           }
           JobState next =
               command.suspended() ? job.with(job.control().withSuspended(true)) : job.resumed(now);
-          Type type = command.suspended() ? Type.JOB_SUSPENDED : Type.JOB_RESUMED;
+          HistoryEvent.Type type = command.suspended() ? HistoryEvent.Type.JOB_SUSPENDED : HistoryEvent.Type.JOB_RESUMED;
           return new JobUpdate(job)
               .then(JobAdmission.reset(next), new JobEvent.Noted(type, job))
               .accept();

@@ -6,7 +6,7 @@ import io.baton.coordinator.state.JobEvent;
 import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.model.ClaimedDueTimes;
-import io.baton.coordinator.state.model.HistoryEvent.Type;
+import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.JobAttempt;
 import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.JobSupervision;
@@ -241,10 +241,10 @@ final class JobRequestDecision {
         Map.of("previous", replaced.description(), "schedule", job.schedule().description());
     List<Event> events = new ArrayList<>();
     if (after.count() <= MAX_RESCHEDULED_EVENTS) {
-      events.add(new JobEvent.Noted(Type.JOB_RESCHEDULED, job, member.id(), details));
+      events.add(new JobEvent.Noted(HistoryEvent.Type.JOB_RESCHEDULED, job, member.id(), details));
     }
     if (after.isConflict() && !before.isConflict()) {
-      events.add(new JobEvent.Noted(Type.JOB_SCHEDULE_CONFLICT, job, member.id(), details));
+      events.add(new JobEvent.Noted(HistoryEvent.Type.JOB_SCHEDULE_CONFLICT, job, member.id(), details));
     }
     update = update.then(job.with(job.supervision().with(after)), events);
   }
