@@ -69,7 +69,11 @@ final class CoverageTest {
         .isSubsetOf(FailoverRule.FEWEST_LEASES, FailoverRule.OLD_COPY, FailoverRule.REPLAY_STOPPED);
   }
 
-  /** The simulation neither removes coordinators, fills a group's history, nor controls access. */
+  /**
+   * The simulation neither removes coordinators, fills a group's history, nor controls access. Its
+   * operator neither runs nor suspends jobs, whose schedules never change, and the problems of
+   * level 4 need rare seeds.
+   */
   @Test
   void everyTypeOfEventOccurs() {
     assertThat(COVERAGE.missingEvents())
@@ -79,6 +83,14 @@ final class CoverageTest {
             HistoryEvent.Type.OLD_COPY_NOTICED,
             HistoryEvent.Type.ACCESS_GRANTED,
             HistoryEvent.Type.ACCESS_REVOKED,
-            HistoryEvent.Type.ACCESS_SWITCHED);
+            HistoryEvent.Type.ACCESS_SWITCHED,
+            HistoryEvent.Type.JOB_RUN_REQUESTED,
+            HistoryEvent.Type.JOB_REQUEST_EXPIRED,
+            HistoryEvent.Type.JOB_SUSPENDED,
+            HistoryEvent.Type.JOB_RESUMED,
+            HistoryEvent.Type.JOB_OVERRUN,
+            HistoryEvent.Type.JOB_FUTURE_RECORD,
+            HistoryEvent.Type.JOB_RESCHEDULED,
+            HistoryEvent.Type.JOB_SCHEDULE_CONFLICT);
   }
 }

@@ -75,7 +75,8 @@ final class JobOperatorDecisions {
           }
           JobState next =
               command.suspended() ? job.with(job.control().withSuspended(true)) : job.resumed(now);
-          HistoryEvent.Type type = command.suspended() ? HistoryEvent.Type.JOB_SUSPENDED : HistoryEvent.Type.JOB_RESUMED;
+          HistoryEvent.Type type =
+              command.suspended() ? HistoryEvent.Type.JOB_SUSPENDED : HistoryEvent.Type.JOB_RESUMED;
           return new JobUpdate(job)
               .then(JobAdmission.reset(next), new JobEvent.Noted(type, job))
               .accept();

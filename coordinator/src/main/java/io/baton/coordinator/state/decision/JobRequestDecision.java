@@ -244,7 +244,8 @@ final class JobRequestDecision {
       events.add(new JobEvent.Noted(HistoryEvent.Type.JOB_RESCHEDULED, job, member.id(), details));
     }
     if (after.isConflict() && !before.isConflict()) {
-      events.add(new JobEvent.Noted(HistoryEvent.Type.JOB_SCHEDULE_CONFLICT, job, member.id(), details));
+      events.add(
+          new JobEvent.Noted(HistoryEvent.Type.JOB_SCHEDULE_CONFLICT, job, member.id(), details));
     }
     update = update.then(job.with(job.supervision().with(after)), events);
   }

@@ -51,14 +51,18 @@ public final class JobReview {
     long requested = job.control().requestedMillis();
     if (now > requestDeadline(job) || isAhead(requested, now)) {
       job = JobAdmission.reset(job.with(job.control().withRequest(0)));
-      update = update.then(job, new JobEvent.Noted(HistoryEvent.Type.JOB_REQUEST_EXPIRED, job, "", requested));
+      update =
+          update.then(
+              job, new JobEvent.Noted(HistoryEvent.Type.JOB_REQUEST_EXPIRED, job, "", requested));
     }
     if (now > orNever(job.supervision().runs().overrunMillis())) {
       job = job.with(job.supervision().with(job.supervision().runs().reported()));
       JobAttempt run = job.current();
       update =
           update.then(
-              job, new JobEvent.Noted(HistoryEvent.Type.JOB_OVERRUN, job, run.member(), run.dueMillis()));
+              job,
+              new JobEvent.Noted(
+                  HistoryEvent.Type.JOB_OVERRUN, job, run.member(), run.dueMillis()));
     }
     return now > orNever(job.supervision().scheduleChanges().untilMillis())
         ? update.then(job.with(job.supervision().with(ScheduleChanges.NONE)))
@@ -108,7 +112,9 @@ public final class JobReview {
     JobAttempt last = job.last();
     return ahead
         ? update.then(
-            next, new JobEvent.Noted(HistoryEvent.Type.JOB_FUTURE_RECORD, job, last.member(), last.dueMillis()))
+            next,
+            new JobEvent.Noted(
+                HistoryEvent.Type.JOB_FUTURE_RECORD, job, last.member(), last.dueMillis()))
         : update.then(next);
   }
 
