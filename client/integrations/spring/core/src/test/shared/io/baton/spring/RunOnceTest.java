@@ -23,6 +23,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.test.util.AopTestUtils;
 
 /** How one application schedules, calls and stops its {@code @RunOnce} methods. */
 final class RunOnceTest {
@@ -151,13 +152,16 @@ final class RunOnceTest {
     assertThat(diary.lines()).hasSize(2);
   }
 
-  @Test
-  void codeThatUsesSpringsSchedulingProcessorCanStillListAndCancelPlainTasks() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void codeThatUsesSpringsSchedulingProcessorCanStillListAndCancelPlainTasks(boolean fromInside) {
     try (var context = start(Mixed.class, "baton.local=true")) {
       var processor = context.getBean(ScheduledAnnotationBeanPostProcessor.class);
       assertThat(processor.getScheduledTasks()).singleElement().asString().endsWith("plain");
 
-      processor.postProcessBeforeDestruction(context.getBean(Mixed.class), "mixed");
+      Mixed bean = context.getBean(Mixed.class);
+      processor.postProcessBeforeDestruction(
+          fromInside ? AopTestUtils.getTargetObject(bean) : bean, "mixed");
 
       assertThat(processor.getScheduledTasks()).isEmpty();
     }

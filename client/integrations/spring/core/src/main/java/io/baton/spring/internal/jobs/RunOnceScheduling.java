@@ -4,8 +4,8 @@ import io.baton.spring.RunOnce;
 import java.lang.reflect.Method;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
@@ -35,8 +35,11 @@ import org.springframework.util.function.SingletonSupplier;
 public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcessor {
   private final ScheduledTaskRegistrar registrar;
   private final SingletonSupplier<JobsLifecycle> lifecycle;
-  private final Set<Object> beansWithJobs =
-      Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
+
+  /** The beans with jobs, by the object behind their proxy. */
+  private final Map<Object, Object> beansWithJobs =
+      Collections.synchronizedMap(new IdentityHashMap<>());
+
   private @Nullable ConfigurableApplicationContext context;
 
   /** Creates the processor. It has no parameters, since autowiring could create beans too early. */
@@ -85,6 +88,7 @@ public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcesso
     if (runOnce == null) {
       super.processScheduled(scheduled, method, bean);
     } else if (scheduled.equals(JobAnnotations.schedulesOf(method).get(0))) {
+      beansWithJobs.put(targetOf(bean), bean);
       // Spring calls this for each @Scheduled of the method, and together they are one job.
       new JobAnnotations(method, new EmbeddedValueResolver(beans()))
           .read(runOnce, AopProxyUtils.ultimateTargetClass(bean))
@@ -93,10 +97,12 @@ public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcesso
   }
 
   private void add(JobDefinition definition, Object bean) {
-    // Spring passes the object behind the proxy to the destruction callbacks.
-    Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean);
-    jobs().add(definition, target, createRunnable(bean, definition.method(), null));
-    beansWithJobs.add(target);
+    jobs().add(definition, targetOf(bean), createRunnable(bean, definition.method(), null));
+  }
+
+  /** Spring passes the object behind the proxy to the destruction callbacks. */
+  private static Object targetOf(Object bean) {
+    return Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean);
   }
 
   @Override
@@ -113,14 +119,20 @@ public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcesso
 
   @Override
   public boolean requiresDestruction(Object bean) {
-    return beansWithJobs.contains(bean) || super.requiresDestruction(bean);
+    return beansWithJobs.containsKey(bean) || super.requiresDestruction(bean);
   }
 
   @Override
   public void postProcessBeforeDestruction(Object bean, String name) {
     super.postProcessBeforeDestruction(bean, name);
-    if (beansWithJobs.remove(bean)) {
-      jobs().removeJobsOf(bean);
+    Object target = targetOf(bean);
+    Object proxy = beansWithJobs.remove(target);
+    if (proxy != null) {
+      // Applications cancel tasks with either object, and Spring's versions differ in which they
+      // know.
+      super.postProcessBeforeDestruction(proxy, name);
+      super.postProcessBeforeDestruction(target, name);
+      jobs().removeJobsOf(target);
     }
   }
 
