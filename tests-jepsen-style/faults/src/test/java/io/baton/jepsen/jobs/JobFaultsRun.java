@@ -66,7 +66,7 @@ final class JobFaultsRun {
     // A dozen JVMs start at once, which must not keep the coordinators from electing a leader.
     testbed.startCluster(ClusterPlan.of(3).withFlags("--timing.election-timeout=800ms..1600ms"));
     testbed.createGroup(
-        JobPrograms.GROUP, GroupSpec.newBuilder().setTtlMillis(TTL.toMillis()).build());
+        SpringProgram.GROUP, GroupSpec.newBuilder().setTtlMillis(TTL.toMillis()).build());
     nemesis = new JobNemesis(testbed, machines, new JobPrograms(testbed, postgres, jobs), database);
     machines.forEach(nemesis.programs()::start);
     List<String> names =
@@ -77,7 +77,7 @@ final class JobFaultsRun {
     await()
         .until(
             () ->
-                testbed.operator().jobs().list(JobPrograms.GROUP).stream()
+                testbed.operator().jobs().list(SpringProgram.GROUP).stream()
                     .map(JobRecord::getName)
                     .toList()
                     .containsAll(names));

@@ -20,6 +20,7 @@ final class RunDatabase implements AutoCloseable {
         job text, due_millis bigint, machine text, clock_millis bigint,
         at timestamptz DEFAULT clock_timestamp());
       CREATE TABLE commits (LIKE starts INCLUDING DEFAULTS);
+      CREATE TABLE hangs (job text, seconds int);
       CREATE TABLE shedlock (
         name varchar(64) PRIMARY KEY, lock_until timestamp NOT NULL,
         locked_at timestamp NOT NULL, locked_by varchar(255) NOT NULL);
@@ -63,13 +64,36 @@ final class RunDatabase implements AutoCloseable {
 
   /** Returns a machine that has just started a job of that kind, and so is still running it. */
   Optional<String> busyMachine(JobKind kind) throws SQLException {
+    return busyMachine(kind.prefix() + "[0-9]+");
+  }
+
+  /** Like {@link #busyMachine(JobKind)}, for the jobs whose names match a pattern. */
+  Optional<String> busyMachine(String jobs) throws SQLException {
     try (PreparedStatement statement =
         connection.prepareStatement(
             "SELECT machine FROM starts WHERE job ~ ? AND at > now() - interval '400 ms'")) {
-      statement.setString(1, "^" + kind.prefix() + "[0-9]");
+      statement.setString(1, "^" + jobs + "$");
       try (ResultSet rows = statement.executeQuery()) {
         return rows.next() ? Optional.of(rows.getString(1)) : Optional.empty();
       }
+    }
+  }
+
+  /** Makes the job's next run hang inside its transaction. */
+  void orderHang(TrialJob job, Duration length) throws SQLException {
+    try (PreparedStatement statement =
+        connection.prepareStatement("INSERT INTO hangs VALUES (?, ?)")) {
+      statement.setString(1, job.name());
+      statement.setLong(2, length.toSeconds());
+      statement.execute();
+    }
+  }
+
+  /** Returns whether a run has taken each order to hang. */
+  boolean haveHangsBegun() throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery("SELECT 1 FROM hangs")) {
+      return !rows.next();
     }
   }
 

@@ -1,6 +1,8 @@
 package trial;
 
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -25,6 +27,9 @@ final class JobWork {
 
   /** Joins the transaction of the caller, if there is one. */
   void run(String job, Instant dueTime) {
+    if (JobsApplication.warmingUp) {
+      throw new IllegalStateException("the application is still starting");
+    }
     long dueMillis = dueTime.toEpochMilli();
     STARTS.update(
         "INSERT INTO starts VALUES (?, ?, ?, ?)",
@@ -35,9 +40,19 @@ final class JobWork {
     transaction.executeWithoutResult(
         status -> {
           commits.update("INSERT INTO commits VALUES (?, ?, ?)", job, dueMillis, MACHINE);
+          hangIfOrdered(job);
           pause();
           TransactionSynchronizationManager.registerSynchronization(new PauseAfterCommit());
         });
+  }
+
+  /** Ignores interrupts, as a blocked socket does, and then goes on to its commit. */
+  private static void hangIfOrdered(String job) {
+    String take = "DELETE FROM hangs WHERE job = ? RETURNING seconds";
+    for (int seconds : STARTS.queryForList(take, Integer.class, job)) {
+      new CompletableFuture<>().completeOnTimeout("", seconds, TimeUnit.SECONDS).join();
+      Thread.interrupted();
+    }
   }
 
   /** Lets a fault interrupt a run that has committed. Its retry must not commit again. */

@@ -1,10 +1,12 @@
 package trial;
 
 import io.baton.spring.CurrentGrant;
+import io.baton.spring.RunOnce;
 import javax.sql.DataSource;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** A template. The trial's class JobPrograms adds a method for each job. */
+/** A template. The trial's class SpringProgram adds a method for each job. */
 @Component
 public class ScheduledJobs {
   private final JobWork work;
@@ -17,6 +19,12 @@ public class ScheduledJobs {
 
   private void run() {
     work.run(CurrentGrant.run().name(), CurrentGrant.run().dueTime());
+  }
+
+  @Scheduled(cron = "-")
+  @RunOnce
+  public void report() {
+    System.out.println("trial: called directly");
   }
 
   // METHODS

@@ -20,8 +20,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public class ShedLockJobs {
-  private static final Duration LOCK_AT_MOST = Duration.ofSeconds(50);
-
   private final DataSource database = JobsApplication.newPool();
   private final JobWork work = new JobWork(database);
   private final ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
@@ -39,7 +37,8 @@ public class ShedLockJobs {
     scheduler.initialize();
   }
 
-  void add(String job, String cron, int lockAtLeastSeconds) {
+  void add(String job, String cron, int lockAtLeastSeconds, int lockAtMostSeconds) {
+    Duration lockAtMost = Duration.ofSeconds(lockAtMostSeconds);
     Duration lockAtLeast = Duration.ofSeconds(lockAtLeastSeconds);
     CronTrigger trigger = new CronTrigger(cron);
     AtomicReference<Instant> dueTime = new AtomicReference<>();
@@ -47,7 +46,7 @@ public class ShedLockJobs {
     scheduler.schedule(
         () ->
             executor.executeWithLock(
-                task, new LockConfiguration(Instant.now(), job, LOCK_AT_MOST, lockAtLeast)),
+                task, new LockConfiguration(Instant.now(), job, lockAtMost, lockAtLeast)),
         context -> dueTime.updateAndGet(previous -> trigger.nextExecution(context)));
   }
 }
