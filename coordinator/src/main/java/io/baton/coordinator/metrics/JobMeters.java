@@ -1,6 +1,6 @@
 package io.baton.coordinator.metrics;
 
-import io.baton.coordinator.state.model.JobProblem;
+import io.baton.coordinator.state.model.JobState;
 import io.baton.metrics.MeterGroup;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +41,7 @@ final class JobMeters {
         "baton_jobs",
         JOBS_HELP,
         () -> all.get().stream().mapToInt(stats -> stats.count().all()).sum());
-    for (JobProblem problem : JobProblem.values()) {
+    for (JobState.Problem problem : JobState.Problem.values()) {
       meters.gauge(
           "baton_jobs_with_problem",
           PROBLEM_HELP,
@@ -53,7 +53,7 @@ final class JobMeters {
 
   private static void registerGroup(MeterGroup meters, Supplier<JobStats> group) {
     meters.gauge("baton_group_jobs", JOBS_HELP, () -> group.get().count().all());
-    for (JobProblem problem : JobProblem.values()) {
+    for (JobState.Problem problem : JobState.Problem.values()) {
       String label = MeterGroup.labelValue(problem);
       meters.gauge(
           "baton_group_jobs_with_problem",

@@ -1,7 +1,7 @@
 package io.baton.coordinator.metrics;
 
 import io.baton.coordinator.state.JobTable;
-import io.baton.coordinator.state.model.JobProblem;
+import io.baton.coordinator.state.model.JobState;
 import java.util.Map;
 
 /**
@@ -9,9 +9,9 @@ import java.util.Map;
  *
  * @param reportedMillis when each problem was last reported, if this process has seen it
  */
-record JobStats(String group, JobTable.Count count, Map<JobProblem, Long> reportedMillis) {
+record JobStats(String group, JobTable.Count count, Map<JobState.Problem, Long> reportedMillis) {
   /** Returns the number of jobs that have the problem now. */
-  int jobsWith(JobProblem problem) {
+  int jobsWith(JobState.Problem problem) {
     return count.problems().getOrDefault(problem, 0);
   }
 

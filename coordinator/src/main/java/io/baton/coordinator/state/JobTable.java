@@ -2,7 +2,6 @@ package io.baton.coordinator.state;
 
 import io.baton.coordinator.state.decision.JobReview;
 import io.baton.coordinator.state.model.ClusterInfo;
-import io.baton.coordinator.state.model.JobProblem;
 import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.spec.FeatureLevel;
@@ -43,11 +42,11 @@ public final class JobTable {
    *
    * @param problems the number of records with each problem that occurs
    */
-  public record Count(int all, int running, Map<JobProblem, Integer> problems) {
+  public record Count(int all, int running, Map<JobState.Problem, Integer> problems) {
     public static final Count NONE = new Count(0, 0, Map.of());
 
     private Count plus(JobState job, int delta) {
-      Map<JobProblem, Integer> next = new EnumMap<>(JobProblem.class);
+      Map<JobState.Problem, Integer> next = new EnumMap<>(JobState.Problem.class);
       next.putAll(problems);
       job.problems().forEach(each -> next.merge(each, delta, (a, b) -> a + b == 0 ? null : a + b));
       return new Count(

@@ -13,7 +13,6 @@ import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.JobAttempt;
 import io.baton.coordinator.state.model.JobAttempt.Status;
-import io.baton.coordinator.state.model.JobProblem;
 import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.JobTiming;
 import io.baton.coordinator.state.model.MemberReadiness;
@@ -68,7 +67,7 @@ final class JobsTest {
     assertThat(cluster.event(HistoryEvent.Type.JOB_FAILED).details())
         .isEqualTo(
             Map.of("job", NAME, "due_millis", Long.toString(DUE), "attempt", "1", "reason", "why"));
-    assertThat(count()).isEqualTo(new JobTable.Count(1, 0, Map.of(JobProblem.FAILED, 1)));
+    assertThat(count()).isEqualTo(new JobTable.Count(1, 0, Map.of(JobState.Problem.FAILED, 1)));
 
     assertConflict(claim(b, DUE, 0), "attempts");
     cluster.accept(claim(b, DUE, 2));
@@ -119,7 +118,7 @@ final class JobsTest {
     cluster.setNextMillis(DUE + LATENESS);
     cluster.assertRejected(Code.CONFLICT, "", miss);
     cluster.accept(miss);
-    assertThat(count().problems()).isEqualTo(Map.of(JobProblem.MISSED, 1));
+    assertThat(count().problems()).isEqualTo(Map.of(JobState.Problem.MISSED, 1));
     cluster.assertRejected(Code.CONFLICT, "", miss);
 
     cluster.accept(claim(a, DUE - HOUR, 1));
@@ -198,7 +197,7 @@ final class JobsTest {
     restored.accept(new ClusterCommand.Restore("new", 1_000, List.of()));
     assertThat(restored.types()).contains(HistoryEvent.Type.JOB_INTERRUPTED);
     assertThat(restored.state().jobs().count(GROUP))
-        .isEqualTo(new JobTable.Count(1, 0, Map.of(JobProblem.INTERRUPTED, 1)));
+        .isEqualTo(new JobTable.Count(1, 0, Map.of(JobState.Problem.INTERRUPTED, 1)));
   }
 
   @Test
@@ -231,7 +230,7 @@ final class JobsTest {
 
     cluster.accept(new ClusterCommand.RaiseLevel(4, "0.4.0"));
     cluster.accept(new JobCommand.ReviewJob(GROUP, NAME));
-    assertThat(job().problems()).containsExactly(JobProblem.FUTURE_RECORD);
+    assertThat(job().problems()).containsExactly(JobState.Problem.FUTURE_RECORD);
     assertConflict(claim(a, DUE, 1), "later due time");
   }
 
@@ -341,7 +340,8 @@ final class JobsTest {
   private void assertInterrupts(Command command) {
     cluster.accept(command);
     assertThat(cluster.types()).containsOnlyOnce(HistoryEvent.Type.JOB_INTERRUPTED);
-    assertThat(count()).isEqualTo(new JobTable.Count(1, 0, Map.of(JobProblem.INTERRUPTED, 1)));
+    assertThat(count())
+        .isEqualTo(new JobTable.Count(1, 0, Map.of(JobState.Problem.INTERRUPTED, 1)));
   }
 
   /** Returns the hour and the reason of each due time that the last round reported as missed. */

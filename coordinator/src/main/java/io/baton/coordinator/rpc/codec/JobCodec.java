@@ -4,12 +4,12 @@ import io.baton.coordinator.service.FromAgent;
 import io.baton.coordinator.service.ToAgent;
 import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.model.JobAttempt;
-import io.baton.coordinator.state.model.JobProblem;
 import io.baton.coordinator.state.model.JobRuns;
 import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.JobTiming;
 import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.proto.v1.JobOutcome;
+import io.baton.proto.v1.JobProblem;
 import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.JobRequest;
 import io.baton.proto.v1.JobResult;
@@ -126,8 +126,8 @@ public final class JobCodec {
         .setEndedMillis(run.endedMillis());
   }
 
-  private static io.baton.proto.v1.JobProblem encode(JobProblem problem) {
-    return io.baton.proto.v1.JobProblem.valueOf("JOB_PROBLEM_" + problem.name());
+  private static JobProblem encode(JobState.Problem problem) {
+    return JobProblem.valueOf("JOB_PROBLEM_" + problem.name());
   }
 
   /** Encodes the fields that agents need. */

@@ -26,6 +26,22 @@ public record JobState(
   /** The maximum lateness that is assumed for a job without a schedule. */
   private static final long DEFAULT_LATENESS_MILLIS = 3_600_000;
 
+  /** A condition of a job that needs an operator's attention. See {@link #problems}. */
+  public enum Problem {
+    /** The job is overdue. */
+    MISSED,
+    /** The latest run failed. */
+    FAILED,
+    /** The latest run was interrupted. */
+    INTERRUPTED,
+    /** The current run takes far longer than the schedule allows. */
+    OVERRUN,
+    /** The latest due time that was claimed is far ahead of the leader's clock. */
+    FUTURE_RECORD,
+    /** The members keep registering different schedules. */
+    SCHEDULE_CONFLICT
+  }
+
   /** Returns the record of a job that has no run and no schedule. */
   public static JobState empty(String group, String name, String account) {
     return new JobState(
@@ -59,13 +75,13 @@ public record JobState(
   }
 
   /** Returns the job's problems. Every list, metric and page shows the result of this method. */
-  public Set<JobProblem> problems() {
+  public Set<Problem> problems() {
     JobAttempt.Status latest =
         current().isRunning()
             ? JobAttempt.Status.RUNNING
             : supervision.runs().latestStatus(last.status());
-    Set<JobProblem> problems = EnumSet.noneOf(JobProblem.class);
-    for (JobProblem problem : JobProblem.values()) {
+    Set<Problem> problems = EnumSet.noneOf(Problem.class);
+    for (Problem problem : Problem.values()) {
       boolean applies =
           switch (problem) {
             case MISSED -> isOverdue();
