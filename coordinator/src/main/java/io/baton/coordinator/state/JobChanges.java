@@ -62,7 +62,7 @@ final class JobChanges {
     changes.touch(job.key());
     if (before != null
         && (job.control().isRequestPending() != before.control().isRequestPending()
-            || job.isWithdrawn() != before.isWithdrawn())) {
+            || job.needsRereading() != before.needsRereading())) {
       announce(job.group());
     }
   }
@@ -78,7 +78,7 @@ final class JobChanges {
   void remove(JobState job) {
     state.jobs().remove(job);
     changes.touch(job.key());
-    if (job.control().isRequestPending() || job.isWithdrawn()) {
+    if (job.control().isRequestPending() || job.needsRereading()) {
       announce(job.group());
     }
   }

@@ -32,7 +32,7 @@ public final class JobTable {
   private final NavigableSet<JobState> byReview = orderedBy(JobReview::nextMillis);
   private final NavigableSet<JobState> byHorizon = orderedBy(JobReview::horizonMillis);
   private final NameIndex openRequests = new NameIndex();
-  private final NameIndex withdrawn = new NameIndex();
+  private final NameIndex toReread = new NameIndex();
   private final TreeMap<String, Count> counts = new TreeMap<>();
   private final AccountUsage usage = new AccountUsage();
   private int size;
@@ -166,13 +166,14 @@ public final class JobTable {
   }
 
   /**
-   * Returns the names of the group's jobs that have a run which no member expects from the
-   * schedule: a pending request, or a due time whose attempt never began. The list is bounded.
+   * Returns the names of the group's jobs that members should read although no due time has come:
+   * those with a pending request, and some that {@linkplain JobState#needsRereading need it}
+   * otherwise.
    */
   public List<String> toAnnounce(String group) {
     return Stream.concat(
             openRequests.jobsIn(group).filter(job -> job.control().isRequestPending()),
-            withdrawn.jobsIn(group).limit(StateLimits.MAX_REQUESTED_JOBS))
+            toReread.jobsIn(group).limit(StateLimits.MAX_REQUESTED_JOBS))
         .map(JobState::name)
         .distinct()
         .toList();
@@ -199,8 +200,8 @@ public final class JobTable {
     if (job.control().hasOpenRequest()) {
       openRequests.add(job);
     }
-    if (job.isWithdrawn()) {
-      withdrawn.add(job);
+    if (job.needsRereading()) {
+      toReread.add(job);
     }
   }
 
@@ -220,7 +221,7 @@ public final class JobTable {
       byReview.remove(job);
       byHorizon.remove(job);
       openRequests.remove(job);
-      withdrawn.remove(job);
+      toReread.remove(job);
     }
   }
 

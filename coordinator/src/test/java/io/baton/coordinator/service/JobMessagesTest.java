@@ -135,6 +135,24 @@ final class JobMessagesTest {
         .hasFieldOrPropertyWithValue("job.record.supervision.control.suspended", true);
   }
 
+  @Test
+  void membersLearnOfARecordFromTheFutureAndRepairItByReading() {
+    raiseLevel(4);
+    cluster.leader().wallMillis = 9_000_000;
+    send(new FromAgent.RequestJob(lock("job"), Action.CLAIM, 9_000_000, 1, null, false, false));
+    send(
+        new FromAgent.FinishJob(
+            new FromAgent.Release(Cluster.GROUP, number, 0),
+            new JobAttempt.Result(JobAttempt.Status.SUCCEEDED, "", false)));
+    cluster.leader().wallMillis = 1_000;
+    cluster.run(100);
+    assertThat(announced()).containsExactly("job");
+
+    request("job", Action.READ);
+    assertThat(announced()).isEmpty();
+    assertThat(request("job", Action.CLAIM).claim()).isNotNull();
+  }
+
   private List<String> announced() {
     return agent.stream.last(ToAgent.Assignment.class).requestedJobs();
   }

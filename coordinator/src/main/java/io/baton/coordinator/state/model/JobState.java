@@ -104,9 +104,13 @@ public record JobState(
         || (dueMillis > last.dueMillis() && dueMillis <= control().passedMillis());
   }
 
-  /** Returns whether the latest due time is free again, because its attempt never began. */
-  public boolean isWithdrawn() {
-    return !last.isRunning() && supervision.runs().isWithdrawn(last.dueMillis());
+  /**
+   * Returns whether members that have seen the latest due time as taken should read the record
+   * again: its attempt never began, or it is far ahead, and a request may set it aside.
+   */
+  public boolean needsRereading() {
+    return !last.isRunning()
+        && (supervision.runs().isWithdrawn(last.dueMillis()) || supervision.claimed().ahead());
   }
 
   /** Returns the schedule's maximum lateness, or a default if that is unknown. */
