@@ -9,8 +9,9 @@ import java.util.List;
  * Reads the cluster's past events. Obtain an instance from {@link Operator#history}. To receive
  * events as they happen, use {@link Operator#watch}.
  *
- * <p>Old events are compacted, except for the retained history of lease changes, membership changes
- * and operator actions. Calls block, retry and fail as {@link Operator} describes.
+ * <p>Old events are compacted, except for the retained history of lease changes, job problems,
+ * membership changes and operator actions. Calls block, retry and fail as {@link Operator}
+ * describes.
  *
  * <p>Instances are thread-safe. Do not implement this interface, because later versions will add
  * methods.

@@ -67,6 +67,8 @@ final class CrontabHistoryTest {
     }
   }
 
+  @Tag(Tier.GATE)
+  @Tag(Area.JOBS)
   @Test
   void aJobThatFailsEveryMinuteDisplacesOnlyRepeatedFailures() throws IOException {
     try (CrontabCluster cluster = begin(FeatureLevel.FOURTH, false)) {
@@ -98,6 +100,8 @@ final class CrontabHistoryTest {
     }
   }
 
+  @Tag(Tier.GATE)
+  @Tag(Area.JOBS)
   @Test
   void level3HasOneLimitAndWhatItKeptOutlastsRoutineEventsAtLevel4() throws IOException {
     try (CrontabCluster cluster = begin(FeatureLevel.THIRD, false)) {

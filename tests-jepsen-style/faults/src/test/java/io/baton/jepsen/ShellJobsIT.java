@@ -1,5 +1,6 @@
 package io.baton.jepsen;
 
+import static java.time.temporal.ChronoUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +17,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ShellJobsIT {
   private static final ClusterPlan PLAN =
       ClusterPlan.of(1).withJvmOptions("-Xmx256m", "-Xshare:auto");
+  private static final String BATON = PLAN.home().toAbsolutePath() + "/bin/baton";
   private static final String HOLD = "echo started; until [ -e finish ]; do sleep 0.1; done; ";
 
   private static LocalCluster cluster;
@@ -70,7 +75,88 @@ final class ShellJobsIT {
     assertThat(shell(line, "echo $BATON_JOB >&2; exit 42").awaitExit(42)).isEqualTo("failing\n");
     assertThat(shell(line, "exit 42").awaitExit(0)).isEmpty();
     assertThat(query("jobs batch -o json")).contains("the command exited with status 42");
-    assertThat(query("history batch")).contains("JOB_FAILED").doesNotContain("READINESS_CHANGED");
+    assertThat(query("history --all --limit 1000"))
+        .contains("JOB_FAILED")
+        .doesNotContain("SESSION_", "MEMBER_", "READINESS_CHANGED");
+  }
+
+  @Test
+  void aStartSecondsBeforeTheDueTimeWaitsForItAndALaterOneByHandRunsNothing() throws Exception {
+    ZonedDateTime due = ZonedDateTime.now(ZoneOffset.UTC).plusSeconds(9).withNano(0);
+    String daily = "%d %d %d * * *".formatted(due.getSecond(), due.getMinute(), due.getHour());
+    String[] rest = {daily, "--", "sh", "-c", "echo $BATON_DUE_TIME; date +%s"};
+    String line = "once batch early --time-zone UTC --schedule";
+
+    List<String> output = baton(line, rest).awaitExit(0).lines().toList();
+
+    assertThat(output).hasSize(2).startsWith(due.toInstant().toString());
+    assertThat(Long.parseLong(output.get(1))).isGreaterThanOrEqualTo(due.toEpochSecond());
+    assertThat(baton(line, rest).awaitExit(0)).isEmpty();
+  }
+
+  @Test
+  void aStartHoursAwayMakesUpTheLatestDueTimeUnlessThatIsForbidden() throws Exception {
+    ZonedDateTime next = ZonedDateTime.now(ZoneOffset.UTC).plusHours(3).truncatedTo(HOURS);
+    String[] rest = {"0 " + next.getHour() + " * * *", "--", "printenv", "BATON_DUE_TIME"};
+
+    assertThat(baton("once batch late --time-zone UTC --schedule", rest).awaitExit(0))
+        .contains("making up the run")
+        .endsWith("\n" + next.minusDays(1).toInstant() + "\n");
+    assertThat(
+            baton("once batch strict --max-lateness 1h --time-zone UTC --schedule", rest)
+                .awaitExit(5))
+        .contains("missed the due time", "baton jobs run batch strict");
+  }
+
+  @Test
+  void aStartSecondsBeforeAPeriodRunsThatPeriodIfTheCurrentOneIsDone() throws Exception {
+    String line = "once batch boundary --every 1m";
+    until(() -> LocalTime.now(ZoneOffset.UTC).getSecond() < 30);
+    long done = Long.parseLong(shell(line, "echo $BATON_DUE_MILLIS").awaitExit(0).strip());
+    until(() -> System.currentTimeMillis() >= done + 50_000);
+
+    assertThat(shell(line, "echo $BATON_DUE_MILLIS").awaitExit(0)).isEqualTo(done + 60_000 + "\n");
+  }
+
+  @Test
+  void aTerminalIsToldWhyNothingRanAndHowToRepeatAFailedRun() throws Exception {
+    String line = "once batch repaired --every 366d --member web1 -- test -e repaired";
+    String remedy = "baton jobs run batch repaired --no-wait";
+
+    assertThat(onTerminal(line).awaitExit(1)).contains(remedy);
+    assertThat(onTerminal(line).awaitExit(0))
+        .contains("has already failed on web1 (the command exited with status 1)", remedy);
+
+    Files.createFile(directory.resolve("repaired"));
+    query("jobs run batch repaired --no-wait");
+    assertThat(onTerminal(line).awaitExit(0)).isEmpty();
+    assertThat(query("jobs batch --problems")).doesNotContain("repaired");
+
+    query("jobs suspend batch repaired");
+    assertThat(onTerminal(line.replace("366d", "1s")).awaitExit(0))
+        .contains("baton jobs resume batch repaired");
+  }
+
+  @Test
+  void aCommandThatIgnoresSigtermIsKilledAfterItsMaximumRunTime() throws Exception {
+    String script = "trap 'echo term' TERM; setsid sleep 600 & echo $! >pid; " + HOLD;
+
+    assertThat(shell("once batch hung --every 366d --max-run-time 2s", script).awaitExit(124))
+        .contains("term\n", "stopped after its --max-run-time of 2s");
+    assertThat(Path.of("/proc", Files.readString(directory.resolve("pid")).strip())).doesNotExist();
+    assertThat(query("history batch --type JOB_FAILED")).contains("--max-run-time of 2s");
+  }
+
+  @Test
+  void aTimeoutThatLimitsNothingNamesTheOptionThatDoes() throws Exception {
+    Invocation job = shell("once batch slow --every 366d --timeout 2s", HOLD);
+    job.awaitOutput("use --max-run-time");
+    Invocation waiter = shell("lock batch slow --timeout 2s", "true");
+    waiter.awaitOutput("use --wait");
+
+    Files.createFile(directory.resolve("finish"));
+    assertThat(job.awaitExit(0)).hasLineCount(2);
+    assertThat(waiter.awaitExit(0)).hasLineCount(1);
   }
 
   @Test
@@ -189,9 +275,17 @@ final class ShellJobsIT {
   }
 
   private Invocation baton(String line, String... more) throws IOException {
-    List<String> words = new ArrayList<>(List.of(PLAN.home().toAbsolutePath() + "/bin/baton"));
+    List<String> words = new ArrayList<>(List.of(BATON));
     words.addAll(List.of(line.split(" ", -1)));
     words.addAll(List.of(more));
+    return start(words);
+  }
+
+  private Invocation onTerminal(String line) throws IOException {
+    return start(List.of("script", "-qec", "BATON_COLUMNS=999 " + BATON + " " + line, "/dev/null"));
+  }
+
+  private Invocation start(List<String> words) throws IOException {
     Path output = Files.createTempFile(directory, "baton", ".log");
     ProcessBuilder command =
         new ProcessBuilder(words)

@@ -9,8 +9,9 @@ import java.util.Set;
 
 /**
  * Recognizes the routine events of {@code baton once} and {@code baton lock}, which join and leave
- * a group at every invocation. Only one of these events identifies the member as such, so the
- * others are matched by member and session.
+ * a group at every invocation. They exist only below feature level 4, and for versions before
+ * 0.4.0. Only one of these events identifies the member as such, so the others are matched by
+ * member and session.
  */
 final class CommandMemberEvents {
   private final Set<String> members = new HashSet<>();

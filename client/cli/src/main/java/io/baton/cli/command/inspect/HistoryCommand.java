@@ -75,7 +75,7 @@ public final class HistoryCommand extends ClusterSubcommand {
   @Option(
       names = "--all",
       description =
-          "Also show how each baton once and baton lock joins and leaves its group. Implied by --member, --type and --cause, and by JSON and YAML output.")
+          "Also show how each baton once and baton lock joins and leaves its group, which is recorded only below feature level 4 and for versions before 0.4.0. Implied by --member, --type and --cause, and by JSON and YAML output.")
   boolean all;
 
   @Option(names = "--handovers", description = "Show only completed handovers, one per row.")
@@ -194,8 +194,8 @@ public final class HistoryCommand extends ClusterSubcommand {
         context.notice(
             "up to revision "
                 + compacted
-                + ", the history retains only changes of the active member, membership changes and"
-                + " operator actions; the oldest retained event is at revision "
+                + ", the history retains only changes of the active member, membership changes,"
+                + " job problems and operator actions; the oldest retained event is at revision "
                 + found.getLastingRevision());
       }
     } else if (fromRevision != 0 && fromRevision <= compacted) {

@@ -10,22 +10,38 @@ import io.baton.files.Spelling;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.job.CronExpression;
+import io.baton.run.job.LockedCommand;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of {@code baton once} that describe the job and its schedule. */
 final class JobOptions {
+  private static final Duration DEFAULT_LATENESS = Duration.ofHours(1);
+  private static final Duration LONGEST = Duration.ofDays(366);
+
+  @Option(
+      names = "--schedule",
+      paramLabel = "EXPRESSION",
+      description =
+          "The five time fields of the crontab line that starts this command. Run the command for"
+              + " the line's current due time unless another machine does, and exit.")
+  @Nullable String crontab;
+
   @Option(
       names = "--every",
       converter = LongDurationConverter.class,
       paramLabel = "DURATION",
       description =
           "Run the command for the current period unless another machine does, and exit. Periods"
-              + " are counted from the Unix epoch, in UTC. Use this in a crontab.")
+              + " are counted from the Unix epoch, in UTC.")
   @Nullable Duration every;
 
   @Option(
@@ -33,13 +49,14 @@ final class JobOptions {
       paramLabel = "EXPRESSION",
       description =
           "Keep running, and run the command at the times of a crontab expression with 5 fields, or"
-              + " 6 with seconds. SIGTERM waits for a running command.")
+              + " 6 with seconds. SIGTERM waits for a running command. Not for use in a crontab.")
   @Nullable String cron;
 
   @Option(
       names = "--time-zone",
       paramLabel = "ZONE",
-      description = "The time zone of --cron, such as Europe/Berlin. Default: UTC.")
+      description =
+          "The time zone of the expression, such as Europe/Berlin. Default: the machine's for --schedule, and UTC for --cron.")
   @Nullable String timeZone;
 
   @Option(
@@ -47,8 +64,16 @@ final class JobOptions {
       paramLabel = "DURATION",
       description =
           "How long after its due time a run may start before it is reported as missed. Default: the"
-              + " period of --every, or 1h with --cron.")
+              + " period of --every, or else 1h. Without this option, --schedule makes up a missed run.")
   @Nullable Duration maxLateness;
+
+  @Option(
+      names = "--max-run-time",
+      paramLabel = "DURATION",
+      description =
+          "Stop the command after this time, with SIGTERM and 10s later with SIGKILL. The run then"
+              + " counts as failed. Default: no limit.")
+  @Nullable Duration maxRunTime;
 
   @Option(
       names = "--max-attempts",
@@ -65,18 +90,32 @@ final class JobOptions {
       description = "The delay between a failed attempt and its retry. Default: 10s.")
   String retryDelay = "10s";
 
-  Schedule schedule() {
+  Schedule schedule(Map<String, String> environment) {
+    String line = crontab;
     String expression = cron;
     Duration period = every;
-    if (expression != null && period == null) {
+    if (Stream.of(line, expression, period).filter(Objects::nonNull).count() != 1) {
+      throw new CommandFailure(
+          ExitCode.USAGE, "specify --schedule, or else either --every or --cron");
+    }
+    if (line != null) {
+      return valid("--schedule", () -> startedByCron(CronExpression.parse(line), environment));
+    }
+    if (expression != null) {
       return valid("--cron", () -> CronExpression.parse(expression).inZone(zone()));
     }
-    if (expression != null || period == null) {
-      throw new CommandFailure(ExitCode.USAGE, "specify either --every or --cron");
-    }
+    return fixedRate(Objects.requireNonNull(period));
+  }
+
+  private Schedule startedByCron(CronExpression line, Map<String, String> environment) {
+    return timeZone == null ? CronZone.schedule(line, environment) : line.asStartedByCron(zone());
+  }
+
+  private Schedule fixedRate(Duration period) {
     if (timeZone != null) {
       throw new CommandFailure(
-          ExitCode.USAGE, "--time-zone needs --cron; the periods of --every are in UTC");
+          ExitCode.USAGE,
+          "--time-zone needs --cron or --schedule; the periods of --every are in UTC");
     }
     if (period.toSeconds() < 1) {
       throw new CommandFailure(ExitCode.USAGE, "--every: must be at least 1s");
@@ -98,12 +137,40 @@ final class JobOptions {
     }
   }
 
+  Optional<Duration> maxRunTime() {
+    return Optional.ofNullable(maxRunTime);
+  }
+
   Job job(String name) {
-    Job named = valid("NAME", () -> Job.named(name));
+    Job plain = valid("NAME", () -> Job.named(name));
+    Job named =
+        maxRunTime()
+            .map(limit -> valid("--max-run-time", () -> limited(plain, limit)))
+            .orElse(plain);
     Job retried = valid("--max-attempts", () -> named.maxAttempts(maxAttempts));
     Job job = valid("--retry-delay", () -> retried.retryDelay(Quantities.duration(retryDelay)));
     // A crontab line may fire at any time within its period.
     Duration limit = maxLateness == null ? every : maxLateness;
     return limit == null ? job : valid("--max-lateness", () -> job.maxLateness(limit));
+  }
+
+  /**
+   * The guard stops the command while the run still has its lock. The job's own limit comes later,
+   * and frees the lock if even SIGKILL does not end the command.
+   */
+  private static Job limited(Job job, Duration limit) {
+    Duration withStop = limit.plus(LockedCommand.KILL_DELAY.multipliedBy(2));
+    return job.maxRunTime(limit).maxRunTime(withStop.compareTo(LONGEST) < 0 ? withStop : LONGEST);
+  }
+
+  /**
+   * Returns the job for a start of {@code --schedule} that may be late, such as one by hand. Unless
+   * {@code --max-lateness} forbids it, such a start has at least half an hour to make up the run.
+   */
+  Job allowing(Job job, Duration lateness) {
+    Duration limit = DEFAULT_LATENESS.plusHours(lateness.plusMinutes(30).toHours());
+    return maxLateness != null
+        ? job
+        : job.maxLateness(limit.compareTo(LONGEST) < 0 ? limit : LONGEST);
   }
 }

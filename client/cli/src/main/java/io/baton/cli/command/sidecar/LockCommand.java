@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,7 +30,10 @@ import picocli.CommandLine.Option;
       "Exits with the command's exit code, with 5 if the lock is taken, and with 7 if the lock was"
           + " lost while the command ran."
     },
-    footer = {"", "Waits at least --timeout (default: 30s) for a coordinator to respond."})
+    footer = {
+      "",
+      "Waits at least --timeout (default: 30s) for a coordinator to respond. Only --wait limits the wait for the lock."
+    })
 public final class LockCommand extends LockingSubcommand {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
   private static final long RETRY_MILLIS = 200;
@@ -60,7 +64,10 @@ public final class LockCommand extends LockingSubcommand {
 
   private int runLocked(CommandMember member, LockRequest request)
       throws IOException, InterruptedException {
+    AtomicBoolean waiting = new AtomicBoolean(!noWait && waitTimeout == null);
+    TimeoutWarning.watch(context, member, waiting::get, "still waiting for the lock", "--wait");
     try (HeldLock lock = acquire(member, request)) {
+      waiting.set(false);
       Map<String, String> variables =
           Map.of("BATON_LOCK", name, "BATON_EPOCH", Long.toString(lock.epoch()));
       return exitCode(member.command().run(variables, lock::remaining));

@@ -118,13 +118,18 @@ abstract class LockingSubcommand implements Callable<Integer> {
 
   /** Without this check, {@code baton lock GROUP -- sudo reboot} would run {@code reboot}. */
   private void requireNameBeforeCommand() {
-    List<String> words = spec.root().commandLine().getParseResult().originalArgs();
+    List<String> words = arguments();
     int separator = words.indexOf("--");
     if (separator >= 0 && words.size() - separator - 1 != command.size()) {
       throw new CommandFailure(
           ExitCode.USAGE,
           "expected exactly GROUP and NAME before --; see: " + spec.qualifiedName() + " --help");
     }
+  }
+
+  /** Returns the whole command line, without the name of the program. */
+  final List<String> arguments() {
+    return spec.root().commandLine().getParseResult().originalArgs();
   }
 
   private CommandMember join(Containment level, OnShutdown onShutdown) throws InterruptedException {

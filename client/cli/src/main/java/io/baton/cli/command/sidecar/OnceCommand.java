@@ -2,33 +2,49 @@ package io.baton.cli.command.sidecar;
 
 import io.baton.agent.job.Job;
 import io.baton.agent.job.JobTask;
+import io.baton.agent.job.Jobs;
 import io.baton.agent.job.JobsUnavailableException;
 import io.baton.agent.job.RunResult;
+import io.baton.agent.job.RunResult.Status;
 import io.baton.agent.job.Schedule;
 import io.baton.agent.job.ScheduledJob;
 import io.baton.cli.command.CliContext;
 import io.baton.files.Quantities;
 import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
+import io.baton.operator.internal.TimeFormats;
+import io.baton.proto.v1.JobRecord;
 import io.baton.run.job.CommandMember;
 import io.baton.run.job.CommandMember.OnShutdown;
 import io.baton.run.job.CommandTask;
+import io.baton.run.job.CronDuplicates;
+import io.baton.run.job.DueTimeWindow;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Runs a command as a job, for the current period or for every due time of a cron expression. */
+/** Runs a command as a job, for the current due time or for every due time of a cron expression. */
 @Command(
     name = "once",
     description = {
       "Run a scheduled command on one machine per due time.",
-      "baton once GROUP NAME --every 1h -- COMMAND...",
-      "With --every, exits with the command's exit code, or silently with 0 if another machine has"
-          + " claimed the period. Exits with 5 if it was too late to start, and with 7 if the job's"
-          + " lock was lost while the command ran."
+      "17 * * * * baton once GROUP NAME --schedule '17 * * * *' -- COMMAND...",
+      "Except with --cron, exits with the command's exit code, or with 0 if another machine has"
+          + " claimed the due time or the job is suspended, which it says only on a terminal. Exits"
+          + " with 5 if it was too late to start, with 7 if the job's lock was lost while the"
+          + " command ran, and with 124 after --max-run-time."
     })
 public final class OnceCommand extends LockingSubcommand {
+  /** The exit code of {@code timeout}. */
+  private static final int TIMED_OUT = 124;
+
+  /** Cron starts a line within this time, even while it catches up after a change of the clock. */
+  private static final Duration USUAL_LATENESS = Duration.ofMinutes(10);
+
   @Mixin JobOptions options = new JobOptions();
 
   public OnceCommand(CliContext context) {
@@ -37,26 +53,50 @@ public final class OnceCommand extends LockingSubcommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    Schedule schedule = options.schedule();
+    Instant start = Instant.now();
+    Schedule schedule = options.schedule(context.streams().environment());
     Job job = options.job(name);
     if (options.cron != null) {
+      refuseRepeatedStartByCron();
       return asMember(OnShutdown.AWAIT_COMMAND, member -> runSchedule(member, job, schedule));
     }
-    Instant dueTime = schedule.first(Instant.now()).orElseThrow();
-    return asMember(OnShutdown.STOP_COMMAND, member -> runPeriod(member, job, schedule, dueTime));
+    DueTimeWindow window = DueTimeWindow.around(start, schedule);
+    return asMember(OnShutdown.STOP_COMMAND, member -> runOnce(member, job, schedule, window));
+  }
+
+  /** A warning would not do, because cron mails a process's output only when the process exits. */
+  private void refuseRepeatedStartByCron() {
+    Optional<Long> twin = CronDuplicates.olderTwin(arguments());
+    if (twin.isPresent()) {
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          "--cron keeps running, and process %d already runs this line; in a crontab, use --schedule instead, and stop that process"
+              .formatted(twin.get()));
+    }
   }
 
   @Override
   void onJobWarning(String warning) {
-    // With --every, the exit code reports the outcome, and cron would mail any output.
+    // For a single run, the exit code reports the outcome, and cron would mail any output.
     if (options.cron != null) {
       context.notice(warning);
     }
   }
 
+  private CommandTask task(CommandMember member) {
+    if (options.maxRunTime == null) {
+      TimeoutWarning.watch(
+          context,
+          member,
+          member.command()::isRunning,
+          "the command is still running",
+          "--max-run-time");
+    }
+    return new CommandTask(member.command(), options.maxRunTime());
+  }
+
   private int runSchedule(CommandMember member, Job job, Schedule schedule) {
-    ScheduledJob scheduled =
-        member.agent().jobs().schedule(job, schedule, new CommandTask(member.command()));
+    ScheduledJob scheduled = member.agent().jobs().schedule(job, schedule, task(member));
     member.awaitShutdown();
     scheduled.stop().join();
     if (member.shutdownSignal().isEmpty()) {
@@ -65,31 +105,87 @@ public final class OnceCommand extends LockingSubcommand {
     return ExitCode.OK.number();
   }
 
-  private int runPeriod(CommandMember member, Job job, Schedule schedule, Instant dueTime)
+  private int runOnce(CommandMember member, Job given, Schedule schedule, DueTimeWindow window)
       throws IOException, InterruptedException {
-    CommandTask task = new CommandTask(member.command());
+    boolean byPeriod = options.every != null;
+    Job job = byPeriod ? given : options.allowing(given, window.lateness());
+    CommandTask command = task(member);
+    JobTask task =
+        reportingRetries(job, byPeriod ? command : reportingLateStart(command, schedule, window));
+    Jobs jobs = member.agent().jobs();
+    Instant dueTime = byPeriod ? window.latest() : window.dueTime();
     RunResult result;
     try {
-      result = member.agent().jobs().runOnce(job, schedule, dueTime, reportingRetries(job, task));
+      result = jobs.runOnce(job, schedule, dueTime, task);
+      // A line may fire at any time within its period, so it counts as early only if that is over.
+      if (byPeriod
+          && window.isEarly()
+          && (result.status() == Status.ALREADY_RUN || result.status() == Status.MISSED)) {
+        dueTime = window.next();
+        result = jobs.runOnce(job, schedule, dueTime, task);
+      }
     } catch (InterruptedException stopped) {
-      return task.lastExit().orElseThrow(() -> stopped).status().shellCode();
+      return command.lastExit().orElseThrow(() -> stopped).status().shellCode();
     }
+    return conclude(result, job, dueTime, member, command);
+  }
+
+  private int conclude(
+      RunResult result, Job job, Instant dueTime, CommandMember member, CommandTask task)
+      throws IOException {
     if (result.failure().orElse(null) instanceof IOException cannotStart) {
       throw cannotStart;
     }
+    boolean timedOut = result.status() == Status.FAILED && member.command().hasTimedOut();
+    if (timedOut) {
+      context.notice("job \"%s\": %s".formatted(name, result.failure().orElseThrow().getMessage()));
+    }
+    RunAdvice advice = new RunAdvice(group, name);
+    if (context.streams().terminal().stderrIsTerminal()) {
+      advice.on(result, dueTime, this::readRecord).ifPresent(context::notice);
+    }
     return switch (result.status()) {
       case SUCCEEDED, ALREADY_RUN, SUPERSEDED, SUSPENDED -> ExitCode.OK.number();
-      case FAILED -> exitCode(task.lastExit());
+      case FAILED -> timedOut ? TIMED_OUT : exitCode(task.lastExit());
       case MISSED ->
           throw new CommandFailure(
               ExitCode.PRECONDITION,
-              "%s missed the period that began at %s: it could not start within %s; see: baton jobs %s"
-                  .formatted(job, dueTime, Quantities.text(job.maxLateness()), group));
+              "%s missed %s %s: it could not start within %s; %s"
+                  .formatted(
+                      job,
+                      options.every != null ? "the period that began at" : "the due time",
+                      dueTime,
+                      Quantities.text(job.maxLateness()),
+                      advice.runAgain()));
+    };
+  }
+
+  /** Returns the job's record, or empty if it cannot be read with this account. */
+  private Optional<JobRecord> readRecord() {
+    try (ClusterClient cluster = context.connect()) {
+      return context.operator(cluster).jobs().list(group).stream()
+          .filter(job -> job.getName().equals(name))
+          .findFirst();
+    } catch (CommandFailure unknown) {
+      return Optional.empty();
+    }
+  }
+
+  /** Reports a run that begins far from its due time, as it does if line and option disagree. */
+  private JobTask reportingLateStart(JobTask task, Schedule schedule, DueTimeWindow window) {
+    return run -> {
+      if (!run.isRequested() && window.lateness().compareTo(USUAL_LATENESS) > 0) {
+        context.notice(
+            "job \"%s\": making up the run for %s, %s late; if cron started this, make the line's times and zone match: %s"
+                .formatted(
+                    name, run.dueTime(), TimeFormats.span(window.lateness().toMillis()), schedule));
+      }
+      task.run(run);
     };
   }
 
   /** Reports retries, which would otherwise look like a hang followed by repeated output. */
-  private JobTask reportingRetries(Job job, CommandTask task) {
+  private JobTask reportingRetries(Job job, JobTask task) {
     return run -> {
       String attempt =
           "job \"%s\": attempt %d of %d".formatted(name, run.attempt(), job.maxAttempts());

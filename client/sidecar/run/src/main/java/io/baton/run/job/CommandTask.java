@@ -3,23 +3,33 @@ package io.baton.run.job;
 import io.baton.agent.job.JobRun;
 import io.baton.agent.job.JobTask;
 import io.baton.agent.lock.LockLostException;
+import io.baton.files.Quantities;
 import io.baton.run.guard.ProgramExit;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
 /** Runs a command as the task of a job, and turns the command's exit into the run's outcome. */
 public final class CommandTask implements JobTask {
   private final LockedCommand command;
+  private final Optional<Duration> maxRunTime;
   private volatile Optional<ProgramExit> lastExit = Optional.empty();
 
-  public CommandTask(LockedCommand command) {
+  /** Creates a task whose command fails if it takes longer than {@code maxRunTime}. */
+  public CommandTask(LockedCommand command, Optional<Duration> maxRunTime) {
     this.command = command;
+    this.maxRunTime = maxRunTime;
   }
 
   @Override
   public void run(JobRun run) throws IOException, InterruptedException {
-    lastExit = command.run(variables(run), run::remaining);
+    lastExit = command.run(variables(run), run::remaining, maxRunTime);
+    if (command.hasTimedOut()) {
+      throw new CommandFailedException(
+          "the command was stopped after its --max-run-time of "
+              + Quantities.text(maxRunTime.orElseThrow()));
+    }
     ProgramExit exit = lastExit.orElseThrow(() -> new LockLostException(run.name(), run.epoch()));
     if (exit.isSuccess()) {
       return;
@@ -27,7 +37,7 @@ public final class CommandTask implements JobTask {
     if (command.isStopped()) {
       throw new InterruptedException(exit.describe("baton once was stopped, and the command"));
     }
-    throw new CommandFailedException(exit);
+    throw new CommandFailedException(exit.describe("the command"));
   }
 
   /** Returns the exit of the latest command, or empty if there was none or it lost its lock. */
@@ -47,8 +57,8 @@ public final class CommandTask implements JobTask {
   /** Operators read this text in the run record, so it has no class name and no stack trace. */
   @SuppressWarnings("OverrideThrowableToString")
   private static final class CommandFailedException extends RuntimeException {
-    CommandFailedException(ProgramExit exit) {
-      super(exit.describe("the command"), null, false, false);
+    CommandFailedException(String message) {
+      super(message, null, false, false);
     }
 
     @Override

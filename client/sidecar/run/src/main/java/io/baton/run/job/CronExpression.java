@@ -124,6 +124,30 @@ public final class CronExpression {
     return Schedule.inZone("cron " + text, zone, this::next);
   }
 
+  /**
+   * Returns the times at which a cron daemon in a time zone starts a line with this expression.
+   * They differ from {@link #inZone} only around daylight saving changes.
+   */
+  public Schedule asStartedByCron(ZoneId zone) {
+    return CrontabTimes.of(this, zone);
+  }
+
+  /** Returns whether cron treats this as a wildcard line, which has no fixed time of day. */
+  boolean isWildcard() {
+    List<String> fields = lastFiveFields();
+    return fields.get(0).startsWith("*") || fields.get(1).startsWith("*");
+  }
+
+  /** Returns whether the expression matches the same minutes in every hour. */
+  boolean isHourly() {
+    return lastFiveFields().stream().skip(1).allMatch("*"::equals);
+  }
+
+  private List<String> lastFiveFields() {
+    List<String> fields = List.of(NICKNAMES.getOrDefault(text, text).split(" ", -1));
+    return fields.subList(fields.size() - 5, fields.size());
+  }
+
   /** Returns the first matching time strictly after the given one. */
   Optional<LocalDateTime> next(LocalDateTime after) {
     ZonedDateTime from = after.withNano(0).atZone(ZoneOffset.UTC);

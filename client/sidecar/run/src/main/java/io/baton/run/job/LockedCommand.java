@@ -25,6 +25,11 @@ import java.util.function.Supplier;
 public final class LockedCommand {
   private static final long REFRESH_MILLIS = 50;
 
+  /** The time between SIGTERM and SIGKILL for a command that has exceeded its maximum run time. */
+  public static final Duration KILL_DELAY = Duration.ofSeconds(10);
+
+  private static final Duration NO_LIMIT = Duration.ofDays(36_500);
+
   /** Smaller changes of the deadline are measurement noise, and are not sent to the guard. */
   private static final long TOLERANCE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -34,6 +39,7 @@ public final class LockedCommand {
   private volatile boolean running;
   private volatile boolean stopped;
   private long deadlineNanos;
+  private volatile boolean timedOut;
 
   public LockedCommand(GuardClient guard, Program program, Consumer<String> log) {
     this.guard = guard;
@@ -53,6 +59,26 @@ public final class LockedCommand {
    */
   public Optional<ProgramExit> run(Map<String, String> variables, Supplier<Duration> remaining)
       throws IOException, InterruptedException {
+    return run(variables, remaining, Optional.empty());
+  }
+
+  /**
+   * Like {@link #run(Map, Supplier)}, but sends SIGTERM after a maximum run time, and lets the
+   * guard kill the command {@link #KILL_DELAY} later. See {@link #hasTimedOut}.
+   */
+  Optional<ProgramExit> run(
+      Map<String, String> variables,
+      Supplier<Duration> lockRemaining,
+      Optional<Duration> maxRunTime)
+      throws IOException, InterruptedException {
+    long stopAtNanos = KernelTimer.nowNanos() + maxRunTime.orElse(NO_LIMIT).toNanos();
+    Supplier<Duration> remaining =
+        () -> {
+          long untilKillNanos = stopAtNanos + KILL_DELAY.toNanos() - KernelTimer.nowNanos();
+          return Duration.ofNanos(
+              Math.max(0, Math.min(untilKillNanos, lockRemaining.get().toNanos())));
+        };
+    timedOut = false;
     if (stopped) {
       throw new InterruptedException("stopped before the command had started");
     }
@@ -63,7 +89,8 @@ public final class LockedCommand {
     all.putAll(variables);
     running = true;
     try {
-      return supervise(guard.startDirect(new Program(program.arguments(), all)), remaining);
+      return supervise(
+          guard.startDirect(new Program(program.arguments(), all)), remaining, stopAtNanos);
     } catch (IOException e) {
       if (remaining.get().isZero()) {
         return Optional.empty();
@@ -77,15 +104,16 @@ public final class LockedCommand {
   }
 
   private Optional<ProgramExit> supervise(
-      CompletableFuture<ProgramExit> pending, Supplier<Duration> remaining)
+      CompletableFuture<ProgramExit> pending, Supplier<Duration> remaining, long stopAtNanos)
       throws InterruptedException {
     CountDownLatch exited = new CountDownLatch(1);
     var unused = pending.whenComplete((exit, failure) -> exited.countDown());
     boolean lost = false;
     boolean signalled = false;
     while (!awaitExit(exited, remaining)) {
+      timedOut |= !lost && KernelTimer.nowNanos() >= stopAtNanos;
       lost = lost || !arm(remaining);
-      if ((lost || stopped) && !signalled) {
+      if ((lost || stopped || timedOut) && !signalled) {
         signalled = true;
         guard.stopCommand(Signal.TERM);
       }
@@ -143,6 +171,11 @@ public final class LockedCommand {
   /** Returns whether {@link #stop} has been called. */
   boolean isStopped() {
     return stopped;
+  }
+
+  /** Returns whether the latest command was stopped because of its maximum run time. */
+  public boolean hasTimedOut() {
+    return timedOut;
   }
 
   /** Returns whether a call of {@link #run} is in progress. */

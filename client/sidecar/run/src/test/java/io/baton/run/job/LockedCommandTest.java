@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -98,7 +99,8 @@ final class LockedCommandTest {
     CommandTask task =
         new CommandTask(
             command(
-                "echo $BATON_JOB $BATON_DUE_TIME $BATON_DUE_MILLIS $BATON_ATTEMPT >>runs; exit 3"));
+                "echo $BATON_JOB $BATON_DUE_TIME $BATON_DUE_MILLIS $BATON_ATTEMPT >>runs; exit 3"),
+            Optional.empty());
     Job job = Job.named("backup").maxAttempts(2).retryDelay(Duration.ZERO);
     Instant due = Instant.ofEpochMilli(System.currentTimeMillis());
 
@@ -108,6 +110,19 @@ final class LockedCommandTest {
     }
     String run = "backup " + due + " " + due.toEpochMilli();
     assertThat(scripts.lines("runs")).containsExactly(run + " 1", run + " 2");
+  }
+
+  @Test
+  void aRunThatExceedsItsMaximumTimeIsStoppedAndFails() throws Exception {
+    LockedCommand command = command(IDLE);
+    CommandTask task = new CommandTask(command, Optional.of(Duration.ofMillis(200)));
+
+    try (Agent agent = Agent.builder().local(true).group("batch").member("a").start()) {
+      RunResult result = agent.jobs().runOnce(Job.named("hung"), Instant.now(), task);
+      assertThat(result.failure().orElseThrow()).hasMessageEndingWith("--max-run-time of 200ms");
+    }
+    assertThat(task.lastExit().orElseThrow().status().shellCode()).isEqualTo(143);
+    assertThat(scripts.processes()).isZero();
   }
 
   private boolean hasStarted() {
