@@ -3,13 +3,18 @@ package io.baton.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.baton.agent.Agent;
 import io.baton.agent.lock.HeldLock;
 import io.baton.testkit.FakeAgent;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.aop.framework.ProxyFactory;
@@ -154,5 +159,40 @@ final class DirectCallProxyTest {
                 JobApplication.start(beans -> beans.registerBean(Strict.class), "baton.local=true")
                     .close())
         .hasStackTraceContaining("because its class is final");
+  }
+
+  static class Counter {
+    final AtomicInteger calls = new AtomicInteger();
+
+    @Scheduled(cron = "-")
+    @RunOnce
+    void run() {
+      calls.incrementAndGet();
+    }
+  }
+
+  @Test
+  void aMockAgentWithoutHandlesKeepsWorking(CapturedOutput output) {
+    InvocationHandler unstubbed =
+        (proxy, method, arguments) ->
+            switch (method.getName()) {
+              case "hashCode" -> 0;
+              case "equals", "isConnected" -> false;
+              case "groups" -> Set.of();
+              default -> null;
+            };
+    Class<?>[] types = {Agent.class};
+    Agent mock = (Agent) Proxy.newProxyInstance(Agent.class.getClassLoader(), types, unstubbed);
+    try (var context =
+        JobApplication.start(
+            beans -> {
+              beans.registerBean(Agent.class, () -> mock);
+              beans.registerBean(Counter.class);
+            })) {
+      context.getBean(Counter.class).run();
+
+      assertThat(context.getBean(Counter.class).calls).hasValue(1);
+      assertThat(output).contains("without its lock");
+    }
   }
 }
