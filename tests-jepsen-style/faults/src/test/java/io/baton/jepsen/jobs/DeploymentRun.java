@@ -128,7 +128,8 @@ final class DeploymentRun {
 
   /** Another instance is redeployed meanwhile, so that only one is fit. */
   private void cutOffFromDatabase() throws InterruptedException {
-    Machine victim = awaitRunOf(ALONE);
+    Machine victim =
+        testbed.machine(await().until(this::runnerOfTheOnlyRun, Optional::isPresent).orElseThrow());
     FaultRepair repair = victim.partitionFrom(List.of(testbed.machine("database")));
     Instant end = Instant.now().plus(DATABASE_OUTAGE);
     sleepUntil(Instant.now().plus(PERIOD));
@@ -137,6 +138,26 @@ final class DeploymentRun {
     repair.repair();
     log(victim + " has its database again");
     sleepUntil(Instant.now().plus(PERIOD));
+  }
+
+  /**
+   * Returns the machine that has just begun a punctual run of {@link #ALONE}, while no other run is
+   * open. A run that loses its database hangs in its socket: with one attempt it cannot commit, and
+   * without a maximum run time it holds up its job until the database is back.
+   */
+  private Optional<String> runnerOfTheOnlyRun() throws SQLException {
+    Optional<String> runner = database.busyMachine(ALONE.name());
+    if (runner.isEmpty()) {
+      return runner;
+    }
+    Set<DueTime> commits = database.history(Set.of()).commits().keySet();
+    Instant next = Instant.now().plusSeconds(1);
+    boolean punctual = !ALONE.dueTimes(next.minusSeconds(2), next).isEmpty();
+    boolean othersDone =
+        BATON_JOBS.stream()
+            .filter(job -> !job.equals(ALONE))
+            .allMatch(job -> commits.containsAll(job.dueTimes(next.minus(PERIOD), next)));
+    return runner.filter(any -> punctual && othersDone);
   }
 
   private void pauseARun() throws InterruptedException {
