@@ -2,8 +2,8 @@ package io.baton.testkit;
 
 import io.baton.agent.internal.job.JobStore;
 import io.baton.agent.internal.local.LocalJobRecord;
-import io.baton.agent.internal.protocol.JobRequest;
-import io.baton.agent.internal.protocol.JobResult;
+import io.baton.agent.internal.protocol.job.JobRequest;
+import io.baton.agent.internal.protocol.job.JobResult;
 import io.baton.agent.job.Job;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.baton.agent.internal.job;
 
-import io.baton.agent.internal.protocol.JobRequest;
+import io.baton.agent.internal.protocol.job.JobRequest;
 import io.baton.agent.job.JobRun;
 import java.time.Duration;
 import java.time.Instant;

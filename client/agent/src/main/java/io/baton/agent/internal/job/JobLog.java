@@ -1,7 +1,7 @@
 package io.baton.agent.internal.job;
 
-import io.baton.agent.internal.protocol.JobRequest;
-import io.baton.agent.internal.protocol.JobStatus;
+import io.baton.agent.internal.protocol.job.JobRequest;
+import io.baton.agent.internal.protocol.job.JobStatus;
 import io.baton.agent.job.Job;
 import io.baton.agent.job.JobRun;
 import io.baton.agent.lock.LockLostException;

@@ -1,9 +1,9 @@
 package io.baton.agent.internal.job;
 
-import io.baton.agent.internal.protocol.JobOutcome;
-import io.baton.agent.internal.protocol.JobRequest;
-import io.baton.agent.internal.protocol.JobResult;
-import io.baton.agent.internal.protocol.JobStatus;
+import io.baton.agent.internal.protocol.job.JobOutcome;
+import io.baton.agent.internal.protocol.job.JobRequest;
+import io.baton.agent.internal.protocol.job.JobResult;
+import io.baton.agent.internal.protocol.job.JobStatus;
 import io.baton.agent.job.Job;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;

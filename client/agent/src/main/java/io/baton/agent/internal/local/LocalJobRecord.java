@@ -1,11 +1,11 @@
 package io.baton.agent.internal.local;
 
-import io.baton.agent.internal.protocol.JobOutcome;
-import io.baton.agent.internal.protocol.JobRequest;
-import io.baton.agent.internal.protocol.JobResult;
-import io.baton.agent.internal.protocol.JobStatus;
-import io.baton.agent.internal.protocol.JobStatus.Expected;
-import io.baton.agent.internal.protocol.JobStatus.LastRun;
+import io.baton.agent.internal.protocol.job.JobOutcome;
+import io.baton.agent.internal.protocol.job.JobRequest;
+import io.baton.agent.internal.protocol.job.JobResult;
+import io.baton.agent.internal.protocol.job.JobStatus;
+import io.baton.agent.internal.protocol.job.JobStatus.Expected;
+import io.baton.agent.internal.protocol.job.JobStatus.LastRun;
 
 /**
  * The run record of one job in local mode and in the test kit's fake. It grants claims by the rules

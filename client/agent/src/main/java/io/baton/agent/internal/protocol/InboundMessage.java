@@ -3,6 +3,7 @@ package io.baton.agent.internal.protocol;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
+import io.baton.agent.internal.protocol.job.JobStatus;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,9 @@ package io.baton.agent.internal.protocol;
 
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
+import io.baton.agent.internal.protocol.job.JobRequest;
+import io.baton.agent.internal.protocol.job.JobResult;
+import io.baton.agent.internal.protocol.job.JobStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

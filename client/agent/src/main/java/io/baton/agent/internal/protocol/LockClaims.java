@@ -3,6 +3,7 @@ package io.baton.agent.internal.protocol;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.LockClaim.Phase;
+import io.baton.agent.internal.protocol.job.JobResult;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

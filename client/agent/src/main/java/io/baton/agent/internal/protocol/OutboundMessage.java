@@ -2,6 +2,8 @@ package io.baton.agent.internal.protocol;
 
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.job.JobRequest;
+import io.baton.agent.internal.protocol.job.JobResult;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import java.util.EnumSet;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.baton.agent.internal.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.internal.local.LocalJobRecord;
-import io.baton.agent.internal.protocol.JobResult;
+import io.baton.agent.internal.protocol.job.JobResult;
 import io.baton.agent.job.Job;
 import io.baton.agent.job.Schedule;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.job;
 
 /** The outcome of the latest attempt to run a job. */
 public enum JobOutcome {

@@ -1,4 +1,4 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.job;
 
 /**
  * The result of a run, which is sent with the release of its claim.

@@ -1,4 +1,4 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.job;
 
 /**
  * The run record of a job, as returned by the leader. Times are Unix milliseconds, and 0 means
