@@ -165,197 +165,329 @@ public interface Agent extends AutoCloseable {
 
   // ------------------------------------------------------------------ replaced by GroupHandle
 
-  /** Same as {@code group(group).role()}. */
+  /**
+   * @deprecated use {@code group(group).role()}
+   */
+  @Deprecated(since = "0.4.0")
   Role role(String group);
 
-  /** Same as {@code group(group).lease()}. */
+  /**
+   * @deprecated use {@code group(group).lease()}
+   */
+  @Deprecated(since = "0.4.0")
   Optional<Lease> lease(String group);
 
-  /** Same as {@code group(group).leases()}. */
+  /**
+   * @deprecated use {@code group(group).leases()}
+   */
+  @Deprecated(since = "0.4.0")
   List<Lease> leases(String group);
 
-  /** Same as {@code group(group).lease(slot)}. */
+  /**
+   * @deprecated use {@code group(group).lease(slot)}
+   */
+  @Deprecated(since = "0.4.0")
   Optional<Lease> lease(String group, int slot);
 
-  /** Same as {@code group(group).owns(slot)}. */
+  /**
+   * @deprecated use {@code group(group).owns(slot)}
+   */
+  @Deprecated(since = "0.4.0")
   default boolean owns(String group, int slot) {
     return lease(group, slot).isPresent();
   }
 
-  /** Same as {@code group(group).assertOwns(slot)}. */
+  /**
+   * @deprecated use {@code group(group).assertOwns(slot)}
+   */
+  @Deprecated(since = "0.4.0")
   default Lease assertOwns(String group, int slot) {
     return lease(group, slot).orElseThrow(() -> new NotActiveException(group, slot, 0));
   }
 
-  /** Same as {@code group(group).ownerOf(key)}. */
+  /**
+   * @deprecated use {@code group(group).ownerOf(key)}
+   */
+  @Deprecated(since = "0.4.0")
   Optional<ActiveMember> ownerOf(String group, String key);
 
-  /** Same as {@code group(group).awaitActive(timeout)}. */
+  /**
+   * @deprecated use {@code group(group).awaitActive(timeout)}
+   */
+  @Deprecated(since = "0.4.0")
   Optional<Lease> awaitActive(String group, Duration timeout) throws InterruptedException;
 
-  /** Same as {@code group(group).runWhileActive(task)}. */
+  /**
+   * @deprecated use {@code group(group).runWhileActive(task)}
+   */
+  @Deprecated(since = "0.4.0")
   void runWhileActive(String group, ActiveTask task) throws InterruptedException;
 
-  /** Same as {@code group(group).runIfActive(task)}. */
+  /**
+   * @deprecated use {@code group(group).runIfActive(task)}
+   */
+  @Deprecated(since = "0.4.0")
   default <E extends Exception> boolean runIfActive(String group, LeaseTask<E> task) throws E {
     throw new UnsupportedOperationException("runIfActive");
   }
 
-  /** Same as {@code group(group).runIfActive(slot, task)}. */
+  /**
+   * @deprecated use {@code group(group).runIfActive(slot, task)}
+   */
+  @Deprecated(since = "0.4.0")
   default <E extends Exception> boolean runIfActive(String group, int slot, LeaseTask<E> task)
       throws E {
     throw new UnsupportedOperationException("runIfActive");
   }
 
-  /** Same as {@code group(group).resign()}. */
+  /**
+   * @deprecated use {@code group(group).resign()}
+   */
+  @Deprecated(since = "0.4.0")
   default void resign(String group) {
     resign(group, "");
   }
 
-  /** Same as {@code group(group).resign(reason)}. */
+  /**
+   * @deprecated use {@code group(group).resign(reason)}
+   */
+  @Deprecated(since = "0.4.0")
   void resign(String group, String reason);
 
-  /** Same as {@code group(group).fail(reason)}. */
+  /**
+   * @deprecated use {@code group(group).fail(reason)}
+   */
+  @Deprecated(since = "0.4.0")
   default void fail(String group, String reason) {
     resign(group, reason);
   }
 
-  /** Same as {@code group(group).setReadiness(readiness, "")}. */
+  /**
+   * @deprecated use {@code group(group).setReadiness(readiness, "")}
+   */
+  @Deprecated(since = "0.4.0")
   default void setReadiness(String group, Readiness readiness) {
     setReadiness(group, readiness, "");
   }
 
-  /** Same as {@code group(group).setReadiness(readiness, reason)}. */
+  /**
+   * @deprecated use {@code group(group).setReadiness(readiness, reason)}
+   */
+  @Deprecated(since = "0.4.0")
   void setReadiness(String group, Readiness readiness, String reason);
 
-  /** Same as {@code group(group).position(position)}. */
+  /**
+   * @deprecated use {@code group(group).position(position)}
+   */
+  @Deprecated(since = "0.4.0")
   void position(String group, long position);
 
-  /** Same as {@code group(group).resyncing(fraction)}. */
+  /**
+   * @deprecated use {@code group(group).resyncing(fraction)}
+   */
+  @Deprecated(since = "0.4.0")
   void resyncing(String group, double fraction);
 
-  /** Same as {@code group(group).progress(loop)}. */
+  /**
+   * @deprecated use {@code group(group).progress(loop)}
+   */
+  @Deprecated(since = "0.4.0")
   void progress(String group, String loop);
 
-  /** Same as {@code group(group).locks()}. */
+  /**
+   * @deprecated use {@code group(group).locks()}
+   */
+  @Deprecated(since = "0.4.0")
   default Locks locks(String group) {
     throw new UnsupportedOperationException("locks");
   }
 
-  /** Same as {@code group(group).jobs()}. */
+  /**
+   * @deprecated use {@code group(group).jobs()}
+   */
+  @Deprecated(since = "0.4.0")
   default Jobs jobs(String group) {
     throw new UnsupportedOperationException("jobs");
   }
 
-  /** Same as {@code group(group).activeMembers()}. */
+  /**
+   * @deprecated use {@code group(group).activeMembers()}
+   */
+  @Deprecated(since = "0.4.0")
   List<ActiveMember> activeMembers(String group);
 
-  /** Same as {@code group().role()}. */
+  /**
+   * @deprecated use {@code group().role()}
+   */
+  @Deprecated(since = "0.4.0")
   default Role role() {
     return role(onlyGroup());
   }
 
-  /** Same as {@code group().lease()}. */
+  /**
+   * @deprecated use {@code group().lease()}
+   */
+  @Deprecated(since = "0.4.0")
   default Optional<Lease> lease() {
     return lease(onlyGroup());
   }
 
-  /** Same as {@code group().leases()}. */
+  /**
+   * @deprecated use {@code group().leases()}
+   */
+  @Deprecated(since = "0.4.0")
   default List<Lease> leases() {
     return leases(onlyGroup());
   }
 
-  /** Same as {@code group().owns(slot)}. */
+  /**
+   * @deprecated use {@code group().owns(slot)}
+   */
+  @Deprecated(since = "0.4.0")
   default boolean owns(int slot) {
     return owns(onlyGroup(), slot);
   }
 
-  /** Same as {@code group().assertOwns(slot)}. */
+  /**
+   * @deprecated use {@code group().assertOwns(slot)}
+   */
+  @Deprecated(since = "0.4.0")
   default Lease assertOwns(int slot) {
     return assertOwns(onlyGroup(), slot);
   }
 
-  /** Same as {@code group().ownerOf(key)}. */
+  /**
+   * @deprecated use {@code group().ownerOf(key)}
+   */
+  @Deprecated(since = "0.4.0")
   default Optional<ActiveMember> ownerOf(String key) {
     return ownerOf(onlyGroup(), key);
   }
 
-  /** Same as {@code group().awaitActive(timeout)}. */
+  /**
+   * @deprecated use {@code group().awaitActive(timeout)}
+   */
+  @Deprecated(since = "0.4.0")
   default Optional<Lease> awaitActive(Duration timeout) throws InterruptedException {
     return awaitActive(onlyGroup(), timeout);
   }
 
-  /** Same as {@code group().runWhileActive(task)}. */
+  /**
+   * @deprecated use {@code group().runWhileActive(task)}
+   */
+  @Deprecated(since = "0.4.0")
   default void runWhileActive(ActiveTask task) throws InterruptedException {
     runWhileActive(onlyGroup(), task);
   }
 
-  /** Same as {@code group().runIfActive(task)}. */
+  /**
+   * @deprecated use {@code group().runIfActive(task)}
+   */
+  @Deprecated(since = "0.4.0")
   default <E extends Exception> boolean runIfActive(LeaseTask<E> task) throws E {
     return runIfActive(onlyGroup(), task);
   }
 
-  /** Same as {@code group().runIfActive(slot, task)}. */
+  /**
+   * @deprecated use {@code group().runIfActive(slot, task)}
+   */
+  @Deprecated(since = "0.4.0")
   default <E extends Exception> boolean runIfActive(int slot, LeaseTask<E> task) throws E {
     return runIfActive(onlyGroup(), slot, task);
   }
 
-  /** Same as {@code group().locks()}. */
+  /**
+   * @deprecated use {@code group().locks()}
+   */
+  @Deprecated(since = "0.4.0")
   default Locks locks() {
     return locks(onlyGroup());
   }
 
-  /** Same as {@code group().jobs()}. */
+  /**
+   * @deprecated use {@code group().jobs()}
+   */
+  @Deprecated(since = "0.4.0")
   default Jobs jobs() {
     return jobs(onlyGroup());
   }
 
-  /** Same as {@code group().resign()}. */
+  /**
+   * @deprecated use {@code group().resign()}
+   */
+  @Deprecated(since = "0.4.0")
   default void resign() {
     resign(onlyGroup());
   }
 
-  /** Same as {@code group().ready()}. */
+  /**
+   * @deprecated use {@code group().ready()}
+   */
+  @Deprecated(since = "0.4.0")
   default void ready() {
     setReadiness(onlyGroup(), Readiness.READY);
   }
 
-  /** Same as {@code group().syncing()}. */
+  /**
+   * @deprecated use {@code group().syncing()}
+   */
+  @Deprecated(since = "0.4.0")
   default void syncing() {
     setReadiness(onlyGroup(), Readiness.SYNCING);
   }
 
-  /** Same as {@code group().unhealthy(reason)}. */
+  /**
+   * @deprecated use {@code group().unhealthy(reason)}
+   */
+  @Deprecated(since = "0.4.0")
   default void unhealthy(String reason) {
     setReadiness(onlyGroup(), Readiness.UNHEALTHY, reason);
   }
 
-  /** Same as {@code group().unhealthy("")}. */
+  /**
+   * @deprecated use {@code group().unhealthy("")}
+   */
+  @Deprecated(since = "0.4.0")
   default void unhealthy() {
     unhealthy("");
   }
 
-  /** Same as {@code group().position(position)}. */
+  /**
+   * @deprecated use {@code group().position(position)}
+   */
+  @Deprecated(since = "0.4.0")
   default void position(long position) {
     position(onlyGroup(), position);
   }
 
-  /** Same as {@code group().resyncing(fraction)}. */
+  /**
+   * @deprecated use {@code group().resyncing(fraction)}
+   */
+  @Deprecated(since = "0.4.0")
   default void resyncing(double fraction) {
     resyncing(onlyGroup(), fraction);
   }
 
-  /** Same as {@code group().progress(loop)}. */
+  /**
+   * @deprecated use {@code group().progress(loop)}
+   */
+  @Deprecated(since = "0.4.0")
   default void progress(String loop) {
     progress(onlyGroup(), loop);
   }
 
-  /** Same as {@code group(group).activeMember()}. */
+  /**
+   * @deprecated use {@code group(group).activeMember()}
+   */
+  @Deprecated(since = "0.4.0")
   default Optional<ActiveMember> activeMember(String group) {
     return activeMembers(group).stream().findFirst();
   }
 
-  /** Same as {@code group().activeMember()}. */
+  /**
+   * @deprecated use {@code group().activeMember()}
+   */
+  @Deprecated(since = "0.4.0")
   default Optional<ActiveMember> activeMember() {
     return activeMember(onlyGroup());
   }

@@ -10,6 +10,7 @@ import java.util.Optional;
  * The handle of a program's own {@link Agent} that does not override {@link Agent#group(String)}.
  * It calls the agent's methods that take a group name.
  */
+@SuppressWarnings("deprecation")
 record AgentMethodsHandle(Agent agent, String name) implements GroupHandle {
   AgentMethodsHandle {
     if (!agent.groups().contains(name)) {

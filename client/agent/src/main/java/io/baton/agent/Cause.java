@@ -22,6 +22,6 @@ public enum Cause {
   SUPERSEDED,
   /** The cluster revoked the lease for any other reason. */
   REVOKED,
-  /** The service reported a failure with {@link Agent#fail}. */
+  /** The service reported a failure with {@link GroupHandle#fail}. */
   FAILED
 }

@@ -45,7 +45,10 @@ public interface Lease extends Grant {
     assertActive();
   }
 
-  /** Same as {@link #assertValid}. */
+  /**
+   * @deprecated use {@link #assertValid}
+   */
+  @Deprecated(since = "0.4.0")
   void assertActive();
 
   /**
@@ -55,7 +58,10 @@ public interface Lease extends Grant {
    */
   void assertHeld();
 
-  /** Same as {@link #isValid}. */
+  /**
+   * @deprecated use {@link #isValid}
+   */
+  @Deprecated(since = "0.4.0")
   boolean isActive();
 
   /**

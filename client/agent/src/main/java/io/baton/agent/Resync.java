@@ -15,7 +15,9 @@ public interface Resync {
      */
     void done(double fraction);
 
-    /** Reports how much of the service's data the member has, as {@link Agent#position} does. */
+    /**
+     * Reports how much of the service's data the member has, as {@link GroupHandle#position} does.
+     */
     void position(long position);
   }
 

@@ -48,7 +48,8 @@ final class JobOrdersTest {
 
   @Test
   void aRequestedRunRemediesAFailureAndKeepsTheSchedule() {
-    a.jobs()
+    a.group()
+        .jobs()
         .schedule(
             JOB,
             DAILY,
@@ -78,21 +79,21 @@ final class JobOrdersTest {
   @Test
   void aRequestForAJobWithoutMembersWaitsForTheNextInvocation() throws InterruptedException {
     Instant due = Instant.now();
-    a.jobs().runOnce(JOB, due, runs::add);
+    a.group().jobs().runOnce(JOB, due, runs::add);
     a.close();
 
     assertFails(ExitCode.OUTCOME_OPEN, "next invocation", () -> jobs.run("pay", "report", TIMEOUT));
     assertFails(ExitCode.OUTCOME_OPEN, "next invocation", () -> jobs.run("pay", "report", TIMEOUT));
     Agent b = cluster.join("pay", "b");
-    b.jobs().runOnce(JOB, due, runs::add);
-    b.jobs().runOnce(JOB, due, runs::add);
+    b.group().jobs().runOnce(JOB, due, runs::add);
+    b.group().jobs().runOnce(JOB, due, runs::add);
 
     assertThat(runs).map(JobRun::isRequested).containsExactly(false, true);
   }
 
   @Test
   void theDueTimesOfASuspensionAreNeitherRunNorMissed() {
-    a.jobs().schedule(JOB, Schedule.fixedRate(Duration.ofMillis(50)), runs::add);
+    a.group().jobs().schedule(JOB, Schedule.fixedRate(Duration.ofMillis(50)), runs::add);
     eventually(() -> !runs.isEmpty());
     jobs.suspend("pay", "report");
     JobRecord suspended = record();
@@ -111,7 +112,8 @@ final class JobOrdersTest {
   @Test
   void aHungRunIsAProblem() {
     CountDownLatch mayEnd = new CountDownLatch(1);
-    a.jobs()
+    a.group()
+        .jobs()
         .schedule(
             JOB.maxLateness(Duration.ofSeconds(1)),
             Schedule.fixedDelay(Duration.ofMillis(50)),
@@ -127,13 +129,14 @@ final class JobOrdersTest {
   @Test
   void anUnhealthyMemberLeavesTheRunToAReadyOneThatIsSlower() {
     Agent b = cluster.join("pay", "b");
-    a.setReadiness("pay", Readiness.UNHEALTHY, "no database");
+    a.group("pay").setReadiness(Readiness.UNHEALTHY, "no database");
     eventually(
         () ->
             operator.groups().members("pay").stream()
                 .anyMatch(each -> !each.getReadinessDetail().isEmpty()));
     CountDownLatch claims = new CountDownLatch(2);
-    a.jobs()
+    a.group()
+        .jobs()
         .schedule(
             JOB,
             DAILY,
@@ -150,7 +153,7 @@ final class JobOrdersTest {
             });
     eventually(() -> claims.getCount() == 0);
 
-    b.jobs().schedule(JOB, DAILY, runs::add);
+    b.group().jobs().schedule(JOB, DAILY, runs::add);
 
     eventually(() -> record().getOutcome() == JobOutcome.JOB_OUTCOME_SUCCEEDED);
     assertThat(record().getRecentRunsList()).map(JobRunRecord::getMember).containsExactly("b");
@@ -163,7 +166,8 @@ final class JobOrdersTest {
     Job job = JOB.maxLateness(Duration.ofHours(2));
     CountDownLatch preparing = new CountDownLatch(1);
     CountDownLatch mayFail = new CountDownLatch(1);
-    a.jobs()
+    a.group()
+        .jobs()
         .schedule(
             job,
             hourly,
@@ -181,9 +185,9 @@ final class JobOrdersTest {
               }
             });
     eventually(() -> preparing.getCount() == 0);
-    b.jobs().schedule(job, hourly, runs::add);
+    b.group().jobs().schedule(job, hourly, runs::add);
     // By the time that this job runs, b has usually found the due time taken, and gone to sleep.
-    b.jobs().schedule(Job.named("marker"), DAILY, run -> mayFail.countDown());
+    b.group().jobs().schedule(Job.named("marker"), DAILY, run -> mayFail.countDown());
 
     eventually(() -> record().getOutcome() == JobOutcome.JOB_OUTCOME_SUCCEEDED);
     assertThat(runs.get(0).attempt()).isEqualTo(1);

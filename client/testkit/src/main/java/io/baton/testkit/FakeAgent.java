@@ -193,11 +193,16 @@ public final class FakeAgent extends AbstractAgent {
 
   /** Returns the agent's jobs, whose manual clock starts at the time of the agent's creation. */
   @Override
+  @SuppressWarnings("deprecation") // a test needs the fake's type
   public FakeJobs jobs() {
     return jobs;
   }
 
+  /**
+   * @deprecated use {@link #jobs()}
+   */
   @Override
+  @Deprecated(since = "0.4.0")
   public FakeJobs jobs(String name) {
     return (FakeJobs) group(name).jobs();
   }

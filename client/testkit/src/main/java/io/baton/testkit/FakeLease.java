@@ -95,6 +95,7 @@ public final class FakeLease implements Lease {
   }
 
   @Override
+  @Deprecated(since = "0.4.0")
   public void assertActive() {
     assertHeld();
     if (!confirmed) {
@@ -110,6 +111,7 @@ public final class FakeLease implements Lease {
   }
 
   @Override
+  @Deprecated(since = "0.4.0")
   public boolean isActive() {
     return confirmed && !ended;
   }

@@ -45,7 +45,7 @@ final class FakeLocks implements Locks {
     if (agent == null) {
       agent =
           Agent.builder().local(true).group(group).member(NAME).readiness(Readiness.READY).start();
-      Locks started = agent.locks();
+      Locks started = agent.group().locks();
       // A lock's epoch must be greater than that of every earlier run of the job with its name.
       for (long epoch = 0; epoch < lastJobEpoch; epoch++) {
         started.tryLock(NAME).ifPresent(HeldLock::close);
@@ -55,7 +55,7 @@ final class FakeLocks implements Locks {
         agent.close();
       }
     }
-    return agent.locks();
+    return agent.group().locks();
   }
 
   /** Takes the lock of a job's name if it is free, without starting the agent. */

@@ -18,12 +18,12 @@ final class FakeLocksTest {
   @Test
   void aPassiveAgentsLockExcludesOthersUntilItIsReleased() {
     try (agent) {
-      HeldLock first = agent.locks().tryLock("report").orElseThrow();
-      assertThat(agent.locks().tryLock("report")).isEmpty();
+      HeldLock first = agent.group().locks().tryLock("report").orElseThrow();
+      assertThat(agent.group().locks().tryLock("report")).isEmpty();
 
       first.close();
 
-      try (HeldLock second = agent.locks().tryLock("report").orElseThrow()) {
+      try (HeldLock second = agent.group().locks().tryLock("report").orElseThrow()) {
         assertThat(second.epoch()).isGreaterThan(first.epoch());
       }
     }
@@ -32,12 +32,12 @@ final class FakeLocksTest {
   @Test
   void closeAsyncEndsTheLeaseAndWaitsForHeldLocks() {
     agent.activate();
-    HeldLock lock = agent.locks().tryLock("report").orElseThrow();
+    HeldLock lock = agent.group().locks().tryLock("report").orElseThrow();
 
     CompletableFuture<Void> closed = agent.closeAsync(Duration.ZERO);
 
-    assertThat(agent.role()).isEqualTo(Role.PASSIVE);
-    assertThat(lock.isHeld()).isTrue();
+    assertThat(agent.group().role()).isEqualTo(Role.PASSIVE);
+    assertThat(lock.isValid()).isTrue();
     assertThat(closed).isNotDone();
     lock.close();
     assertThat(closed).succeedsWithin(Duration.ofSeconds(10));
@@ -47,7 +47,7 @@ final class FakeLocksTest {
   void aClosedAgentRefusesLocks() {
     agent.close();
 
-    assertThatThrownBy(() -> agent.locks().tryLock("report"))
+    assertThatThrownBy(() -> agent.group().locks().tryLock("report"))
         .isInstanceOf(LocksUnavailableException.class);
   }
 }

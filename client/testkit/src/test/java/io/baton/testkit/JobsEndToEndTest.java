@@ -49,7 +49,8 @@ final class JobsEndToEndTest {
 
   private JobRun startLongRun() throws Exception {
     CompletableFuture<JobRun> started = new CompletableFuture<>();
-    a.jobs()
+    a.group()
+        .jobs()
         .schedule(
             JOB,
             Schedule.fixedDelay(Duration.ofDays(1)),
@@ -64,9 +65,9 @@ final class JobsEndToEndTest {
   void aMemberWhoseClockIsAYearAheadNeitherRepeatsNorSuppressesDueTimes() {
     Schedule schedule = Schedule.fixedRate(Duration.ofMillis(50));
     Clock ahead = Clock.offset(Clock.systemUTC(), Duration.ofDays(365));
-    a.jobs().schedule(JOB.clock(ahead), schedule, runs::add);
+    a.group().jobs().schedule(JOB.clock(ahead), schedule, runs::add);
     await().atMost(TIMEOUT).until(() -> !runs.isEmpty());
-    b.jobs().schedule(JOB, schedule, runs::add);
+    b.group().jobs().schedule(JOB, schedule, runs::add);
 
     await().atMost(TIMEOUT).until(() -> runs.size() >= 10);
 
@@ -82,10 +83,10 @@ final class JobsEndToEndTest {
     JobRun first = startLongRun();
     cluster.expire("a");
 
-    RunResult withoutRetry = b.jobs().runOnce(JOB, first.dueTime(), runs::add);
-    RunResult withRetry = b.jobs().runOnce(JOB.maxAttempts(2), first.dueTime(), runs::add);
+    RunResult withoutRetry = b.group().jobs().runOnce(JOB, first.dueTime(), runs::add);
+    RunResult withRetry = b.group().jobs().runOnce(JOB.maxAttempts(2), first.dueTime(), runs::add);
 
-    assertThat(first.isHeld()).isFalse();
+    assertThat(first.isValid()).isFalse();
     assertThat(withoutRetry.status()).isEqualTo(RunResult.Status.ALREADY_RUN);
     assertThat(withRetry.status()).isEqualTo(RunResult.Status.SUCCEEDED);
     assertThat(runs).map(JobRun::attempt).containsExactly(2);
@@ -98,11 +99,11 @@ final class JobsEndToEndTest {
 
     CompletableFuture<Void> closed = a.closeAsync(Duration.ofHours(1));
     cluster.advanceTime(Duration.ofSeconds(20));
-    assertThat(run.isHeld()).isTrue();
+    assertThat(run.isValid()).isTrue();
     mayFinish.countDown();
     closed.get();
 
-    RunResult again = b.jobs().runOnce(JOB.maxAttempts(2), run.dueTime(), runs::add);
+    RunResult again = b.group().jobs().runOnce(JOB.maxAttempts(2), run.dueTime(), runs::add);
     assertThat(again.status()).isEqualTo(RunResult.Status.ALREADY_RUN);
     assertThat(again.runner()).isEqualTo("a");
   }

@@ -39,8 +39,8 @@ final class LocksEndToEndTest {
   @BeforeEach
   void twoMembers(TestCluster cluster) {
     cluster.createGroup("jobs", TestGroup.allActive());
-    a = cluster.agent("jobs", "a").closeTimeout(Duration.ofSeconds(1)).start().locks();
-    b = cluster.agent("jobs", "b").closeTimeout(Duration.ofSeconds(1)).start().locks();
+    a = cluster.agent("jobs", "a").closeTimeout(Duration.ofSeconds(1)).start().group().locks();
+    b = cluster.agent("jobs", "b").closeTimeout(Duration.ofSeconds(1)).start().group().locks();
     cluster.awaitActive("jobs", "a");
     cluster.awaitActive("jobs", "b");
   }
@@ -63,7 +63,7 @@ final class LocksEndToEndTest {
 
     first.close();
 
-    assertThat(first.isHeld()).isFalse();
+    assertThat(first.isValid()).isFalse();
     try (HeldLock second = b.tryLock(NAME).orElseThrow()) {
       assertThat(second.epoch()).isGreaterThan(first.epoch());
     }
@@ -74,7 +74,7 @@ final class LocksEndToEndTest {
     try (HeldLock held = a.tryLock(NAME).orElseThrow()) {
       cluster.advanceTime(Duration.ofMinutes(3));
 
-      assertThat(held.isHeld()).isTrue();
+      assertThat(held.isValid()).isTrue();
       assertThat(b.tryLock(NAME)).isEmpty();
     }
   }
@@ -86,7 +86,7 @@ final class LocksEndToEndTest {
 
     cluster.expire("a");
 
-    assertThatThrownBy(lost::assertHeld).isInstanceOf(LockLostException.class);
+    assertThatThrownBy(lost::assertValid).isInstanceOf(LockLostException.class);
     try (HeldLock next = waiting.get()) {
       assertThat(next.epoch()).isGreaterThan(lost.epoch());
     }
@@ -100,7 +100,7 @@ final class LocksEndToEndTest {
 
     cluster.advanceTime(Duration.ofMinutes(1));
 
-    assertThat(held.isHeld()).isFalse();
+    assertThat(held.isValid()).isFalse();
     awaitFree(b).close();
   }
 
@@ -176,7 +176,7 @@ final class LocksEndToEndTest {
     cluster.heal("a");
     cluster.advanceTime(Duration.ofMinutes(1));
 
-    assertThat(held).allMatch(HeldLock::isHeld);
+    assertThat(held).allMatch(HeldLock::isValid);
     held.forEach(HeldLock::close);
     await().atMost(TIMEOUT).untilAsserted(() -> b.tryLock("job-999").orElseThrow().close());
   }

@@ -54,6 +54,7 @@ final class ManualLease implements Lease {
   }
 
   @Override
+  @Deprecated(since = "0.4.0")
   public void assertActive() {
     if (!isValid()) {
       throw new NotActiveException("jobs", slot, epoch);
@@ -76,6 +77,7 @@ final class ManualLease implements Lease {
   }
 
   @Override
+  @Deprecated(since = "0.4.0")
   public boolean isActive() {
     return isHeld() && confirmed;
   }

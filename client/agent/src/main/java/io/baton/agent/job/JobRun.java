@@ -47,7 +47,10 @@ public interface JobRun extends Grant {
   @Override
   Duration remaining();
 
-  /** Same as {@link #isValid}. */
+  /**
+   * @deprecated use {@link #isValid}
+   */
+  @Deprecated(since = "0.4.0")
   default boolean isHeld() {
     return !remaining().isZero();
   }
@@ -62,7 +65,10 @@ public interface JobRun extends Grant {
     assertHeld();
   }
 
-  /** Same as {@link #assertValid}. */
+  /**
+   * @deprecated use {@link #assertValid}
+   */
+  @Deprecated(since = "0.4.0")
   default void assertHeld() {
     if (!isHeld()) {
       throw new LockLostException(name(), epoch());

@@ -29,7 +29,10 @@ public interface HeldLock extends Grant, AutoCloseable {
     return isHeld();
   }
 
-  /** Same as {@link #isValid}. */
+  /**
+   * @deprecated use {@link #isValid}
+   */
+  @Deprecated(since = "0.4.0")
   boolean isHeld();
 
   /**
@@ -52,7 +55,10 @@ public interface HeldLock extends Grant, AutoCloseable {
     assertHeld();
   }
 
-  /** Same as {@link #assertValid}. */
+  /**
+   * @deprecated use {@link #assertValid}
+   */
+  @Deprecated(since = "0.4.0")
   default void assertHeld() {
     if (!isHeld()) {
       throw new LockLostException(name(), epoch());

@@ -67,8 +67,8 @@ public record GroupSnapshot(
   }
 
   /**
-   * Returns the member that serves {@linkplain Slots#of the key's slot}, as {@code Agent.ownerOf}
-   * does.
+   * Returns the member that serves {@linkplain Slots#of the key's slot}, as {@code
+   * GroupHandle.ownerOf} does.
    *
    * @param key the key to route
    * @return the owner, or empty if no member serves the slot. Always empty in an all-active group,

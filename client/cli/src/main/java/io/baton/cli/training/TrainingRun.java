@@ -122,12 +122,12 @@ public final class TrainingRun {
 
   private static Agent join(String endpoints, String member) {
     Agent agent = Agent.builder().endpoints(endpoints).group("jobs").member(member).start();
-    agent.ready();
+    agent.group().ready();
     return agent;
   }
 
   private static void awaitActive(Agent agent) throws InterruptedException {
-    if (agent.awaitActive(TIMEOUT).isEmpty()) {
+    if (agent.group().awaitActive(TIMEOUT).isEmpty()) {
       throw new IllegalStateException("a member did not become active in time");
     }
   }

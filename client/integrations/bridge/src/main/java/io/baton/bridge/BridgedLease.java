@@ -48,6 +48,7 @@ final class BridgedLease implements Lease {
   }
 
   @Override
+  @Deprecated(since = "0.4.0")
   public void assertActive() {
     assertLeader();
     lease.assertValid();
@@ -60,6 +61,7 @@ final class BridgedLease implements Lease {
   }
 
   @Override
+  @Deprecated(since = "0.4.0")
   public boolean isActive() {
     return isLeader() && lease.isValid();
   }

@@ -136,12 +136,14 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
     }
 
     @Override
+    @Deprecated(since = "0.4.0")
     public void assertActive() {}
 
     @Override
     public void assertHeld() {}
 
     @Override
+    @Deprecated(since = "0.4.0")
     public boolean isActive() {
       return !leaseRemaining.isZero();
     }

@@ -32,7 +32,7 @@ class SwitchoverTest {
   void theJobFollowsTheLease() {
     cluster.awaitActive("billing", "me");
     try (Agent other = cluster.agent("billing", "other").start()) {
-      other.ready();
+      other.group().ready();
       cluster.awaitReady("billing", "other");
 
       cluster.switchover("billing", "other");

@@ -85,7 +85,7 @@ final class ManyJobsIT {
         Agent third = startAgent("third")) {
       for (Agent agent : List.of(first, second, third)) {
         for (int job = 0; job < JOBS; job++) {
-          var unused = agent.jobs().schedule(job(job), schedule, task());
+          var unused = agent.group().jobs().schedule(job(job), schedule, task());
         }
       }
       await().atMost(REGISTRATION_TIME.plus(RUN_TIMEOUT)).until(() -> starts.size() >= JOBS);
@@ -125,7 +125,7 @@ final class ManyJobsIT {
     // A new agent knows nothing of the runs, so only the records can prevent a second start.
     try (Agent agent = startAgent(step)) {
       for (int job = 0; job < JOBS; job += 100) {
-        assertThat(agent.jobs().runOnce(job(job), due, task()).status())
+        assertThat(agent.group().jobs().runOnce(job(job), due, task()).status())
             .isEqualTo(RunResult.Status.ALREADY_RUN);
       }
     }

@@ -39,7 +39,7 @@ public final class UnguardedLeaderCheck
 
   private boolean isLeader() {
     Agent current = agent;
-    return current != null && current.role() == Role.ACTIVE;
+    return current != null && current.group().role() == Role.ACTIVE;
   }
 
   @Override
@@ -55,7 +55,7 @@ public final class UnguardedLeaderCheck
             .group(environment.getRequiredProperty("baton.group"))
             .member(environment.getRequiredProperty("baton.member"))
             .start();
-    started.ready();
+    started.group().ready();
     agent = started;
   }
 

@@ -27,6 +27,7 @@ import java.util.function.BiFunction;
  *   <li>{@code close} shuts down gracefully.
  * </ul>
  */
+@SuppressWarnings("deprecation") // the upgrade tests also compile this against release 0.1.0
 public final class AgentMain {
   /** The system property with the port on which the agent listens for other members. */
   static final String PEER_PORT = "member.peer-port";

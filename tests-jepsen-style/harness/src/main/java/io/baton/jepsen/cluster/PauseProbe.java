@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The {@code paused} event reports the outcome: {@code assert} is {@code threw} or {@code
  * valid}, and {@code write} is {@code accepted} or {@code refused}.
  */
+@SuppressWarnings("deprecation") // the upgrade tests also compile this against release 0.1.0
 final class PauseProbe implements Runnable {
   private static final long STEP_MILLIS = 2;
 

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Simulates the health of the test service with a check that fails on command and a monitored loop
  * that stalls on command. The loop runs on its own thread.
  */
+@SuppressWarnings("deprecation") // the upgrade tests also compile this against release 0.1.0
 final class SimulatedHealth {
   private static final String LOOP = "loop";
   private static final int FAILURE_THRESHOLD = 2;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code slow-task MILLIS}: starts a {@code runIfActive} task that ignores release requests;
  *   <li>{@code slow-stop MILLIS exclusive|fenced}: prolongs the next onPassive. Use {@code fenced}
  *       under {@code hold-if-fenced}, where the time left to stop does not rule out a successor;
- *   <li>{@code fail}: calls {@code Agent.fail}.
+ *   <li>{@code fail}: calls {@code GroupHandle.fail}.
  * </ul>
  */
 public final class SlowAgentMain implements AgentExtension {

@@ -109,7 +109,7 @@ public final class JobDriver {
       }
       return result.started() ? new Attempt(run, e) : null;
     } finally {
-      boolean held = run.isHeld();
+      boolean held = run.isValid();
       run.claim().finish(result);
       view.onRunEnded(run.request(), result, job.clock().millis());
       if (result.started()) {
@@ -122,7 +122,7 @@ public final class JobDriver {
     stage = Stage.PREPARING;
     task.prepare(run);
     admission.onPrepared();
-    run.assertHeld();
+    run.assertValid();
     stage = Stage.WORKING;
     task.run(run);
     return JobResult.SUCCEEDED;

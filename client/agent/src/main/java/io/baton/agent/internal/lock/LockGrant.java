@@ -177,6 +177,7 @@ final class LockGrant implements HeldLock {
   }
 
   @Override
+  @Deprecated(since = "0.4.0")
   public boolean isHeld() {
     return claim.isValidAt(engine.clock().nanos());
   }

@@ -97,7 +97,7 @@ final class ThreadLocks {
                 + request.name()
                 + " to a write lock; release it first");
       }
-      hold.grant.assertHeld();
+      hold.grant.assertValid();
       hold.holdCounts.merge(request.permits(), 1, Integer::sum);
       return true;
     }
@@ -116,7 +116,7 @@ final class ThreadLocks {
         return;
       }
       holds.remove(owner());
-      boolean lost = !hold.grant.isHeld();
+      boolean lost = !hold.grant.isValid();
       hold.grant.close();
       if (lost) {
         throw new LockLostException(request.name(), hold.grant.epoch());

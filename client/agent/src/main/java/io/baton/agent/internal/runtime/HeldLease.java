@@ -34,6 +34,7 @@ final class HeldLease implements Lease {
   }
 
   @Override
+  @Deprecated(since = "0.4.0")
   public void assertActive() {
     if (!isValid()) {
       throw isHeld()
@@ -63,6 +64,7 @@ final class HeldLease implements Lease {
   }
 
   @Override
+  @Deprecated(since = "0.4.0")
   public boolean isActive() {
     return lifecycle.isValidAt(clock.nanos());
   }

@@ -119,13 +119,13 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
 
   @Override
   public void onActive(Lease lease) {
-    lease.assertActive();
+    lease.assertValid();
   }
 
   @Override
   public void onPassive(Lease lease, Cause cause) {
     try {
-      lease.assertActive();
+      lease.assertValid();
     } catch (NotActiveException e) {
       onPassive(cause);
     }

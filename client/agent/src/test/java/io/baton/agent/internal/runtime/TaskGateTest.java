@@ -20,12 +20,14 @@ final class TaskGateTest {
     }
 
     @Override
+    @Deprecated(since = "0.4.0")
     public void assertActive() {}
 
     @Override
     public void assertHeld() {}
 
     @Override
+    @Deprecated(since = "0.4.0")
     public boolean isActive() {
       return true;
     }

@@ -79,7 +79,7 @@ public final class LockCommand extends LockingSubcommand {
     long startNanos = System.nanoTime();
     for (LockRequest next = request; ; next = request.waitTimeout(Duration.ZERO)) {
       try {
-        return member.agent().locks().acquire(next).orElseThrow(this::taken);
+        return member.agent().group().locks().acquire(next).orElseThrow(this::taken);
       } catch (LocksUnavailableException e) {
         Duration waited = Duration.ofNanos(System.nanoTime() - startNanos);
         if (waited.compareTo(context.timeoutOr(RESPONSE_TIMEOUT)) >= 0

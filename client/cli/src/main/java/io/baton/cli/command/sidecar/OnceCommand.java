@@ -96,7 +96,7 @@ public final class OnceCommand extends LockingSubcommand {
   }
 
   private int runSchedule(CommandMember member, Job job, Schedule schedule) {
-    ScheduledJob scheduled = member.agent().jobs().schedule(job, schedule, task(member));
+    ScheduledJob scheduled = member.agent().group().jobs().schedule(job, schedule, task(member));
     member.awaitShutdown();
     scheduled.stop().join();
     if (member.shutdownSignal().isEmpty()) {
@@ -112,7 +112,7 @@ public final class OnceCommand extends LockingSubcommand {
     CommandTask command = task(member);
     JobTask task =
         reportingRetries(job, byPeriod ? command : reportingLateStart(command, schedule, window));
-    Jobs jobs = member.agent().jobs();
+    Jobs jobs = member.agent().group().jobs();
     Instant dueTime = byPeriod ? window.latest() : window.dueTime();
     RunResult result;
     try {

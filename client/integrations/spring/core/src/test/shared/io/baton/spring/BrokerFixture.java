@@ -130,11 +130,13 @@ abstract class BrokerFixture implements AutoCloseable {
     CompletableFuture<Boolean> job =
         CompletableFuture.supplyAsync(
             () ->
-                agent.runIfActive(
-                    lease -> {
-                      begun.complete(true);
-                      jobMayEnd.join();
-                    }));
+                agent
+                    .group()
+                    .runIfActive(
+                        lease -> {
+                          begun.complete(true);
+                          jobMayEnd.join();
+                        }));
     Inbox.awaitThat(begun::isDone);
     return () -> {
       jobMayEnd.complete(true);

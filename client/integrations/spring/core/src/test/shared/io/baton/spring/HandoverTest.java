@@ -62,7 +62,7 @@ final class HandoverTest {
       Lease lease = CurrentGrant.lease();
       diary.add(member + " begins");
       mayFinish.await();
-      lease.assertActive();
+      lease.assertValid();
       diary.add(
           member + (lease.isReleaseRequested() ? " ends after the release request" : " ends"));
     }
@@ -103,7 +103,7 @@ final class HandoverTest {
     assertThatThrownBy(b.getBean(Reports.class)::epoch).isInstanceOf(NotActiveException.class);
 
     instances.cluster.switchover(GROUP, "b");
-    await().atMost(TIMEOUT).until(() -> a.getBean(Agent.class).role() == Role.PASSIVE);
+    await().atMost(TIMEOUT).until(() -> a.getBean(Agent.class).group().role() == Role.PASSIVE);
     instances.cluster.advanceTime(Instances.LONG_JOB);
     assertThat(instances.cluster.active(GROUP)).isEmpty();
     mayFinish.countDown();

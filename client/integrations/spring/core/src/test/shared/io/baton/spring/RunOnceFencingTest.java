@@ -182,7 +182,7 @@ class RunOnceFencingTest {
     diary.awaitLine("paused");
 
     CompletableFuture<Void> closed = CompletableFuture.runAsync(a::close);
-    await().atMost(Diary.TIMEOUT).until(() -> !member.runIfActive(lease -> {}));
+    await().atMost(Diary.TIMEOUT).until(() -> !member.group().runIfActive(lease -> {}));
     diary.add("resume");
 
     assertThat(closed).succeedsWithin(Diary.TIMEOUT);

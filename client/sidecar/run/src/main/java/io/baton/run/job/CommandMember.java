@@ -72,8 +72,9 @@ public final class CommandMember implements AutoCloseable {
         .groups()
         .forEach(
             group ->
-                agent.setReadiness(
-                    group, Readiness.SYNCING, ReadinessCode.COMMAND_MEMBER.detail("")));
+                agent
+                    .group(group)
+                    .setReadiness(Readiness.SYNCING, ReadinessCode.COMMAND_MEMBER.detail("")));
     try {
       guard = new GuardClient(inheritance, containment, "", log);
     } catch (IOException e) {

@@ -105,7 +105,7 @@ final class LockedCommandTest {
     Instant due = Instant.ofEpochMilli(System.currentTimeMillis());
 
     try (Agent agent = Agent.builder().local(true).group("batch").member("a").start()) {
-      RunResult result = agent.jobs().runOnce(job, due, task);
+      RunResult result = agent.group().jobs().runOnce(job, due, task);
       assertThat(result.failure().orElseThrow()).hasToString("the command exited with status 3");
     }
     String run = "backup " + due + " " + due.toEpochMilli();
@@ -118,7 +118,7 @@ final class LockedCommandTest {
     CommandTask task = new CommandTask(command, Optional.of(Duration.ofMillis(200)));
 
     try (Agent agent = Agent.builder().local(true).group("batch").member("a").start()) {
-      RunResult result = agent.jobs().runOnce(Job.named("hung"), Instant.now(), task);
+      RunResult result = agent.group().jobs().runOnce(Job.named("hung"), Instant.now(), task);
       assertThat(result.failure().orElseThrow()).hasMessageEndingWith("--max-run-time of 200ms");
     }
     assertThat(task.lastExit().orElseThrow().status().shellCode()).isEqualTo(143);

@@ -29,7 +29,7 @@ public final class BatonLocks implements LockService {
 
   @Override
   public Optional<AutoCloseable> tryLock(int client, String name) {
-    return agents.get(client).locks().tryLock(name).map(AutoCloseable.class::cast);
+    return agents.get(client).group().locks().tryLock(name).map(AutoCloseable.class::cast);
   }
 
   @Override

@@ -29,7 +29,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     that another one takes over without waiting for the TTL.
  * @param checksWhileActive Whether health checks count only while this instance is active.
  * @param allowSpecCommands Whether commands in the group's spec may run here as health checks.
- * @param progress Loops that call Agent.progress, each with the longest allowed pause between
+ * @param progress Loops that call GroupHandle.progress, each with the longest allowed pause between
  *     calls.
  * @param createGroup Settings with which to create the group if it does not exist, with the keys of
  *     a group file. An existing group is never changed.

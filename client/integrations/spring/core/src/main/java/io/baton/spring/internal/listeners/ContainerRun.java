@@ -74,7 +74,7 @@ final class ContainerRun {
 
   /** Returns whether a failure may be a consequence of a role change. */
   boolean isInDoubt() {
-    return isEnding() || lease == null || !lease.isActive();
+    return isEnding() || lease == null || !lease.isValid();
   }
 
   boolean isStopRequested() {
