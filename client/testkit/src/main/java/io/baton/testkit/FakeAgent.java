@@ -203,6 +203,7 @@ public final class FakeAgent extends AbstractAgent {
    */
   @Override
   @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
   public FakeJobs jobs(String name) {
     return (FakeJobs) group(name).jobs();
   }

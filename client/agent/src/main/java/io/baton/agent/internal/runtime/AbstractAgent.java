@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Implements the methods of {@link Agent} that take a group name by calling the group's handle. */
+@SuppressWarnings("InlineMeSuggester")
 public abstract class AbstractAgent implements Agent {
   protected AbstractAgent() {}
 

@@ -20,14 +20,14 @@ final class TaskGateTest {
     }
 
     @Override
-    @Deprecated(since = "0.4.0")
+    @SuppressWarnings("deprecation")
     public void assertActive() {}
 
     @Override
     public void assertHeld() {}
 
     @Override
-    @Deprecated(since = "0.4.0")
+    @SuppressWarnings("deprecation")
     public boolean isActive() {
       return true;
     }
