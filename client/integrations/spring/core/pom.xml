@@ -174,6 +174,9 @@
               <exclude>io.baton.spring.OnActive#group()</exclude>
               <exclude>io.baton.spring.OnPassive#group()</exclude>
               <exclude>io.baton.spring.OnlyWhileActive#group()</exclude>
+              <exclude>io.baton.spring.RunOnce#maxRunTime()</exclude>
+              <exclude>io.baton.spring.RunOnce#haltWhenStuck()</exclude>
+              <exclude>io.baton.spring.RunOnce#strict()</exclude>
             </excludes>
           </parameter>
         </configuration>
