@@ -31,7 +31,11 @@ import org.awaitility.core.ConditionFactory;
 final class DeploymentRun {
   private static final Duration PERIOD = Duration.ofSeconds(10);
   private static final Duration TTL = Duration.ofSeconds(10);
-  private static final Duration MAX_RUN_TIME = Duration.ofSeconds(12);
+
+  /**
+   * Shorter than the period, so that a run that hangs is retried before the next one is overdue.
+   */
+  private static final Duration MAX_RUN_TIME = Duration.ofSeconds(7);
 
   /** Longer than the period, so that every job is due during each start. */
   private static final Duration WARM_UP = Duration.ofSeconds(12);
