@@ -99,8 +99,9 @@ final class SpringDeploymentsIT {
     assertThat(machine.readLog("spring"))
         .contains("trial: called directly")
         .doesNotContain("without its lock");
-    testbed.operator().drain(SpringProgram.GROUP, "spring-a").await(TIMEOUT);
+    var drain = testbed.operator().drain(SpringProgram.GROUP, "spring-a");
     int unused = first.stop();
+    drain.await(TIMEOUT);
 
     program.start(machine, "--trial.direct-call=true");
 
