@@ -55,7 +55,8 @@ final class LineageAttribution {
 
   /**
    * Moves a prefix of a source's log to the lineage in which it ends. While it catches up, that is
-   * one of the source's ancestors. A copy without a lineage must reach the source itself.
+   * one of the source's ancestors, as far as those are certain. A copy without a lineage must reach
+   * the source itself.
    */
   private ReplicaRecord along(long epoch, ReplicaRecord copy) {
     Lineage source = lineages.get(epoch);
@@ -64,7 +65,7 @@ final class LineageAttribution {
     }
     Lineage end = source;
     while (end.epoch() != 0 && end.epoch() != copy.lineage() && !end.isReachedAt(copy.offset())) {
-      end = lineages.get(end.parent());
+      end = end.parentUnconfirmed() ? Lineage.NONE : lineages.get(end.parent());
     }
     return end.epoch() == 0 || (copy.lineage() == 0 && end.epoch() != epoch)
         ? copy
