@@ -16,6 +16,7 @@ import io.baton.coordinator.state.model.JobState;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -170,6 +171,60 @@ final class JobRemediesEndToEndTest {
 
     assertThat(requested.failure().orElseThrow()).hasMessage("requested: true");
     assertThat(jobs.runOnce(JOB, due, runs::add).status()).isEqualTo(RunResult.Status.ALREADY_RUN);
+  }
+
+  @Test
+  void aRequestedRunRepeatsAFailedDueTimeOnceAndEndsItsRetries() throws Exception {
+    Jobs jobs = join("a");
+    Instant due = Instant.now().minusSeconds(60).truncatedTo(ChronoUnit.MILLIS);
+    var unused =
+        jobs.runOnce(
+            JOB,
+            due,
+            run -> {
+              throw new IOException("failed");
+            });
+
+    for (int i = 0; i < 2; i++) {
+      cluster.coordinator().submit(new JobCommand.RunJob("jobs", JOB.name()));
+      assertThat(jobs.runOnce(JOB, due, runs::add).status()).isEqualTo(RunResult.Status.SUCCEEDED);
+    }
+    RunResult retry = jobs.runOnce(JOB.maxAttempts(2).retryDelay(Duration.ZERO), due, runs::add);
+
+    assertThat(retry.status()).isEqualTo(RunResult.Status.ALREADY_RUN);
+    assertThat(runs).map(JobRun::isScheduled).containsExactly(true, false);
+    assertThat(runs.take().dueTime()).isEqualTo(due);
+    assertThat(runs.take().dueTime()).isAfter(due);
+  }
+
+  @Test
+  void aCallServesARequestAfterItsOwnDueTime() throws Exception {
+    Jobs jobs = join("a");
+    var unused = jobs.runOnce(JOB, Instant.now().minusSeconds(60), run -> {});
+    cluster.coordinator().submit(new JobCommand.RunJob("jobs", JOB.name()));
+
+    assertThat(jobs.runOnce(JOB, Instant.now(), runs::add).status())
+        .isEqualTo(RunResult.Status.SUCCEEDED);
+
+    assertThat(runs).map(JobRun::isRequested).containsExactly(false, true);
+  }
+
+  @Test
+  void aTaskThatReturnsAfterItsMaximumRunTimeHasNotSucceeded() throws Exception {
+    RunResult result =
+        join("a")
+            .runOnce(
+                JOB.maxRunTime(Duration.ofSeconds(5)),
+                Instant.now(),
+                run -> {
+                  cluster.advanceTime(run.remaining());
+                  await().atMost(Duration.ofMinutes(1)).until(run::hasTimedOut);
+                });
+
+    assertThat(result.status()).isEqualTo(RunResult.Status.FAILED);
+    JobAttempt last = awaitRecord(job -> !job.last().isRunning()).last();
+    assertThat(last.status()).isEqualTo(JobAttempt.Status.INTERRUPTED);
+    assertThat(last.detail()).contains("maximum run time");
   }
 
   @Test

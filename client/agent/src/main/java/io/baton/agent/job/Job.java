@@ -113,8 +113,8 @@ public final class Job {
 
   /**
    * Returns a copy whose runs end after the given time. Such a run becomes invalid, is interrupted
-   * and is recorded as interrupted. The job's next run can then start, even if the task has not
-   * returned. By default, there is no limit.
+   * and is recorded as interrupted. The job's next run can then start on another member, even if
+   * the task has not returned. By default, there is no limit.
    *
    * @throws IllegalArgumentException unless the limit is between one second and 366 days
    */

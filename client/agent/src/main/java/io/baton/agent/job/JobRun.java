@@ -21,9 +21,23 @@ public interface JobRun extends Grant {
   Instant dueTime();
 
   /**
-   * Returns whether an operator has requested this run with {@code baton jobs run}. Its due time is
-   * then the time of the request, and no due time of the schedule.
+   * Returns whether {@link #dueTime} is a due time of the schedule. A requested run repeats the
+   * job's latest due time if that was missed or did not succeed. Otherwise it is an extra run,
+   * whose due time is the time of the request.
    */
+  default boolean isScheduled() {
+    return !isRequested();
+  }
+
+  /**
+   * Returns whether the run has exceeded the job's {@linkplain Job#maxRunTime(Duration) maximum run
+   * time}. It then counts as interrupted even if its task returns, and a fence rolls it back.
+   */
+  default boolean hasTimedOut() {
+    return false;
+  }
+
+  /** Returns whether an operator has requested this run with {@code baton jobs run}. */
   default boolean isRequested() {
     return false;
   }

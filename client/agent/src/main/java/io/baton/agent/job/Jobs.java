@@ -49,8 +49,8 @@ public interface Jobs {
    * <p>The call waits for the due time. It then waits for an earlier run to end and for the
    * coordinators to be available, up to the job's {@linkplain Job#maxLateness() maximum lateness}.
    * If the job allows retries, the call also waits for another member's run, in case it has to
-   * retry it. If nothing is left to do for the due time, the call performs a run that an operator
-   * has {@linkplain JobRun#isRequested requested}.
+   * retry it. Afterwards, the call also performs a run that an operator has {@linkplain
+   * JobRun#isRequested requested}.
    *
    * @param job the job's name and options
    * @param dueTime the scheduled time, not the current time. All members must pass the same value,

@@ -71,8 +71,9 @@ public interface HeldLock extends Grant, AutoCloseable {
    * method returns. The lock is not released.
    *
    * @return the result of the work
-   * @throws LockLostException if the lock is not valid when the work is to begin, or in place of
-   *     the {@link InterruptedException} with which the work ends after the loss
+   * @throws LockLostException if the lock is not valid when the work is to begin, or if the work
+   *     was interrupted because of the loss, and then returned or threw an {@link
+   *     InterruptedException}
    * @throws Exception what the work throws
    */
   default <T> T supervise(Callable<T> work) throws Exception {

@@ -2,6 +2,7 @@ package io.baton.fence.jdbc;
 
 import io.baton.agent.Grant;
 import io.baton.agent.job.JobRun;
+import io.baton.agent.lock.LockLostException;
 import io.baton.fence.FencedException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -91,10 +92,20 @@ public final class GrantFence {
    *
    * @return the work's result
    * @throws FencedException if the grant is superseded
+   * @throws LockLostException if the grant is a run that has {@linkplain JobRun#hasTimedOut timed
+   *     out}. The transaction is rolled back
    */
   public <T, E extends Exception> T inTransaction(Grant grant, FencedWork<T, E> work)
       throws SQLException, E {
-    return of(grant).inTransaction(grant.epoch(), work);
+    FencedWork<T, E> limited =
+        connection -> {
+          T result = work.run(connection);
+          if (grant instanceof JobRun run && run.hasTimedOut()) {
+            throw new LockLostException(run.name(), run.epoch());
+          }
+          return result;
+        };
+    return of(grant).inTransaction(grant.epoch(), limited);
   }
 
   /**
@@ -119,9 +130,9 @@ public final class GrantFence {
    * @throws FencedException if the run is superseded
    */
   public boolean recordDueTime(Connection connection, JobRun run) throws SQLException {
-    return run.isRequested()
-        ? of(run).recordRequestedRun(connection, run.epoch(), run.dueTime())
-        : of(run).recordDueTime(connection, run.epoch(), run.dueTime());
+    return run.isScheduled()
+        ? of(run).recordDueTime(connection, run.epoch(), run.dueTime())
+        : of(run).recordRequestedRun(connection, run.epoch(), run.dueTime());
   }
 
   /**

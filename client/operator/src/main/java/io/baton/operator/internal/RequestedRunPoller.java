@@ -7,6 +7,7 @@ import io.baton.proto.v1.JobRunRecord;
 import io.baton.proto.v1.Presence;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -55,6 +56,8 @@ final class RequestedRunPoller {
       JobRecord job = tryRead();
       if (job == null) {
         awaitOtherThanClaim("a coordinator to respond");
+      } else if (earlierResult(job).isPresent()) {
+        return earlierResult(job).orElseThrow();
       } else if (hasEnded(job)) {
         return job.getRequestedRun();
       }
@@ -68,6 +71,16 @@ final class RequestedRunPoller {
       }
       deadline.sleep(fastPhase.hasPassed() ? SLOW_INTERVAL : FAST_INTERVAL);
     }
+  }
+
+  /** Returns the result from the recent runs, if a later request has been claimed since. */
+  private Optional<JobRunRecord> earlierResult(JobRecord job) {
+    return job.getRecentRunsList().stream()
+        .filter(run -> job.getRequestedRun().getDueMillis() > requestedMillis)
+        .filter(
+            run ->
+                run.getRequested() && run.getDueMillis() == requestedMillis && !run.getNotStarted())
+        .findFirst();
   }
 
   private boolean hasEnded(JobRecord job) {

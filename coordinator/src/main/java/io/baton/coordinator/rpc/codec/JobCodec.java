@@ -151,6 +151,7 @@ public final class JobCodec {
         .setNextDueMillis(job.schedule().nextDueMillis())
         .setMaxLatenessMillis(job.schedule().maxLatenessMillis())
         .setSuspended(job.control().suspended())
+        .setRemediedDueMillis(job.control().remediedDueMillis())
         .setRequestedMillis(job.control().requestedMillis());
   }
 

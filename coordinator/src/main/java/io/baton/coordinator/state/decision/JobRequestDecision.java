@@ -205,6 +205,9 @@ final class JobRequestDecision {
     if (last.status() == JobAttempt.Status.SUCCEEDED) {
       return conflict("the due time has already succeeded");
     }
+    if (due == job.control().remediedDueMillis()) {
+      return conflict("a requested run has repeated the due time, and has succeeded");
+    }
     if (last.status() == JobAttempt.Status.NEVER_RUN) {
       return conflict("the due time was claimed before the leader's clock changed");
     }

@@ -6,7 +6,8 @@ package io.baton.coordinator.state.model;
  * @param passedMillis due times up to this time fell into a suspension, and are not made up
  * @param requestedMillis the time of a request for a run that no member has claimed yet
  * @param requestedRun the latest attempt at a requested run, whose due time is that of the request
- * @param remediedDueMillis the latest missed due time after which a requested run has succeeded
+ * @param remediedDueMillis the latest missed or unsuccessful due time after which a requested run
+ *     has succeeded
  */
 public record JobControl(
     boolean suspended,
@@ -46,13 +47,13 @@ public record JobControl(
   }
 
   /** Returns a copy in which the requested run has ended. One that never began is pending again. */
-  JobControl ended(JobAttempt.Result result, long nowMillis, long missedDueMillis) {
+  JobControl ended(JobAttempt.Result result, long nowMillis, long unfinishedMillis) {
     return new JobControl(
         suspended,
         passedMillis,
         result.neverBegan() ? requestedRun.dueMillis() : 0,
         requestedRun.ended(result, nowMillis),
-        result.status() == JobAttempt.Status.SUCCEEDED ? missedDueMillis : remediedDueMillis);
+        result.status() == JobAttempt.Status.SUCCEEDED ? unfinishedMillis : remediedDueMillis);
   }
 
   JobControl passedUntil(long millis) {

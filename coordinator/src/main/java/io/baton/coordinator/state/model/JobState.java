@@ -163,8 +163,15 @@ public record JobState(
       next = next.with(JobSupervision.Admission.NONE);
     }
     return isRunningRequest()
-        ? with(next.with(control().ended(result, nowMillis, missedDueMillis)))
+        ? with(next.with(control().ended(result, nowMillis, unfinishedMillis())))
         : with(next).scheduledRunEnded(result, nowMillis);
+  }
+
+  /** Returns the latest due time that was missed or has not succeeded. */
+  private long unfinishedMillis() {
+    boolean unsuccessful =
+        last.status() == JobAttempt.Status.FAILED || last.status() == JobAttempt.Status.INTERRUPTED;
+    return Math.max(missedDueMillis, unsuccessful ? last.dueMillis() : 0);
   }
 
   private JobState scheduledRunEnded(JobAttempt.Result result, long nowMillis) {
@@ -248,7 +255,8 @@ public record JobState(
 
   /** Returns the latest of the times that {@link #withMarksUpTo} corrects. */
   public long latestMarkMillis() {
-    return Math.max(missedDueMillis, Math.max(scheduledMillis, control().passedMillis()));
+    long reported = Math.max(missedDueMillis, control().remediedDueMillis());
+    return Math.max(reported, Math.max(scheduledMillis, control().passedMillis()));
   }
 
   /**
@@ -258,7 +266,10 @@ public record JobState(
   public JobState withMarksUpTo(long limitMillis, long nowMillis) {
     JobState job = this;
     if (missedDueMillis > limitMillis) {
-      job = job.withMissed(0).with(control().remediedUntil(0));
+      job = job.withMissed(0);
+    }
+    if (control().remediedDueMillis() > limitMillis) {
+      job = job.with(job.control().remediedUntil(0));
     }
     if (scheduledMillis > limitMillis) {
       job = job.with(schedule, nowMillis);

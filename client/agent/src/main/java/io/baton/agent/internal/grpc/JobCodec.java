@@ -73,7 +73,8 @@ final class JobCodec {
         new JobStatus.Expected(
             record.getSchedule(), record.getScheduledMillis(), record.getNextDueMillis()),
         record.getMissedDueMillis(),
-        new JobStatus.Orders(record.getSuspended(), record.getRequestedMillis()),
+        new JobStatus.Orders(
+            record.getSuspended(), record.getRequestedMillis(), record.getRemediedDueMillis()),
         status.getLeaderMillis());
   }
 }

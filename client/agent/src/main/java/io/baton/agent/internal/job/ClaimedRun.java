@@ -5,17 +5,32 @@ import io.baton.agent.job.JobRun;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Implements {@link JobRun} for a granted claim. */
-record ClaimedRun(String name, JobRequest request, int attempt, JobStore.Claim claim)
+/**
+ * Implements {@link JobRun} for a granted claim.
+ *
+ * @param repeatedMillis the due time that a requested run repeats, or 0
+ */
+record ClaimedRun(
+    String name, JobRequest request, long repeatedMillis, int attempt, JobStore.Claim claim)
     implements JobRun {
   @Override
   public Instant dueTime() {
-    return Instant.ofEpochMilli(request.dueMillis());
+    return Instant.ofEpochMilli(repeatedMillis == 0 ? request.dueMillis() : repeatedMillis);
   }
 
   @Override
   public boolean isRequested() {
     return request.requested();
+  }
+
+  @Override
+  public boolean isScheduled() {
+    return !request.requested() || repeatedMillis != 0;
+  }
+
+  @Override
+  public boolean hasTimedOut() {
+    return claim.hasTimedOut();
   }
 
   @Override
@@ -43,7 +58,7 @@ record ClaimedRun(String name, JobRequest request, int attempt, JobStore.Claim c
     return "job "
         + name
         + (isRequested()
-            ? " (requested " + dueTime()
+            ? " (requested, due " + dueTime()
             : " (due " + dueTime() + ", attempt " + attempt)
         + ")";
   }

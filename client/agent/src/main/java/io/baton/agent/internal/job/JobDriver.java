@@ -88,8 +88,10 @@ public final class JobDriver {
     if (claim == null) {
       return null;
     }
-    int attempt = request.requested() ? 1 : status.lastRun().attempts();
-    return run(new ClaimedRun(job.name(), request, attempt, claim));
+    return run(
+        request.requested()
+            ? new ClaimedRun(job.name(), request, status.unfinishedMillis(), 1, claim)
+            : new ClaimedRun(job.name(), request, 0, status.lastRun().attempts(), claim));
   }
 
   private @Nullable Attempt run(ClaimedRun run) {
@@ -125,6 +127,9 @@ public final class JobDriver {
     run.assertValid();
     stage = Stage.WORKING;
     task.run(run);
+    if (run.hasTimedOut()) {
+      throw new LockLostException(run.name(), run.epoch()); // The task may have stopped halfway.
+    }
     return JobResult.SUCCEEDED;
   }
 

@@ -34,10 +34,13 @@ public final class JobView {
     status = response;
     outdated = false;
     statusAtMillis = receivedMillis;
-    // The leader read its clock at some time during the request. Assume the smallest difference
-    // that fits, so that a slow response is not mistaken for clock skew.
+    // The leader read its clock at some time during the request. A slow response is not mistaken
+    // for clock skew, but a clock that is certainly ahead is assumed to be as far ahead as it can
+    // be.
     long leaderMillis = response.leaderMillis();
-    clockAheadMillis = Math.max(sentMillis, Math.min(receivedMillis, leaderMillis)) - leaderMillis;
+    clockAheadMillis =
+        (sentMillis > leaderMillis ? receivedMillis : Math.min(receivedMillis, leaderMillis))
+            - leaderMillis;
   }
 
   /** Records a request that timed out, or was rejected without the job's record. */
@@ -133,6 +136,7 @@ public final class JobView {
   OptionalLong millisUntilRetry(Job job, long localMillis) {
     if (status == null
         || status.orders().suspended()
+        || status.orders().remediedMillis() == status.lastRun().dueMillis()
         || !status.lastRun().allowsRetry(job.maxAttempts())) {
       return OptionalLong.empty();
     }

@@ -32,9 +32,15 @@ public final class SingleRun {
 
   public RunResult run(Sleeper sleeper) throws InterruptedException {
     Throwable failure = null;
+    boolean succeeded = false;
     while (true) {
       JobStep step = planner.next(driver.job().clock().millis());
-      if (step instanceof JobStep.Done done) {
+      if (succeeded
+          && (step instanceof JobStep.Done
+              || step instanceof JobStep.GiveUp
+              || driver.isClosed())) {
+        return result(Status.SUCCEEDED, null);
+      } else if (step instanceof JobStep.Done done) {
         boolean succeededElsewhere =
             done.status() == Status.ALREADY_RUN && lastRun().outcome() == JobOutcome.SUCCEEDED;
         return failure == null || succeededElsewhere
@@ -48,7 +54,9 @@ public final class SingleRun {
         JobDriver.Attempt attempt = driver.send(send.request());
         if (attempt != null) {
           failure = attempt.failure();
-          if (failure == null) {
+          succeeded = failure == null;
+          // A job whose every call has a due time to run would otherwise never serve a request.
+          if (succeeded && (attempt.run().isRequested() || driver.view().requestedRun() == null)) {
             return result(Status.SUCCEEDED, null);
           } else if (failure instanceof InterruptedException interrupt) {
             throw interrupt;

@@ -204,7 +204,11 @@ final class LockGrant implements HeldLock {
       if (!engine.driveAndGet((core, now) -> core.supervise(now, group, supervised))) {
         throw new LockLostException(name(), epoch());
       }
-      return work.call();
+      T result = work.call();
+      if (task.isInterrupted()) {
+        throw new LockLostException(name(), epoch()); // The work may have swallowed the interrupt.
+      }
+      return result;
     } catch (InterruptedException e) {
       throw task.isInterrupted() ? lost(e) : e;
     } finally {

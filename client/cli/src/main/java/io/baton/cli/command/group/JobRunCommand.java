@@ -22,11 +22,11 @@ import picocli.CommandLine.Option;
     name = "run",
     description = {
       "Run a job now, on one of the members that have it.",
-      "The run holds the job's lock, has one attempt, and does not change the schedule. If a requested run is already pending or running, the command waits for that one."
+      "The run holds the job's lock, has one attempt, and does not change the schedule. It repeats the latest due time if that was missed or did not succeed. If a requested run is already pending or running, the command waits for that one."
     },
     footer = {
       "",
-      "The command waits for at most --timeout (default: 10m). It exits with 1 if the run fails or the request expires, and with 7 if the request is still open, for example until the next invocation of baton once."
+      "The command waits for at most --timeout (default: 10m). It exits with 1 if the run fails or the request expires, and with 7 if the request is still open, for example until the next invocation of baton once, or if no coordinator confirmed it."
     })
 public final class JobRunCommand extends JobOrLockCommand {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);

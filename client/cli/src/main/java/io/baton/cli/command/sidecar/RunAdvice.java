@@ -34,6 +34,9 @@ record RunAdvice(String group, String name) {
   private String alreadyRun(String runner, Instant dueTime, Optional<JobRecord> record) {
     Optional<JobRecord> run = record.filter(job -> job.getDueMillis() == dueTime.toEpochMilli());
     JobOutcome outcome = run.map(JobRecord::getOutcome).orElse(JobOutcome.JOB_OUTCOME_UNSPECIFIED);
+    if (run.filter(job -> job.getRemediedDueMillis() == job.getDueMillis()).isPresent()) {
+      return "the run for %s was repeated on request, and has succeeded".formatted(dueTime);
+    }
     String verb =
         switch (outcome) {
           case JOB_OUTCOME_RUNNING -> "is running";

@@ -8,19 +8,23 @@ import io.baton.agent.Grant;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.Lease;
 import io.baton.agent.job.Job;
+import io.baton.agent.job.JobRun;
 import io.baton.agent.job.RunResult;
 import io.baton.agent.lock.HeldLock;
+import io.baton.agent.lock.LockLostException;
 import io.baton.fence.FencedException;
 import io.baton.fence.jdbc.Fence;
 import io.baton.fence.jdbc.GrantFence;
 import io.baton.fence.jdbc.servers.H2Server;
 import io.baton.fence.jdbc.servers.Server;
+import java.lang.reflect.Proxy;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,6 +90,30 @@ final class GrantFenceTest extends ServerSuite {
                 });
 
     assertThat(result).matches(each -> each.status() == RunResult.Status.SUCCEEDED);
+  }
+
+  @Test
+  void aRunThatHasExceededItsMaximumTimeDoesNotCommit() throws Exception {
+    JobRun timedOut =
+        (JobRun)
+            Proxy.newProxyInstance(
+                JobRun.class.getClassLoader(),
+                new Class<?>[] {JobRun.class},
+                (proxy, method, arguments) ->
+                    Map.of(
+                            "resource",
+                            "billing/locks/x",
+                            "name",
+                            "x",
+                            "epoch",
+                            1L,
+                            "hasTimedOut",
+                            true)
+                        .get(method.getName()));
+
+    assertThatThrownBy(
+            () -> fence.inTransaction(timedOut, connection -> Fixture.append(connection, 1)))
+        .isInstanceOf(LockLostException.class);
   }
 
   /** Work under {@code hold-if-fenced} depends on this. */

@@ -61,6 +61,16 @@ class RunOnceFencingTest {
     }
   }
 
+  static class LimitedPayments extends Payments {
+    @Override
+    @Scheduled(fixedDelayString = "1d")
+    @RunOnce(name = "pay", maxRunTime = "1m")
+    @Transactional
+    public void pay() {
+      super.pay();
+    }
+  }
+
   FencedApplications newApplications() {
     return new FencedApplications();
   }
@@ -187,6 +197,34 @@ class RunOnceFencingTest {
 
     assertThat(closed).succeedsWithin(Diary.TIMEOUT);
     assertThat(diary.lines()).endsWith("resume", "closing with [attempt 1]");
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.JOBS)
+  void aRunThatIgnoresItsMaximumTimeDoesNotCommit() {
+    CompletableFuture<Integer> outcome = new CompletableFuture<>();
+    Runnable overrun =
+        () -> {
+          TransactionSynchronizationManager.registerSynchronization(
+              new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                  outcome.complete(status);
+                }
+              });
+          diary.add("written");
+          CompletableFuture.runAsync(() -> diary.awaitLine("resume")).join();
+          boolean unused = Thread.interrupted();
+        };
+    applications.start("a", job(LimitedPayments.class, overrun).andThen(JdbcFencingTest::addJdbc));
+    diary.awaitLine("written");
+
+    applications.instances.cluster.advanceTime(Duration.ofSeconds(90));
+    diary.add("resume");
+
+    assertThat(outcome).succeedsWithin(Diary.TIMEOUT);
+    assertThat(applications.payments()).isEmpty();
   }
 
   @Test

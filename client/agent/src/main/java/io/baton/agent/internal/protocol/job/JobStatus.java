@@ -38,10 +38,22 @@ public record JobStatus(
   /**
    * What an operator has ordered.
    *
-   * @param requestedMillis the due time of a requested run that has yet to be claimed
+   * @param requestedMillis the time of a request for a run that has yet to be claimed
+   * @param remediedMillis the latest due time that a requested run has made up for
    */
-  public record Orders(boolean suspended, long requestedMillis) {
-    public static final Orders NONE = new Orders(false, 0);
+  public record Orders(boolean suspended, long requestedMillis, long remediedMillis) {
+    public static final Orders NONE = new Orders(false, 0, 0);
+  }
+
+  /**
+   * Returns the due time that a requested run repeats: the latest one, if it was skipped or did not
+   * succeed. Otherwise returns 0.
+   */
+  public long unfinishedMillis() {
+    boolean missed = missedDueMillis > lastRun.dueMillis();
+    boolean unfinished =
+        missed ? missedDueMillis != expected.dueMillis() : lastRun.allowsRetry(Integer.MAX_VALUE);
+    return unfinished && handledMillis() > orders.remediedMillis() ? handledMillis() : 0;
   }
 
   /** Returns the latest due time that has been claimed or reported as missed. */

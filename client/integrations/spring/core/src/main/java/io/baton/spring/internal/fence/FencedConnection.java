@@ -1,9 +1,11 @@
 package io.baton.spring.internal.fence;
 
 import io.baton.agent.job.JobRun;
+import io.baton.agent.lock.LockLostException;
 import io.baton.fence.jdbc.Fence;
 import io.baton.spring.internal.FenceScope;
 import io.baton.spring.internal.FencingToken;
+import io.baton.spring.internal.RunScope;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.sql.Connection;
@@ -130,6 +132,7 @@ final class FencedConnection implements InvocationHandler {
     try {
       check(FenceScope.tokens());
       result = execution.run();
+      checkRunTime();
       target.commit();
     } catch (Throwable failure) {
       try {
@@ -151,9 +154,9 @@ final class FencedConnection implements InvocationHandler {
     used.add(token);
     Fence fence = fences.of(token);
     boolean recorded =
-        run.isRequested()
-            ? fence.recordRequestedRun(target, token.epoch(), run.dueTime())
-            : fence.recordDueTime(target, token.epoch(), run.dueTime());
+        run.isScheduled()
+            ? fence.recordDueTime(target, token.epoch(), run.dueTime())
+            : fence.recordRequestedRun(target, token.epoch(), run.dueTime());
     checked.add(token);
     return recorded;
   }
@@ -162,6 +165,7 @@ final class FencedConnection implements InvocationHandler {
     try {
       if (inTransaction) {
         check(FenceScope.tokens());
+        checkRunTime();
       }
     } catch (SQLException | RuntimeException failure) {
       try {
@@ -182,6 +186,14 @@ final class FencedConnection implements InvocationHandler {
         fences.of(token).check(target, token.epoch());
         checked.add(token);
       }
+    }
+  }
+
+  /** A run that has exceeded its maximum time is recorded as interrupted, so it must not commit. */
+  private void checkRunTime() {
+    RunScope scope = RunScope.current().orElse(null);
+    if (scope != null && used.contains(scope.token()) && scope.run().hasTimedOut()) {
+      throw new LockLostException(scope.run().name(), scope.run().epoch());
     }
   }
 

@@ -86,7 +86,8 @@ final class MethodTask implements JobTask {
         warnUnlessStored = false;
         LOG.warn(
             "A retry of job {} can repeat its writes, because {} has no read-write transaction of"
-                + " its own on a fenced DataSource. Make it @Transactional, unless it is idempotent",
+                + " its own on a fenced DataSource. Make it @Transactional, and list the DataSource in"
+                + " baton.fence.data-sources unless it is the primary one",
             run.name(),
             method);
       }
