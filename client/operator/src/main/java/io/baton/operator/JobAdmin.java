@@ -87,7 +87,9 @@ public interface JobAdmin {
    *
    * @throws OperatorException with {@link ExitCode#NOT_FOUND} if there is no such record
    */
-  JobRecord get(String group, String name);
+  default JobRecord get(String group, String name) {
+    throw notImplemented("get");
+  }
 
   /**
    * Requests one run of a job, and waits until it has ended. See {@link #requestRun} and {@link
@@ -106,7 +108,9 @@ public interface JobAdmin {
    * @throws OperatorException with {@link ExitCode#NOT_FOUND} if there is no such record, or with
    *     {@link ExitCode#PRECONDITION} if the cluster is below feature level 4
    */
-  RunJobResponse requestRun(RunJobRequest request);
+  default RunJobResponse requestRun(RunJobRequest request) {
+    throw notImplemented("requestRun");
+  }
 
   /**
    * Waits until a requested run has ended, and returns it, whatever its outcome.
@@ -117,8 +121,14 @@ public interface JobAdmin {
    *     {@link ExitCode#OUTCOME_OPEN} after the timeout, or as soon as it is clear that no present
    *     member runs the job. The request then stays in place.
    */
-  JobRunRecord awaitRun(
-      String group, String name, long requestedMillis, Duration timeout, Consumer<String> progress);
+  default JobRunRecord awaitRun(
+      String group,
+      String name,
+      long requestedMillis,
+      Duration timeout,
+      Consumer<String> progress) {
+    throw notImplemented("awaitRun");
+  }
 
   /**
    * Lets a job's due times pass without a run, and without being reported as missed. A run in
@@ -129,7 +139,9 @@ public interface JobAdmin {
   }
 
   /** Suspends a job like {@link #suspend(String, String)}. */
-  SuspendJobResponse suspend(SuspendJobRequest request);
+  default SuspendJobResponse suspend(SuspendJobRequest request) {
+    throw notImplemented("suspend");
+  }
 
   /**
    * Ends a job's suspension. The due times that have passed are not made up. Fails like {@link
@@ -140,5 +152,13 @@ public interface JobAdmin {
   }
 
   /** Resumes a job like {@link #resume(String, String)}. */
-  ResumeJobResponse resume(ResumeJobRequest request);
+  default ResumeJobResponse resume(ResumeJobRequest request) {
+    throw notImplemented("resume");
+  }
+
+  /** Methods added after 0.3.0 have a default, so that wrappers and test doubles still compile. */
+  private static UnsupportedOperationException notImplemented(String method) {
+    return new UnsupportedOperationException(
+        "this JobAdmin implementation does not support " + method);
+  }
 }
