@@ -200,7 +200,7 @@ class RunOnceFencingTest {
   }
 
   @Test
-  @Tag(Tier.GATE)
+  @Tag(Tier.SOAK)
   @Tag(Area.JOBS)
   void aRunThatIgnoresItsMaximumTimeDoesNotCommit() {
     CompletableFuture<Integer> outcome = new CompletableFuture<>();
