@@ -85,6 +85,7 @@ final class ReplicaDecisions {
     if (sameCopy) {
       // This precedes recording the offset, which would otherwise extend the wrong lineage.
       after = new LineageAttribution(data.lineages()).attribute(before, after);
+      after = new UnconfirmedSources(data).attributeRewind(before, after, member);
     }
     DataChange change =
         sameCopy && CopyEvidenceRules.hasLostWrites(data, before, member, report)

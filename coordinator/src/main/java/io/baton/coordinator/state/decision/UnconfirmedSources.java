@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.decision;
 
 import io.baton.coordinator.state.model.Lineage;
+import io.baton.coordinator.state.model.LineageHistory;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.ReplicaDetails;
 import io.baton.coordinator.state.model.ReplicaRecord;
@@ -29,8 +30,7 @@ final class UnconfirmedSources {
    */
   ReplicaRecord observe(ReplicaRecord before, ReplicaRecord after, Member member) {
     ReplicaDetails details = after.lastReport().reportedDetails();
-    // An agent of 0.3.0 follows without announcing it.
-    long told = details == null ? latestEpochSeenBy(member) : before.evidence().nextSourceEpoch();
+    long told = latestSourceEpoch(before, after, member);
     boolean changed = after.offset() != before.offset() && after.dataId().equals(before.dataId());
     long source = after.evidence().unconfirmedEpoch();
     if (changed && mayHaveFollowed(after, told)) {
@@ -43,6 +43,37 @@ final class UnconfirmedSources {
             .evidence()
             .withNextSource(details == null ? told : details.nextSourceEpoch())
             .withUnconfirmed(differsFromLaterLineages(after) ? source : 0));
+  }
+
+  /**
+   * Moves a copy that has less than its lineage began with to the ancestor in which its log ends,
+   * if a rewind for a later primary explains that. The copy would otherwise count as rolled back.
+   */
+  ReplicaRecord attributeRewind(ReplicaRecord before, ReplicaRecord after, Member member) {
+    LineageHistory lineages = data.lineages();
+    long told = latestSourceEpoch(before, after, member);
+    boolean rewound =
+        lineages.after(after.lineage()).stream()
+            .filter(later -> later.epoch() <= told && !later.unstarted())
+            .anyMatch(
+                later ->
+                    lineages.sharedOffset(before, later.epoch()).orElse(Long.MAX_VALUE)
+                        <= after.offset());
+    if (!rewound || data.inSync().contains(member.id())) {
+      return after;
+    }
+    Lineage end = lineages.get(after.lineage());
+    while (after.offset() < end.forkOffset() && end.parent() != 0 && !end.parentUnconfirmed()) {
+      end = lineages.get(end.parent());
+    }
+    return after.withLineage(end.epoch());
+  }
+
+  /** An agent of 0.3.0 follows a primary without announcing it. */
+  private long latestSourceEpoch(ReplicaRecord before, ReplicaRecord after, Member member) {
+    return after.lastReport().reportedDetails() == null
+        ? latestEpochSeenBy(member)
+        : before.evidence().nextSourceEpoch();
   }
 
   private long latestEpochSeenBy(Member member) {
