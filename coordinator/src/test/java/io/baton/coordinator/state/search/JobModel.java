@@ -58,6 +58,9 @@ final class JobModel extends Model<Node> {
 
   private boolean runIsRequested;
 
+  /** The latest due time that had come when a requested run succeeded, which ends its retries. */
+  private int repeated;
+
   JobModel(int maxAttempts, Bounds bounds) {
     this(maxAttempts, false, bounds);
   }
@@ -200,7 +203,9 @@ final class JobModel extends Model<Node> {
       return;
     }
     if (!accepted) {
-      boolean open = claimed > due || (claimed == due && !succeeded && starts < maxAttempts);
+      boolean open =
+          claimed > due
+              || (claimed == due && claimed > repeated && !succeeded && starts < maxAttempts);
       expect(!open || !runner.isEmpty(), Violation.RUN_REFUSED);
       discard();
       return;
@@ -251,6 +256,7 @@ final class JobModel extends Model<Node> {
 
   private void succeed() {
     succeeded |= !runIsRequested;
+    repeated = runIsRequested ? now : repeated;
     finish("SUCCEEDED");
   }
 
