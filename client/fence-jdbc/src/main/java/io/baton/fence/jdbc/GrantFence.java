@@ -37,7 +37,7 @@ import javax.sql.DataSource;
  * <p>This class is thread-safe.
  */
 public final class GrantFence {
-  /** Lock names are unbounded. A fence that was dropped begins anew, as after a restart. */
+  /** Lock names are unbounded. An evicted fence is created again, as after a restart. */
   private static final int MAX_FENCES = 10_000;
 
   private final Function<String, Fence> newFence;

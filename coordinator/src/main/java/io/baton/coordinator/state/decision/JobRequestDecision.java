@@ -135,7 +135,7 @@ final class JobRequestDecision {
     JobTiming schedule = command.schedule();
     update = update.then(JobAdmission.deferred(job, now));
     if (schedule != null && !command.requested() && job.schedule().equals(JobTiming.NONE)) {
-      // A new record expects the deferred due time, so that it is reported if nobody runs it.
+      // A new record expects the deferred due time, so that a missed run is reported.
       register(update.job(), schedule.expecting(command.dueMillis()), 0);
     }
     return storeOr(
