@@ -17,11 +17,6 @@ import java.util.Optional;
  * response of an older coordinator.
  */
 public final class GroupHealth {
-  /** What to do about a member for which {@link #hasStoppedWarmCommand} holds. */
-  public static final String STOPPED_WARM_COMMAND_REMEDY =
-      "make --on-passive succeed, and leave the command running, if it is already passive;"
-          + " or add --starts-passive to baton run";
-
   private GroupHealth() {}
 
   /**
@@ -141,11 +136,5 @@ public final class GroupHealth {
   public static boolean isUnhealthy(Member member) {
     return member.getPresence() != Presence.PRESENCE_GONE
         && member.getReadiness() == Readiness.READINESS_UNHEALTHY;
-  }
-
-  /** Returns whether a present member should be a warm standby, but its command is stopped. */
-  public static boolean hasStoppedWarmCommand(Member member) {
-    return member.getPresence() != Presence.PRESENCE_GONE
-        && ReadinessCode.COMMAND_STOPPED.isCodeOf(member.getReadinessDetail());
   }
 }

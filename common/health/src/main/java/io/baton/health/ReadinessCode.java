@@ -13,7 +13,13 @@ public enum ReadinessCode {
   START_FAILED("could not be started"),
 
   /** A member of {@code baton run --warm} is a candidate, but its command is not running. */
-  COMMAND_STOPPED("command-stopped");
+  COMMAND_STOPPED("command-stopped"),
+
+  /** The command of {@code baton run} hands its work to a daemon, which Baton cannot stop. */
+  WORK_DELEGATED("work-delegated"),
+
+  /** The hooks of {@code baton run --warm} may not have reached all of the command's processes. */
+  ROLE_UNCERTAIN("role-uncertain");
 
   private final String value;
 

@@ -1,6 +1,7 @@
 package io.baton.coordinator.ui;
 
 import io.baton.health.GroupHealth;
+import io.baton.health.MemberWarning;
 import io.baton.health.ReplicationProblem;
 import io.baton.health.ZoneHealth;
 import io.baton.proto.v1.CrossZoneWait;
@@ -97,10 +98,12 @@ public final class GroupProblems {
         members.stream().filter(GroupHealth::isUnhealthy).map(Member::getId).toList(),
         "unhealthy",
         "members");
-    warnIfAny(
-        members.stream().filter(GroupHealth::hasStoppedWarmCommand).map(Member::getId).toList(),
-        "standing by with the warm command stopped: " + GroupHealth.STOPPED_WARM_COMMAND_REMEDY,
-        "members");
+    for (MemberWarning warning : MemberWarning.values()) {
+      warnIfAny(
+          members.stream().filter(warning::appliesTo).map(Member::getId).toList(),
+          warning.condition() + ": " + warning.remedy(),
+          "members");
+    }
     List<String> drained = group.getDrainedList();
     if (!drained.isEmpty()) {
       problems.add(

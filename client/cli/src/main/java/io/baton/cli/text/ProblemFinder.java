@@ -4,6 +4,7 @@ import static io.baton.cli.text.GroupProblem.withRemedy;
 
 import io.baton.health.CoordinatorFault;
 import io.baton.health.GroupHealth;
+import io.baton.health.MemberWarning;
 import io.baton.health.ReplicationProblem;
 import io.baton.health.ZoneHealth;
 import io.baton.operator.internal.TimeFormats;
@@ -188,11 +189,12 @@ final class ProblemFinder {
             withRemedy(
                 member.getId() + " of " + name + " reports that it is unhealthy", "check its log"));
       }
-      if (member.getGroup().equals(name) && GroupHealth.hasStoppedWarmCommand(member)) {
-        problems.add(
-            withRemedy(
-                member.getId() + " of " + name + " stands by with its warm command stopped",
-                GroupHealth.STOPPED_WARM_COMMAND_REMEDY));
+      for (MemberWarning warning : MemberWarning.values()) {
+        if (member.getGroup().equals(name) && warning.appliesTo(member)) {
+          problems.add(
+              withRemedy(
+                  member.getId() + " of " + name + " is " + warning.condition(), warning.remedy()));
+        }
       }
     }
     // Coordinators of every release put the warning about the TTL first.

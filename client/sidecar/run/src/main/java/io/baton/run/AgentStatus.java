@@ -4,9 +4,11 @@ import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.runtime.FloatingIpCheck;
 import io.baton.agent.internal.runtime.Vacancies;
-import io.baton.health.ReadinessCode;
+import io.baton.health.MemberWarning;
 import io.baton.run.address.AddressKeeper;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,6 +19,7 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   private final String group;
   private final Consumer<String> log;
   private final Runnable onFinished;
+  private final Map<MemberWarning, String> warnings = new EnumMap<>(MemberWarning.class);
   private @Nullable Agent agent;
   private Readiness readiness = Readiness.SYNCING;
   private String reason = "";
@@ -67,7 +70,7 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
 
   @Override
   public void readyWithCommandStopped(String why) {
-    report(Readiness.READY, ReadinessCode.COMMAND_STOPPED.detail(why));
+    report(Readiness.READY, MemberWarning.COMMAND_STOPPED.detail(why));
   }
 
   @Override
@@ -76,6 +79,24 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
     reason = why;
     onlyForVacancy = true;
     publish();
+  }
+
+  @Override
+  public void warn(MemberWarning warning, String explanation) {
+    synchronized (this) {
+      if (warnings.putIfAbsent(warning, explanation) != null) {
+        return;
+      }
+      publish();
+    }
+    log("warning: " + explanation);
+  }
+
+  @Override
+  public synchronized void clearWarning(MemberWarning warning) {
+    if (warnings.remove(warning) != null) {
+      publish();
+    }
   }
 
   @Override
@@ -131,10 +152,19 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
       agent().group(group).setReadiness(Readiness.SYNCING, "checking that the group suits --ip");
     } else if (startProblem.isEmpty()) {
       boolean needed = onlyForVacancy && Vacancies.existIn(agent(), group);
-      agent().group(group).setReadiness(needed ? Readiness.READY : readiness, reason);
+      agent().group(group).setReadiness(needed ? Readiness.READY : readiness, detail());
     } else {
       agent().group(group).setReadiness(Readiness.UNHEALTHY, startProblem);
     }
+  }
+
+  private synchronized String detail() {
+    return readiness != Readiness.READY || !reason.isEmpty()
+        ? reason
+        : warnings.entrySet().stream()
+            .map(warning -> warning.getKey().detail(warning.getValue()))
+            .findFirst()
+            .orElse("");
   }
 
   private synchronized Agent agent() {

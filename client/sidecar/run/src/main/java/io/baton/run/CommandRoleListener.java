@@ -5,6 +5,7 @@ import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import io.baton.agent.replication.ReplicatedService;
+import io.baton.health.MemberWarning;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.os.Signal;
 import io.baton.run.recipe.Recipe;
@@ -80,6 +81,8 @@ final class CommandRoleListener implements RoleListener {
 
   /** Makes the member a standby. */
   void start() {
+    DelegatedWork.find(settings.command())
+        .ifPresent(warning -> status.warn(MemberWarning.WORK_DELEGATED, warning));
     keeper.keepPassive();
   }
 

@@ -1,5 +1,6 @@
 package io.baton.run;
 
+import io.baton.health.MemberWarning;
 import java.time.Duration;
 
 /** Reports the command's state to the cluster and to the log. Thread-safe. */
@@ -12,6 +13,14 @@ interface MemberStatus {
 
   /** Reports that the member can take a lease that no other member holds, but is no standby yet. */
   void readyForVacancy(String reason);
+
+  /**
+   * Makes {@code baton status} show a problem whenever the member is ready, until {@link
+   * #clearWarning}. The explanation is logged if the warning is new.
+   */
+  void warn(MemberWarning warning, String explanation);
+
+  void clearWarning(MemberWarning warning);
 
   /** Reports that the member cannot take a lease yet. */
   void syncing(String reason);

@@ -2,7 +2,7 @@ package io.baton.run;
 
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
-import io.baton.health.GroupHealth;
+import io.baton.health.MemberWarning;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
@@ -265,7 +265,7 @@ final class WarmMode implements CommandMode {
             + reason
             + "; this member stands by with the command stopped, and starts it when it is promoted."
             + " To keep it warm, "
-            + GroupHealth.STOPPED_WARM_COMMAND_REMEDY);
+            + MemberWarning.COMMAND_STOPPED.remedy());
     status.readyWithCommandStopped(reason);
     return Optional.empty();
   }

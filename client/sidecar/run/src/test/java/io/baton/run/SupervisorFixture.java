@@ -2,6 +2,7 @@ package io.baton.run;
 
 import io.baton.agent.Cause;
 import io.baton.agent.Lease;
+import io.baton.health.MemberWarning;
 import io.baton.run.guard.Containment;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.ScriptDirectory;
@@ -9,6 +10,8 @@ import io.baton.run.os.Signal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,7 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
   final CommandMetrics metrics = new CommandMetrics();
   final List<String> failures = new CopyOnWriteArrayList<>();
   final List<String> log = new CopyOnWriteArrayList<>();
+  final Map<MemberWarning, String> warnings = new ConcurrentHashMap<>();
   volatile Duration leaseRemaining = Duration.ofHours(1);
   volatile Duration demoteDeadline = Duration.ofMinutes(1);
   volatile boolean ready;
@@ -85,6 +89,16 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
   @Override
   public void readyForVacancy(String reason) {
     readyForVacancy = true;
+  }
+
+  @Override
+  public void warn(MemberWarning warning, String explanation) {
+    warnings.putIfAbsent(warning, explanation);
+  }
+
+  @Override
+  public void clearWarning(MemberWarning warning) {
+    warnings.remove(warning);
   }
 
   @Override

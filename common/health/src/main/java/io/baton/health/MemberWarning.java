@@ -1,0 +1,57 @@
+package io.baton.health;
+
+import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Presence;
+
+/**
+ * A problem that a supervisor reports about its own member, although the member is ready. It is
+ * sent as the {@link ReadinessCode} of the readiness detail, so a member has one at a time.
+ */
+public enum MemberWarning {
+  WORK_DELEGATED(
+      ReadinessCode.WORK_DELEGATED,
+      "handing work to a daemon, which keeps it running without a lease",
+      "baton run --unit for a systemd unit, or baton run inside the container"),
+
+  COMMAND_STOPPED(
+      ReadinessCode.COMMAND_STOPPED,
+      "standing by with the warm command stopped",
+      "make --on-passive succeed, and leave the command running, if it is already passive;"
+          + " or add --starts-passive to baton run"),
+
+  ROLE_UNCERTAIN(
+      ReadinessCode.ROLE_UNCERTAIN,
+      "running worker processes that a --warm hook may not have reached",
+      "baton run --api, with which each process asks for the role");
+
+  private final ReadinessCode code;
+  private final String condition;
+  private final String remedy;
+
+  MemberWarning(ReadinessCode code, String condition, String remedy) {
+    this.code = code;
+    this.condition = condition;
+    this.remedy = remedy;
+  }
+
+  /** Returns the words that follow "the member is" or "the members are". */
+  public String condition() {
+    return condition;
+  }
+
+  /** Returns what to do about the problem. */
+  public String remedy() {
+    return remedy;
+  }
+
+  /** Returns the readiness detail that reports this warning. */
+  public String detail(String explanation) {
+    return code.detail(explanation);
+  }
+
+  /** Returns whether the member has this problem. Delegated work outlives its member. */
+  public boolean appliesTo(Member member) {
+    return (member.getPresence() != Presence.PRESENCE_GONE || this == WORK_DELEGATED)
+        && code.isCodeOf(member.getReadinessDetail());
+  }
+}
