@@ -41,8 +41,13 @@ public enum Need {
   /** The {@link BuiltRelease}. */
   BUILT_RELEASE(new BuiltRelease()),
 
-  /** The {@link RootFileSystem}s. */
-  DEBOOTSTRAP(debian("debootstrap", "debootstrap"), RootFileSystem.BARE, RootFileSystem.JAVA),
+  /** User-Mode Linux and the {@link RootFileSystem}s, for guests with a real systemd. */
+  SYSTEMD(
+      debian("debootstrap", "debootstrap"),
+      debian("mkfs.ext4", "e2fsprogs"),
+      debian("linux.uml", "user-mode-linux"),
+      RootFileSystem.BARE,
+      RootFileSystem.JAVA),
 
   CURL(debian("curl", "curl")),
   OPENSSL(debian("openssl", "openssl")),

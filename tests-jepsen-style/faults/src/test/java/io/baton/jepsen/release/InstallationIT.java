@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag(Tier.SOAK)
 @Tag(Area.RELEASE)
-@Requires({Need.ROOT, Need.NAMESPACES, Need.DEBOOTSTRAP, Need.BUILT_RELEASE})
+@Requires({Need.ROOT, Need.NAMESPACES, Need.SYSTEMD, Need.BUILT_RELEASE})
 @WithTestbed
 final class InstallationIT {
   private static final String IMAGE_ROOT = "/opt/baton-image";

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag(Tier.SOAK)
 @Tag(Area.RELEASE)
-@Requires({Need.ROOT, Need.NAMESPACES, Need.DEBOOTSTRAP, Need.BUILT_RELEASE, Need.RELEASES})
+@Requires({Need.ROOT, Need.NAMESPACES, Need.SYSTEMD, Need.BUILT_RELEASE, Need.RELEASES})
 @WithTestbed
 final class PackageUpgradeIT {
   private static final Release EARLIER = Release.V0_3_0;

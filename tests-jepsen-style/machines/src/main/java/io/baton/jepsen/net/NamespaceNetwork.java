@@ -120,7 +120,12 @@ public final class NamespaceNetwork implements TestNetwork {
     if (!hosts.containsKey(from) || !hosts.containsKey(to)) {
       return NO_REPAIR;
     }
-    return rules(to, List.of(List.of("INPUT", "-s", address(from), "-j", "DROP")));
+    // The packets for a guest pass through a bridge in its host's namespace.
+    return rules(
+        to,
+        List.of(
+            List.of("INPUT", "-s", address(from), "-j", "DROP"),
+            List.of("FORWARD", "-s", address(from), "-j", "DROP")));
   }
 
   @Override

@@ -1,0 +1,5 @@
+/** Tests of the guests. */
+@NullMarked
+package io.baton.jepsen.guest;
+
+import org.jspecify.annotations.NullMarked;
