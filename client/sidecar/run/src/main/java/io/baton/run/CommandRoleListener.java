@@ -238,6 +238,11 @@ final class CommandRoleListener implements RoleListener {
     }
   }
 
+  /** Returns how long {@link #close} lets the command stop. */
+  Duration shutdownGrace() {
+    return shutdownGrace;
+  }
+
   /** Stops a warm command that is still running. Call it after the agent has been closed. */
   void close() {
     keeper.close();

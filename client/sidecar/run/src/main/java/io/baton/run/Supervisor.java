@@ -158,6 +158,12 @@ public final class Supervisor implements AutoCloseable {
       new EpochFileWriter(settings.epochFile()).requireWritable();
     }
     Supervisor supervisor = new Supervisor(settings, floating, agentBuilder, stateDirectory, log);
+    try {
+      supervisor.systemd.ready();
+    } catch (IOException e) {
+      supervisor.close();
+      throw e;
+    }
     supervisor.begin(settings.containment());
     return supervisor;
   }
@@ -225,10 +231,6 @@ public final class Supervisor implements AutoCloseable {
           "containment: " + containment.optionValue() + " (" + containment.guarantee() + ")");
       schedulePeriodically(DEADLINE_REFRESH, command.get()::refreshDeadline);
     }
-    if (!systemd.problem().isEmpty()) {
-      log.accept(systemd.problem());
-    }
-    systemd.send("READY=1\nSTATUS=passive");
     if (addresses.isPresent()) {
       status.setWithheld(true);
       checkGroupOnce();
@@ -236,7 +238,7 @@ public final class Supervisor implements AutoCloseable {
     probeStart();
     schedulePeriodically(ONE_SECOND, new GuardMonitor(guard, log));
     schedulePeriodically(ONE_SECOND, this::probeStart);
-    schedulePeriodically(ONE_SECOND, this::reportLiveness);
+    schedulePeriodically(systemd.interval(), this::reportLiveness);
     command.ifPresentOrElse(CommandRoleListener::start, status::ready);
   }
 
@@ -262,7 +264,7 @@ public final class Supervisor implements AutoCloseable {
       if (problem.isEmpty() || commandHoldsLease()) {
         problem = addresses.map(AddressKeeper::findProblem).orElse("");
       }
-      status.setStartProblem(problem);
+      status.setStartProblem(problem.isEmpty() ? systemd.problem() : problem);
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }
@@ -289,7 +291,7 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private void reportLiveness() {
-    systemd.send("WATCHDOG=1");
+    systemd.keepAlive();
     problems.sample(agent.problems());
   }
 
@@ -317,12 +319,13 @@ public final class Supervisor implements AutoCloseable {
       return;
     }
     closed = true;
-    systemd.send("STOPPING=1");
+    // The agent has a timeout of its own, which covers the group's demote deadline.
+    systemd.stopping(MonotonicDeadline.NONE);
     agent.close();
+    command.ifPresent(each -> systemd.stopping(MonotonicDeadline.after(each.shutdownGrace())));
     addresses.ifPresent(AddressKeeper::close);
     command.ifPresent(CommandRoleListener::close);
     timers.shutdownNow();
     guard.close();
-    systemd.close();
   }
 }
