@@ -21,7 +21,13 @@ import java.util.stream.Collectors;
 public final class ReplicationText {
   /** The rules that exclude a member because of its data, and that an operator can override. */
   private static final Set<String> OVERRIDABLE =
-      Set.of("STALE_POSITION", "UNKNOWN_DATA", "LAGS", "NOT_IN_SYNC", "BEHIND_FINAL_POSITION");
+      Set.of(
+          "STALE_POSITION",
+          "UNKNOWN_DATA",
+          "LAGS",
+          "NOT_IN_SYNC",
+          "BEHIND_FINAL_POSITION",
+          "MAY_BE_BEHIND");
 
   /** The rules that even {@code --accept-data-loss} does not override. */
   private static final Set<String> NEVER_PROMOTED = Set.of("NO_POSITION", "OLD_AGENT");

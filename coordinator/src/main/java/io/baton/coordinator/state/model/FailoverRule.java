@@ -33,6 +33,10 @@ public enum FailoverRule {
   ATTEMPTS_USED(
       Kind.EXCLUDES, "it got the slot twice without starting, and another member qualifies"),
   BEHIND_OTHER_COPY(Kind.EXCLUDES, "another member that can be promoted has more of the data"),
+  MAY_BE_BEHIND(
+      Kind.EXCLUDES,
+      "another copy may have more writes, but may lack the previous holder's, so an operator must"
+          + " choose"),
 
   // ------------------------------------------------------------------ rules that block a grant
   OLD_COPY(Kind.HOLDS_BACK, "the coordinators' data was rolled back, so epochs could repeat"),

@@ -59,6 +59,11 @@ final class CopyOrder implements Comparator<ReplicaRecord> {
     return compare(copy, other) > 0 && rank(copy).shared().least() >= rank(other).shared().most();
   }
 
+  /** Returns whether a copy is certainly better than another, or is longer and may be better. */
+  boolean mayBeAhead(ReplicaRecord copy, ReplicaRecord other) {
+    return isCertainlyAhead(copy, other) || rank(copy).isLongerAndMayBeAheadOf(rank(other));
+  }
+
   /** Returns whether no rival is better than a copy. That is so for at least one of any copies. */
   boolean isBest(ReplicaRecord copy, List<ReplicaRecord> rivals) {
     List<Rank> ranks = Stream.concat(Stream.of(copy), rivals.stream()).map(this::rank).toList();

@@ -66,7 +66,19 @@ public final class MemberRules {
    */
   public @Nullable FailoverRule exclusionRule(Member member) {
     FailoverRule rule = ownExclusionRule(member);
-    return rule != null || replicas == null ? rule : replicas.comparisonRule(member, promotable());
+    if (rule != null || replicas == null) {
+      return rule;
+    }
+    FailoverRule comparison = replicas.comparisonRule(member, promotable());
+    return comparison == null && mayBeBehind(member) ? FailoverRule.MAY_BE_BEHIND : comparison;
+  }
+
+  /** Returns whether a copy that only the final position excludes may be better than this one. */
+  boolean mayBeBehind(Member member) {
+    return replicas != null
+        && group.nonSyncingMembers().stream()
+            .filter(other -> replicas.mayBeBehind(member, other) && isInAllowedZone(other))
+            .anyMatch(other -> ownExclusionRule(other) == FailoverRule.BEHIND_FINAL_POSITION);
   }
 
   /** Returns the members that only a comparison with other copies can exclude. */
@@ -119,9 +131,13 @@ public final class MemberRules {
       return null;
     }
     FailoverRule rule = replicas.exclusionRule(member);
-    return rule == null && !replicas.needsNoComparison(member, true) && isBehind(member)
-        ? FailoverRule.BEHIND_OTHER_COPY
-        : rule;
+    if (rule != null || replicas.needsNoComparison(member, true)) {
+      return rule;
+    }
+    if (isBehind(member)) {
+      return FailoverRule.BEHIND_OTHER_COPY;
+    }
+    return mayBeBehind(member) ? FailoverRule.MAY_BE_BEHIND : null;
   }
 
   /**

@@ -61,6 +61,14 @@ public abstract sealed class ReplicaRules permits SafeCopies, Level3ReplicaRules
    */
   abstract @Nullable FailoverRule comparisonRule(Member member, List<Member> promotable);
 
+  /**
+   * Returns whether promoting the member may pass over a copy that only the final position
+   * excludes.
+   */
+  boolean mayBeBehind(Member member, Member excluded) {
+    return false;
+  }
+
   /** Orders members from the worst to the best copy. */
   abstract Comparator<Member> byPosition();
 

@@ -3,6 +3,7 @@ package io.baton.coordinator.state.policy;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.FinalPosition;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.ReplicaRecord;
@@ -96,6 +97,22 @@ final class SafeCopies extends ReplicaRules {
     List<ReplicaRecord> rivals =
         (untried.isEmpty() ? promotable : untried).stream().map(this::copy).toList();
     return new CopyOrder(data).isBest(copy(member), rivals) ? null : FailoverRule.BEHIND_OTHER_COPY;
+  }
+
+  /**
+   * The reports may not show whether a holder that has not started has accepted writes or has only
+   * received them. Either choice may then lose acknowledged writes, so neither copy is promoted.
+   */
+  @Override
+  boolean mayBeBehind(Member member, Member excluded) {
+    FinalPosition last = finalPosition();
+    return last != null
+        && !synchronous
+        && data.reference().epoch() < last.lease().epoch()
+        && !isExempt(member)
+        && !exceedsMaxLag(excluded)
+        && !data.succession().hasUsedAttempts(excluded.id())
+        && new CopyOrder(data).mayBeAhead(copy(excluded), copy(member));
   }
 
   @Override

@@ -90,7 +90,9 @@ public final class SuccessionRules {
   }
 
   private boolean canReturnTo(Member former) {
-    return replicas.canReturnTo(former) && !members.isBehind(former);
+    return replicas.canReturnTo(former)
+        && !members.isBehind(former)
+        && !members.mayBeBehind(former);
   }
 
   /**

@@ -9,13 +9,15 @@ import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.Preference;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.SimScheduler;
+import io.baton.simulation.tracking.ExpectedGrants;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
  * Simulates an operator who accepts data loss. During the faults, the operator is sometimes
  * impatient. Afterwards, the operator acts only after a restore, or if wipes have destroyed every
- * copy that may be promoted, so that any other group without a primary fails the run.
+ * copy that may be promoted, or if the manual leaves the choice to an operator, so that any other
+ * group without a primary fails the run.
  *
  * <p>From feature level 4 on, the operator also restarts, clones and forgets copies during the
  * faults, and gives up {@code min-in-sync} if it excludes old agents from a free slot.
@@ -60,6 +62,7 @@ final class DatabaseOperator {
     } else if (impatient
         || ledger.records().succession().unverified()
         || waitsForEmptyHolder()
+        || (!ledger.isSynchronous() && ExpectedGrants.needsOperator(ledger.records()))
         || copies.stream().noneMatch(this::mayBePromoted)) {
       String to = copies.get(cluster.random().nextInt(copies.size())).member();
       String group = ledger.records().group();

@@ -145,7 +145,20 @@ public final class ExpectedGrants {
             ? data.inSync().contains(member.id())
             : last == null
                 || group.member(last.lease().member()) == null
-                || last.lease().member().equals(member.id()));
+                || (last.lease().member().equals(member.id()) && !needsOperator(data)));
+  }
+
+  /**
+   * Returns whether a planned move has stopped a holder before its start, while another copy is
+   * longer. The manual leaves that choice to an operator if the reports do not decide it.
+   */
+  public static boolean needsOperator(ReplicatedData data) {
+    FinalPosition last = data.succession().finalPosition();
+    if (last == null || last.lease().started()) {
+      return false;
+    }
+    long offset = last.offset().orElse(data.replica(last.lease().member()).offset());
+    return data.replicas().values().stream().anyMatch(each -> each.offset() > offset);
   }
 
   /**
