@@ -35,7 +35,7 @@ public enum FailoverRule {
   BEHIND_OTHER_COPY(Kind.EXCLUDES, "another member that can be promoted has more of the data"),
   MAY_BE_BEHIND(
       Kind.EXCLUDES,
-      "another copy may have more writes, but may lack the previous holder's, so an operator must"
+      "a longer copy may have more of the data, but may be below the floor, so an operator must"
           + " choose"),
 
   // ------------------------------------------------------------------ rules that block a grant

@@ -73,12 +73,14 @@ public final class MemberRules {
     return comparison == null && mayBeBehind(member) ? FailoverRule.MAY_BE_BEHIND : comparison;
   }
 
-  /** Returns whether a copy that only the final position excludes may be better than this one. */
+  /** Returns whether a copy that only the floor excludes may be better than this one. */
   boolean mayBeBehind(Member member) {
     return replicas != null
         && group.nonSyncingMembers().stream()
             .filter(other -> replicas.mayBeBehind(member, other) && isInAllowedZone(other))
-            .anyMatch(other -> ownExclusionRule(other) == FailoverRule.BEHIND_FINAL_POSITION);
+            .map(this::ownExclusionRule)
+            .anyMatch(
+                rule -> rule == FailoverRule.BEHIND_FINAL_POSITION || rule == FailoverRule.LAGS);
   }
 
   /** Returns the members that only a comparison with other copies can exclude. */

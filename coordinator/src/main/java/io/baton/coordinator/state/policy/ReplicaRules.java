@@ -61,10 +61,7 @@ public abstract sealed class ReplicaRules permits SafeCopies, Level3ReplicaRules
    */
   abstract @Nullable FailoverRule comparisonRule(Member member, List<Member> promotable);
 
-  /**
-   * Returns whether promoting the member may pass over a copy that only the final position
-   * excludes.
-   */
+  /** Returns whether promoting the member may pass over a copy that only the floor excludes. */
   boolean mayBeBehind(Member member, Member excluded) {
     return false;
   }

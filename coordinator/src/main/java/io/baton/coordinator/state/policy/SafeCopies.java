@@ -4,6 +4,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.FinalPosition;
+import io.baton.coordinator.state.model.Lineage;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.ReplicaRecord;
@@ -100,19 +101,29 @@ final class SafeCopies extends ReplicaRules {
   }
 
   /**
-   * The reports may not show whether a holder that has not started has accepted writes or has only
-   * received them. Either choice may then lose acknowledged writes, so neither copy is promoted.
+   * The floor excludes a copy that is not known to be at it. If that copy may also be the best one,
+   * either choice may break a promise, so neither is promoted.
    */
   @Override
   boolean mayBeBehind(Member member, Member excluded) {
-    FinalPosition last = finalPosition();
-    return last != null
-        && !synchronous
-        && data.reference().epoch() < last.lease().epoch()
+    return !synchronous
+        && !group.hasLeases()
         && !isExempt(member)
-        && !exceedsMaxLag(excluded)
+        && !hasEveryWrite(member)
         && !data.succession().hasUsedAttempts(excluded.id())
         && new CopyOrder(data).mayBeAhead(copy(excluded), copy(member));
+  }
+
+  /** Returns whether the member is the last primary that served, or is at its final position. */
+  private boolean hasEveryWrite(Member member) {
+    Lineage served = data.reference();
+    FinalPosition last = finalPosition();
+    if (last != null && last.lease().epoch() <= served.epoch() && hasReachedFinalPosition(member)) {
+      return true;
+    }
+    return served.primary().equals(member.id())
+        && copy(member).lineage() >= served.epoch()
+        && data.unprovenLineages().isEmpty();
   }
 
   @Override

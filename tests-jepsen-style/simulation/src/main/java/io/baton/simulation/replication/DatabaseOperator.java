@@ -133,6 +133,7 @@ final class DatabaseOperator {
     return serving.exact()
         && !serving.unstarted()
         && ledger.lineageOf(copy) >= serving.epoch()
-        && copy.log().contains(ledger.written());
+        && copy.log().contains(ledger.written())
+        && ledger.databases().stream().allMatch(each -> each.log().length() <= copy.log().length());
   }
 }

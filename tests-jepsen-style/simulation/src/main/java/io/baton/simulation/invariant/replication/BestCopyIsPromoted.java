@@ -3,7 +3,6 @@ package io.baton.simulation.invariant.replication;
 import io.baton.coordinator.state.model.Candidate;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.Lineage;
-import io.baton.coordinator.state.model.LineageHistory;
 import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
@@ -62,7 +61,7 @@ public final class BestCopyIsPromoted extends Invariant {
         ledger.countAcknowledged(other.log().prefix(report.offset()))
             > ledger.countAcknowledged(grant.holder().log());
     boolean undecidable = grant.putsDataFirst() && ledger.unseen().hidesDifference(grant, other);
-    if (discarded > 0 && undecidable && (!hasMore || mayExceedMaxLag(grant, other, ledger))) {
+    if (discarded > 0 && undecidable && !hasMore) {
       cluster.recordCase(CoverageCase.UNSEEN_WRITES_LOST);
     } else if (discarded > 0) {
       recordViolation(
@@ -72,19 +71,6 @@ public final class BestCopyIsPromoted extends Invariant {
           grant.level(),
           cluster);
     }
-  }
-
-  /** The manual excludes a copy that is not known to be within {@code max-lag}. */
-  private static boolean mayExceedMaxLag(DataGrant grant, SimDatabase rival, DataLedger ledger) {
-    LineageHistory lineages = grant.records().lineages();
-    long lineage = Math.min(ledger.lineageOf(rival), grant.chosen().lineage());
-    List<Lineage> later =
-        lineages.after(lineage - 1).stream()
-            .filter(each -> each.epoch() < grant.event().epoch())
-            .toList();
-    long highest = later.stream().mapToLong(Lineage::highestOffset).max().orElse(0);
-    long undisputed = later.stream().skip(1).mapToLong(Lineage::forkOffset).min().orElse(highest);
-    return highest - undisputed > grant.group().info().spec().preference().maxLag();
   }
 
   private void checkLag(DataGrant grant, DataLedger ledger) {
