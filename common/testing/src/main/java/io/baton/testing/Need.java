@@ -61,6 +61,45 @@ public enum Need {
       debian("/usr/lib/python3/dist-packages/google/protobuf", "python3-protobuf"),
       debian("protoc", "protobuf-compiler")),
 
+  /** gunicorn, Celery and gevent in the cache's directory {@code python-services}. */
+  PYTHON_SERVICES(
+      Prerequisite.of(
+          () -> Files.exists(Checkout.cache().resolve("python-services/bin/gunicorn")),
+          () ->
+              Prerequisite.installFromConda(
+                  Checkout.cache().resolve("python-services"),
+                  "python=3.11",
+                  "gunicorn=25.3.0",
+                  "celery=5.6.3",
+                  "gevent=26.4.0"))),
+
+  /** Go in the cache's directory {@code go}. */
+  GO(
+      Prerequisite.of(
+          () -> Files.exists(Checkout.cache().resolve("go/bin/go")),
+          () -> Prerequisite.installFromConda(Checkout.cache().resolve("go"), "go-nocgo=1.26.3"))),
+
+  NODE(debian("node", "nodejs")),
+
+  /** Debian's Flask and Django, and Fastify and Express in the cache's directory {@code npm}. */
+  WEB_FRAMEWORKS(
+      debian("/usr/lib/python3/dist-packages/flask", "python3-flask"),
+      debian("/usr/lib/python3/dist-packages/django", "python3-django"),
+      debian("npm", "npm"),
+      Prerequisite.of(
+          () -> Files.exists(Checkout.cache().resolve("npm/package-lock.json")),
+          () ->
+              Programs.run(
+                  Checkout.root(),
+                  List.of(
+                      "npm",
+                      "install",
+                      "--prefix=" + Checkout.cache().resolve("npm"),
+                      "--ignore-scripts",
+                      "--no-audit",
+                      "fastify@5.12.10",
+                      "express@5.3.0")))),
+
   POSTGRES(debian("pg_ctlcluster", "postgresql")),
 
   /** PostgreSQL 18 in the system cache's directory {@code postgres-18}, off the search path. */
