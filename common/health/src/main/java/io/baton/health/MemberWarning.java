@@ -22,7 +22,12 @@ public enum MemberWarning {
   ROLE_UNCERTAIN(
       ReadinessCode.ROLE_UNCERTAIN,
       "running worker processes that a --warm hook may not have reached",
-      "baton run --api, with which each process asks for the role");
+      "baton run --api, with which each process asks for the role"),
+
+  ROLE_UNUSED(
+      ReadinessCode.ROLE_UNUSED,
+      "active, but no process of the command has asked for the role",
+      "check the command's log; or add --role-optional to baton run if it needs no role");
 
   private final ReadinessCode code;
   private final String condition;

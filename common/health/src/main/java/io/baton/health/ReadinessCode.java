@@ -19,7 +19,10 @@ public enum ReadinessCode {
   WORK_DELEGATED("work-delegated"),
 
   /** The hooks of {@code baton run --warm} may not have reached all of the command's processes. */
-  ROLE_UNCERTAIN("role-uncertain");
+  ROLE_UNCERTAIN("role-uncertain"),
+
+  /** A member of {@code baton run --api} is active, but its command does not ask for the role. */
+  ROLE_UNUSED("role-unused");
 
   private final String value;
 

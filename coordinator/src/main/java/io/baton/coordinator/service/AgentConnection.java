@@ -52,6 +52,9 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
    */
   private static final int DEFAULT_SHARDS = 16;
 
+  /** Marks a member of {@code baton run --api}, which can hold several slots but expects one. */
+  private static final String LOCAL_API_KEY = "baton.api";
+
   private static final Outcome.Rejected LOCKS_NOT_ENABLED =
       new Outcome.Rejected(
           Outcome.Code.PRECONDITION,
@@ -309,8 +312,9 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     }
     if (createsGroup(command)) {
       Actor creator = new Actor(command.member(), "first join of a development server");
+      boolean sharded = command.sharesOut() && !command.metadata().containsKey(LOCAL_API_KEY);
       GroupSpec spec =
-          command.sharesOut() ? GroupSpec.of(GroupMode.SHARDED, DEFAULT_SHARDS) : GroupSpec.DEFAULT;
+          sharded ? GroupSpec.of(GroupMode.SHARDED, DEFAULT_SHARDS) : GroupSpec.DEFAULT;
       requests.add(
           new CommandRequest(null, creator, new GroupCommand.CreateGroup(command.group(), spec)));
       replies.add(reply(outcome -> {}));

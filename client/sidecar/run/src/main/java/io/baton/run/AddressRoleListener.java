@@ -4,7 +4,6 @@ import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import io.baton.run.address.AddressKeeper;
-import java.io.IOException;
 import java.util.Optional;
 
 /**
@@ -13,19 +12,18 @@ import java.util.Optional;
  */
 final class AddressRoleListener implements RoleListener {
   private final AddressKeeper addresses;
-  private final Optional<CommandRoleListener> command;
+  private final Optional<Workload> command;
   private final MemberStatus status;
   private volatile boolean acquired;
 
-  AddressRoleListener(
-      AddressKeeper addresses, Optional<CommandRoleListener> command, MemberStatus status) {
+  AddressRoleListener(AddressKeeper addresses, Optional<Workload> command, MemberStatus status) {
     this.addresses = addresses;
     this.command = command;
     this.status = status;
   }
 
   @Override
-  public void onActive(Lease lease) throws IOException, InterruptedException {
+  public void onActive(Lease lease) throws Exception {
     acquired = false;
     addresses.acquire(lease);
     acquired = true;
@@ -37,12 +35,12 @@ final class AddressRoleListener implements RoleListener {
   }
 
   @Override
-  public void onPassive(Cause cause) {
+  public void onPassive(Cause cause) throws Exception {
     try {
-      if (acquired) {
-        command.ifPresentOrElse(
-            each -> each.onPassive(cause),
-            () -> status.log("passive: " + CommandRoleListener.label(cause)));
+      if (acquired && command.isPresent()) {
+        command.get().onPassive(cause);
+      } else if (acquired) {
+        status.log("passive: " + CommandRoleListener.label(cause));
       }
     } finally {
       addresses.release();

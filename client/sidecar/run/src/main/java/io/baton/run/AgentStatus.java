@@ -24,6 +24,7 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   private Readiness readiness = Readiness.SYNCING;
   private String reason = "";
   private String startProblem = "";
+  private String programProblem = "";
   private boolean withheld;
   private boolean onlyForVacancy;
 
@@ -53,6 +54,18 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   synchronized void setStartProblem(String problem) {
     if (!problem.equals(startProblem)) {
       startProblem = problem;
+      publish();
+    }
+  }
+
+  /**
+   * Makes the member UNHEALTHY because the program has reported that it is not ready.
+   *
+   * @param problem the reason, or empty if the program is ready
+   */
+  synchronized void setProgramProblem(String problem) {
+    if (!problem.equals(programProblem)) {
+      programProblem = problem;
       publish();
     }
   }
@@ -150,6 +163,8 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   private synchronized void publish() {
     if (withheld) {
       agent().group(group).setReadiness(Readiness.SYNCING, "checking that the group suits --ip");
+    } else if (!programProblem.isEmpty()) {
+      agent().group(group).setReadiness(Readiness.UNHEALTHY, programProblem);
     } else if (startProblem.isEmpty()) {
       boolean needed = onlyForVacancy && Vacancies.existIn(agent(), group);
       agent().group(group).setReadiness(needed ? Readiness.READY : readiness, detail());

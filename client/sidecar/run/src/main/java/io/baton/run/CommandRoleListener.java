@@ -3,7 +3,6 @@ package io.baton.run;
 import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
-import io.baton.agent.RoleListener;
 import io.baton.agent.replication.ReplicatedService;
 import io.baton.health.MemberWarning;
 import io.baton.run.guard.GuardClient;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * before the command becomes active. The deadline is removed only after the command has stopped or
  * become passive.
  */
-final class CommandRoleListener implements RoleListener {
+final class CommandRoleListener implements Workload {
   private final RunSettings settings;
   private final GuardClient guard;
   private final MemberStatus status;
@@ -79,33 +78,36 @@ final class CommandRoleListener implements RoleListener {
     shutdownGrace = settings.stop().graceOrDefault();
   }
 
-  /** Makes the member a standby. */
-  void start() {
+  @Override
+  public void start() {
     DelegatedWork.find(settings.command())
         .ifPresent(warning -> status.warn(MemberWarning.WORK_DELEGATED, warning));
     keeper.keepPassive();
   }
 
-  /** Returns the service for the agent to drive, if the command has a recipe. */
-  Optional<ReplicatedService> replicatedService() {
+  @Override
+  public Optional<ReplicatedService> replicatedService() {
     return Optional.ofNullable(service);
   }
 
-  boolean holdsLease() {
+  @Override
+  public boolean holdsLease() {
     return lease != null;
   }
 
-  boolean isCommandRunning() {
+  @Override
+  public boolean isCommandRunning() {
     return command.isRunning();
   }
 
-  /** Passes renewals on to the guard. Call it several times a second. */
-  void refreshDeadline() {
+  @Override
+  public void refreshDeadline() {
     leaseDeadline.refresh();
   }
 
   /** Passes a signal on to the command, unless it would change the command's role. */
-  void forward(Signal signal) {
+  @Override
+  public void forward(Signal signal) {
     if (mode.switchesRole(signal)) {
       status.log("warning: not forwarding " + signal + ", because it switches the command's role");
     } else {
@@ -113,8 +115,8 @@ final class CommandRoleListener implements RoleListener {
     }
   }
 
-  /** Kills the command at once if it runs under a lease. Any thread may call this. */
-  void emergencyStop() {
+  @Override
+  public void emergencyStop() {
     leaseDeadline.expireNow();
   }
 
@@ -151,7 +153,7 @@ final class CommandRoleListener implements RoleListener {
         if (command.isRunning()) {
           status.log("giving up the lease (" + label(cause) + "): " + mode.deactivationStep());
         }
-        linger(deadline);
+        command.linger(deadline);
         mode.deactivate(ending, LeaseEnvironment.of(settings, ending), deadline);
       }
     } catch (ForcedStopException e) {
@@ -213,20 +215,6 @@ final class CommandRoleListener implements RoleListener {
         : MonotonicDeadline.NONE;
   }
 
-  /**
-   * Keeps the command running briefly before it is stopped. Load balancers learn of the handover at
-   * the same time as this member, and may still send a few requests.
-   */
-  private void linger(MonotonicDeadline deadline) {
-    try {
-      if (command.isRunning()) {
-        var unused = command.awaitExit(deadline.atMost(settings.stop().linger()));
-      }
-    } catch (InterruptedException handoverWasForced) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   private void deleteEpochFile() {
     Path file = settings.epochFile();
     try {
@@ -238,13 +226,13 @@ final class CommandRoleListener implements RoleListener {
     }
   }
 
-  /** Returns how long {@link #close} lets the command stop. */
-  Duration shutdownGrace() {
+  @Override
+  public Duration shutdownGrace() {
     return shutdownGrace;
   }
 
-  /** Stops a warm command that is still running. Call it after the agent has been closed. */
-  void close() {
+  @Override
+  public void close() {
     keeper.close();
     try {
       command.stop(MonotonicDeadline.after(shutdownGrace));

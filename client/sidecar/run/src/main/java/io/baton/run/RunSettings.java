@@ -1,5 +1,6 @@
 package io.baton.run;
 
+import io.baton.run.api.ApiSettings;
 import io.baton.run.guard.Containment;
 import io.baton.run.os.Signal;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param restarts how often a failed command is restarted within {@code restartWindow} before the
  *     member gives up its lease
  * @param epochFile the file to which the lease variables are written, or null for none
+ * @param api the settings of the local API, or null. It excludes {@code warm} and {@code
+ *     replicated}
  */
 public record RunSettings(
     String group,
@@ -30,14 +33,15 @@ public record RunSettings(
     Stop stop,
     int restarts,
     Duration restartWindow,
-    @Nullable Path epochFile) {
+    @Nullable Path epochFile,
+    @Nullable ApiSettings api) {
   public RunSettings {
     command = List.copyOf(command);
   }
 
   /** Returns whether the command runs only while the member is active. */
   boolean isCold() {
-    return !command.isEmpty() && warm == null && replicated == null;
+    return !command.isEmpty() && warm == null && replicated == null && api == null;
   }
 
   RunSettings withStopSignal(Signal signal) {
@@ -52,7 +56,25 @@ public record RunSettings(
         new Stop(signal, stop.linger(), stop.grace(), stop.onSighup()),
         restarts,
         restartWindow,
-        epochFile);
+        epochFile,
+        api);
+  }
+
+  /** Returns these settings for a command that uses the local API. */
+  public RunSettings withApi(ApiSettings settings) {
+    return new RunSettings(
+        group,
+        member,
+        command,
+        forking,
+        containment,
+        warm,
+        replicated,
+        stop,
+        restarts,
+        restartWindow,
+        epochFile,
+        settings);
   }
 
   /**

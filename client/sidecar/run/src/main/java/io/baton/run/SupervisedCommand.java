@@ -104,6 +104,20 @@ final class SupervisedCommand {
   }
 
   /**
+   * Keeps the command running briefly before it is stopped. Load balancers learn of the handover at
+   * the same time as this member, and may still send a few requests.
+   */
+  void linger(MonotonicDeadline deadline) {
+    try {
+      if (isRunning()) {
+        var unused = awaitExit(deadline.atMost(settings.stop().linger()));
+      }
+    } catch (InterruptedException handoverWasForced) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
    * Sends the stop signal, and returns when all processes are gone.
    *
    * @throws ForcedStopException if the command failed while it was stopping, or if its processes

@@ -53,7 +53,7 @@ public final class Supervisor implements AutoCloseable {
       Executors.newScheduledThreadPool(THREADS, Supervisor::daemonThread);
   private final GuardClient guard;
   private final AgentStatus status;
-  private final Optional<CommandRoleListener> command;
+  private final Optional<Workload> command;
   private final Optional<StartProbe> probe;
   private final Optional<AddressKeeper> addresses;
   private final Agent agent;
@@ -91,12 +91,11 @@ public final class Supervisor implements AutoCloseable {
             .map(program -> replicated == null ? program : replicated.recipe().toString())
             .map(program -> new StartProbe(program, inheritance, guard));
     CommandMetrics metrics = new CommandMetrics();
+    Optional<Workload> created = Optional.empty();
     boolean started = false;
     try {
-      command =
-          settings.command().isEmpty()
-              ? Optional.empty()
-              : Optional.of(new CommandRoleListener(settings, guard, status, metrics));
+      created = workload(settings, metrics);
+      command = created;
       if (marker != null) {
         marker.configure(agentBuilder);
       }
@@ -104,6 +103,7 @@ public final class Supervisor implements AutoCloseable {
       started = true;
     } finally {
       if (!started) {
+        created.ifPresent(Workload::close);
         guard.close();
         addresses.ifPresent(AddressKeeper::close);
         if (marker != null) {
@@ -159,6 +159,9 @@ public final class Supervisor implements AutoCloseable {
     }
     Supervisor supervisor = new Supervisor(settings, floating, agentBuilder, stateDirectory, log);
     try {
+      if (supervisor.command.isPresent()) {
+        supervisor.command.get().attach(supervisor.agent);
+      }
       supervisor.systemd.ready();
     } catch (IOException e) {
       supervisor.close();
@@ -166,6 +169,16 @@ public final class Supervisor implements AutoCloseable {
     }
     supervisor.begin(settings.containment());
     return supervisor;
+  }
+
+  private Optional<Workload> workload(RunSettings settings, CommandMetrics metrics)
+      throws IOException, InterruptedException {
+    if (settings.api() != null) {
+      return Optional.of(new ApiCommand(settings, settings.api(), guard, status, metrics));
+    }
+    return settings.command().isEmpty()
+        ? Optional.empty()
+        : Optional.of(new CommandRoleListener(settings, guard, status, metrics));
   }
 
   private GuardClient startGuard(
@@ -202,16 +215,18 @@ public final class Supervisor implements AutoCloseable {
               FloatingIpCheck.METADATA_KEY,
               String.join(",", floating.stream().map(FloatingAddress::cidr).sorted().toList()));
     } else {
-      agentBuilder.listener(command.orElseThrow());
+      command.orElseThrow().listenTo(agentBuilder);
     }
     agentBuilder
-        .emergencyHook(lease -> command.ifPresent(CommandRoleListener::emergencyStop))
+        .emergencyHook(lease -> command.ifPresent(Workload::emergencyStop))
         // A cold command can be checked only while it runs.
         .checksWhileActive(settings.isCold())
         .specCommandRunner(arguments -> checkInGuard(new Program(arguments, variables)));
-    command
-        .flatMap(CommandRoleListener::replicatedService)
-        .ifPresent(agentBuilder::replicatedService);
+    command.flatMap(Workload::replicatedService).ifPresent(agentBuilder::replicatedService);
+    if (settings.api() != null) {
+      // A holder may finish its work while a handover waits.
+      agentBuilder.activeDuringRelease(true);
+    }
     Duration grace = settings.stop().grace();
     return grace == null ? agentBuilder : agentBuilder.closeTimeout(grace.plus(CLOSE_ALLOWANCE));
   }
@@ -239,7 +254,7 @@ public final class Supervisor implements AutoCloseable {
     schedulePeriodically(ONE_SECOND, new GuardMonitor(guard, log));
     schedulePeriodically(ONE_SECOND, this::probeStart);
     schedulePeriodically(systemd.interval(), this::reportLiveness);
-    command.ifPresentOrElse(CommandRoleListener::start, status::ready);
+    command.ifPresentOrElse(Workload::start, status::ready);
   }
 
   private void schedulePeriodically(Duration period, Runnable task) {
@@ -271,7 +286,7 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private boolean commandHoldsLease() {
-    return command.filter(CommandRoleListener::holdsLease).isPresent();
+    return command.filter(Workload::holdsLease).isPresent();
   }
 
   /**
@@ -321,10 +336,11 @@ public final class Supervisor implements AutoCloseable {
     closed = true;
     // The agent has a timeout of its own, which covers the group's demote deadline.
     systemd.stopping(MonotonicDeadline.NONE);
+    command.ifPresent(Workload::beginShutdown);
     agent.close();
     command.ifPresent(each -> systemd.stopping(MonotonicDeadline.after(each.shutdownGrace())));
     addresses.ifPresent(AddressKeeper::close);
-    command.ifPresent(CommandRoleListener::close);
+    command.ifPresent(Workload::close);
     timers.shutdownNow();
     guard.close();
   }

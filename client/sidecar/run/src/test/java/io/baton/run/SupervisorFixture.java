@@ -50,6 +50,7 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
             new RunSettings.Stop(Signal.TERM, Duration.ZERO, stopGrace, false),
             restarts,
             Duration.ofMinutes(10),
+            null,
             null));
   }
 

@@ -4,12 +4,12 @@ import java.util.Collection;
 import java.util.stream.Collectors;
 
 /** Encodes strings as JSON. */
-final class JsonStrings {
+public final class JsonStrings {
   private static final char FIRST_PRINTABLE = ' ';
 
   private JsonStrings() {}
 
-  static String string(String text) {
+  public static String string(String text) {
     StringBuilder quoted = new StringBuilder("\"");
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);

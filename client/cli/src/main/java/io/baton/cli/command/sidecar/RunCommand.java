@@ -56,6 +56,8 @@ public final class RunCommand implements Callable<Integer> {
               + " its first process exits with status 0.")
   boolean forking;
 
+  @Mixin ApiOptions api = new ApiOptions();
+
   @Mixin ContainmentOption containment = new ContainmentOption();
 
   @Option(
@@ -165,7 +167,7 @@ public final class RunCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     try (Supervisor supervisor =
         Supervisor.start(
-            settings(),
+            api.applyTo(settings(), context),
             floatingIp.parse(),
             member.agent(context, group),
             member.stateDirectory,
@@ -223,7 +225,8 @@ public final class RunCommand implements Callable<Integer> {
         new RunSettings.Stop(stopSignal(), linger, stopGrace, exitOnSighup),
         restarts,
         restartWindow,
-        epochFile);
+        epochFile,
+        null);
   }
 
   private RunSettings.Replicated replicated(String nameOrPath) throws IOException {

@@ -104,6 +104,11 @@ public final class GuardClient implements AutoCloseable {
     return current().isPresent();
   }
 
+  /** Returns the guard's PID in this process's namespace, or 0 if no guard is running. */
+  public int pid() {
+    return current().map(guard -> guard.process().guardPid()).orElse(0);
+  }
+
   /**
    * Sets the time at which the guard kills every process. After that time, nothing can be started
    * before {@link #disarm} is called.
@@ -116,6 +121,20 @@ public final class GuardClient implements AutoCloseable {
     GuardRequest.Arm arm = new GuardRequest.Arm(deadlineNanos, onExpiry);
     armed = arm;
     current().ifPresent(guard -> guard.send(arm));
+  }
+
+  /**
+   * Like {@link #arm}, for work that is already running, and must wait until the deadline is in
+   * force.
+   *
+   * @return completes with true once the guard has set its timers, and with false if it has died
+   */
+  public synchronized CompletableFuture<Boolean> armAndConfirm(long deadlineNanos) {
+    GuardRequest.Arm arm = new GuardRequest.Arm(deadlineNanos, null);
+    armed = arm;
+    return current()
+        .map(guard -> send(guard, arm).done().thenApply(GuardResponse.OK::equals))
+        .orElseGet(() -> CompletableFuture.completedFuture(false));
   }
 
   /** Removes the deadline. */

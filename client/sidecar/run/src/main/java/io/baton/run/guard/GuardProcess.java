@@ -29,6 +29,10 @@ final class GuardProcess {
   private final int ownSession = ProcessInfo.of(ThisProcess.PID).orElseThrow().session();
   private final Set<String> unrelated = new HashSet<>();
   private final int pid;
+
+  /** In a PID namespace, {@link #pid} belongs to {@code unshare}, and this is its child. */
+  private int namespacedPid;
+
   private boolean reaped;
   private boolean exitedCleanly;
 
@@ -38,6 +42,17 @@ final class GuardProcess {
     ThisProcess.becomeSubreaper();
     Descendants.childrenOf(ThisProcess.PID).forEach(child -> unrelated.add(child.identity()));
     pid = GuardLauncher.launch(containment, socket, commandDescriptors);
+  }
+
+  /** Returns the PID of a guard that has started, or 0 if it has died. */
+  synchronized int guardPid() {
+    if (reaped || containment != Containment.PID_NAMESPACE) {
+      return reaped ? 0 : pid;
+    }
+    if (namespacedPid == 0) {
+      Descendants.childrenOf(pid).forEach(guard -> namespacedPid = guard.pid());
+    }
+    return namespacedPid;
   }
 
   /** Resumes the guard, in case it was stopped by a signal. */

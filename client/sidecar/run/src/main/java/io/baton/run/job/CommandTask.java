@@ -26,7 +26,7 @@ public final class CommandTask implements JobTask {
   public void run(JobRun run) throws IOException, InterruptedException {
     lastExit = command.run(variables(run), run::remaining, maxRunTime);
     if (command.hasTimedOut()) {
-      throw new CommandFailedException(
+      throw new RunFailedException(
           "the command was stopped after its --max-run-time of "
               + Quantities.text(maxRunTime.orElseThrow()));
     }
@@ -37,7 +37,7 @@ public final class CommandTask implements JobTask {
     if (command.isStopped()) {
       throw new InterruptedException(exit.describe("baton once was stopped, and the command"));
     }
-    throw new CommandFailedException(exit.describe("the command"));
+    throw new RunFailedException(exit.describe("the command"));
   }
 
   /** Returns the exit of the latest command, or empty if there was none or it lost its lock. */
@@ -52,18 +52,5 @@ public final class CommandTask implements JobTask {
         "BATON_DUE_MILLIS", Long.toString(run.dueTime().toEpochMilli()),
         "BATON_ATTEMPT", Integer.toString(run.attempt()),
         "BATON_EPOCH", Long.toString(run.epoch()));
-  }
-
-  /** Operators read this text in the run record, so it has no class name and no stack trace. */
-  @SuppressWarnings("OverrideThrowableToString")
-  private static final class CommandFailedException extends RuntimeException {
-    CommandFailedException(String message) {
-      super(message, null, false, false);
-    }
-
-    @Override
-    public String toString() {
-      return String.valueOf(getMessage());
-    }
   }
 }

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -77,10 +78,22 @@ public final class Descendants {
    * kills it in a later pass.
    */
   private static void killIfDescendant(int pid) {
+    signalIf(pid, Signal.KILL, () -> isDescendant(pid));
+  }
+
+  /**
+   * Signals a descendant, unless it is gone. Does nothing if the kernel has no pidfds, or if this
+   * process lacks the permission.
+   */
+  public static void signal(ProcessInfo descendant, Signal signal) {
+    signalIf(descendant.pid(), signal, () -> descendant.reread().isPresent());
+  }
+
+  private static void signalIf(int pid, Signal signal, BooleanSupplier isIntendedProcess) {
     int pidfd = syscall(SYS_PIDFD_OPEN, pid, 0);
     if (pidfd >= 0) {
-      if (isDescendant(pid)) {
-        int unused = syscall(SYS_PIDFD_SEND_SIGNAL, pidfd, Signal.KILL.number());
+      if (isIntendedProcess.getAsBoolean()) {
+        int unused = syscall(SYS_PIDFD_SEND_SIGNAL, pidfd, signal.number());
       }
       Libc.close(pidfd);
     }
@@ -89,10 +102,7 @@ public final class Descendants {
   private static boolean isDescendant(int pid) {
     Optional<ProcessInfo> process = ProcessInfo.of(pid);
     while (process.isPresent() && process.get().parent() != ThisProcess.PID) {
-      long started = process.get().startTicks();
-      // A parent that is younger than its child is an unrelated process that has reused the real
-      // parent's PID.
-      process = ProcessInfo.of(process.get().parent()).filter(p -> p.startTicks() <= started);
+      process = process.get().readParent();
     }
     return process.isPresent();
   }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** JNA bindings of the C library. Names and arguments are those of the manual pages. */
 final class Libc {
+  static final int ESRCH = 3;
   static final int EINTR = 4;
   static final int ENOEXEC = 8;
   static final int EAGAIN = 11;
@@ -78,6 +79,25 @@ final class Libc {
   static native NativeLong sendto(
       int fd, byte[] buffer, NativeLong count, int flags, byte[] address, int addressLength);
 
+  static native NativeLong send(int fd, byte[] buffer, NativeLong count, int flags);
+
+  static native int bind(int fd, byte[] address, int addressLength);
+
+  static native int connect(int fd, byte[] address, int addressLength);
+
+  static native int listen(int fd, int backlog);
+
+  static native int accept4(
+      int fd, @Nullable Pointer address, @Nullable Pointer addressLength, int flags);
+
+  static native int getsockopt(int fd, int level, int name, int[] value, int[] length);
+
+  static native int eventfd(int initialValue, int flags);
+
+  static native int geteuid();
+
+  static native int getdtablesize();
+
   static native int socketpair(int domain, int type, int protocol, int[] fds);
 
   static native int shutdown(int fd, int how);
@@ -87,6 +107,8 @@ final class Libc {
   static native NativeLong write(int fd, byte[] buffer, NativeLong count);
 
   static native int poll(Pointer fds, NativeLong count, int timeoutMillis);
+
+  static native int poll(byte[] fds, NativeLong count, int timeoutMillis);
 
   static native int kill(int pid, int signal);
 

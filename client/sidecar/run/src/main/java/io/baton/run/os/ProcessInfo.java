@@ -2,9 +2,12 @@ package io.baton.run.os;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,8 +15,17 @@ import java.util.Optional;
  *
  * @param startTicks when it started; with the PID, this identifies the process
  * @param stopped whether a signal such as SIGSTOP has paused it
+ * @param exited whether all of its threads have terminated, although it has not been reaped
+ * @param name the first 15 bytes of its program's name
  */
-public record ProcessInfo(int pid, int parent, int session, long startTicks, boolean stopped) {
+public record ProcessInfo(
+    int pid,
+    int parent,
+    int session,
+    long startTicks,
+    boolean stopped,
+    boolean exited,
+    String name) {
   /** Reads the process's entry; empty if the process is gone. */
   public static Optional<ProcessInfo> of(int pid) {
     String stat = read(pid, "stat");
@@ -28,7 +40,48 @@ public record ProcessInfo(int pid, int parent, int session, long startTicks, boo
             Integer.parseInt(fields[1]),
             Integer.parseInt(fields[3]),
             Long.parseLong(fields[19]),
-            fields[0].equals("T")));
+            fields[0].equals("T"),
+            "ZX".contains(fields[0]) && Integer.parseInt(fields[17]) <= 1,
+            stat.substring(stat.indexOf('(') + 1, stat.lastIndexOf(')'))));
+  }
+
+  /** Returns whether a process has this PID, even one that {@code /proc} hides. */
+  public static boolean exists(int pid) {
+    return Libc.kill(pid, 0) == 0 || Libc.errno() != Libc.ESRCH;
+  }
+
+  /**
+   * Returns the PIDs of a process's children, even of those that {@code /proc} hides. A list that
+   * is read while children exit may be incomplete.
+   *
+   * @return empty if the process is gone or hidden, or if the kernel does not list children
+   */
+  public static Optional<List<Integer>> childPids(int pid) {
+    String[] threads = new File("/proc/" + pid + "/task").list();
+    if (threads == null || !new File("/proc/" + pid + "/task/" + pid + "/children").canRead()) {
+      return Optional.empty();
+    }
+    List<Integer> children = new ArrayList<>();
+    for (String thread : threads) {
+      for (String child : read(pid, "task/" + thread + "/children").split(" ", -1)) {
+        if (!child.isEmpty()) {
+          children.add(Integer.valueOf(child));
+        }
+      }
+    }
+    return Optional.of(children);
+  }
+
+  /** Reads the entry again; empty if the process is gone, even if another one has its PID. */
+  public Optional<ProcessInfo> reread() {
+    return of(pid).filter(current -> current.startTicks == startTicks);
+  }
+
+  /** Reads the parent's entry; empty if the parent is gone. */
+  public Optional<ProcessInfo> readParent() {
+    // A parent that is younger than its child is an unrelated process that has reused the real
+    // parent's PID.
+    return of(parent).filter(candidate -> candidate.startTicks <= startTicks);
   }
 
   /** Returns a hexadecimal mask of {@code /proc/PID/status}, or 0 if the process is gone. */

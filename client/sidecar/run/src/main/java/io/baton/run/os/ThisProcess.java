@@ -37,6 +37,16 @@ public final class ThisProcess {
     Libc.signal(Signal.CHLD.number(), null);
   }
 
+  /** Returns the effective user id. */
+  public static int uid() {
+    return Libc.geteuid();
+  }
+
+  /** Returns how many files this process may have open. */
+  public static int openFileLimit() {
+    return Libc.getdtablesize();
+  }
+
   /** Ignores the signal. Processes that are started later can inherit that. */
   public static void ignore(Signal signal) {
     Libc.signal(signal.number(), Pointer.createConstant(SIG_IGN));

@@ -1,0 +1,51 @@
+package io.baton.run;
+
+import io.baton.agent.Agent;
+import io.baton.agent.AgentBuilder;
+import io.baton.agent.RoleListener;
+import io.baton.agent.replication.ReplicatedService;
+import io.baton.run.os.Signal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The work that a supervisor runs under its member's grants. Thread-safe. */
+interface Workload extends RoleListener {
+  /** Registers for the member's leases, unless floating addresses are held around this work. */
+  default void listenTo(AgentBuilder agentBuilder) {
+    agentBuilder.listener(this);
+  }
+
+  /** Returns the service for the agent to drive, if the command has a recipe. */
+  default Optional<ReplicatedService> replicatedService() {
+    return Optional.empty();
+  }
+
+  /** Receives the agent once it has started, before {@link #start}. */
+  default void attach(Agent agent) throws IOException {}
+
+  /** Makes the member a standby. */
+  void start();
+
+  boolean holdsLease();
+
+  boolean isCommandRunning();
+
+  /** Passes renewals on to whatever enforces the deadline. Call it several times a second. */
+  void refreshDeadline();
+
+  /** Passes on a signal that the supervisor has received. */
+  void forward(Signal signal);
+
+  /** Kills the work under a lease at once. Any thread may call this. */
+  void emergencyStop();
+
+  /** Announces that the agent is about to be closed. */
+  default void beginShutdown() {}
+
+  /** Returns how long {@link #close} lets the command stop. */
+  Duration shutdownGrace();
+
+  /** Stops what is still running. Call it after the agent has been closed. */
+  void close();
+}

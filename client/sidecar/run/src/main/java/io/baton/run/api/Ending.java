@@ -1,0 +1,20 @@
+package io.baton.run.api;
+
+import io.baton.run.api.http.Exchange;
+
+/** How an open grant has ended. */
+sealed interface Ending {
+  /**
+   * The program has released the grant.
+   *
+   * @param call the request, which is answered once the agent has released the grant too
+   * @param succeeded whether the program has reported a successful run
+   */
+  record Released(Exchange call, boolean succeeded, String message) implements Ending {}
+
+  /** The client went away without having seen the grant, so no work has begun. */
+  record Undelivered() implements Ending {}
+
+  /** The holder has to be killed. The reason continues the sentence "it ...". */
+  record Abandoned(String reason) implements Ending {}
+}

@@ -1,0 +1,196 @@
+package io.baton.run.api;
+
+import io.baton.agent.Grant;
+import io.baton.agent.Lease;
+import io.baton.run.api.http.ApiError;
+import io.baton.run.api.http.Exchange;
+import io.baton.run.api.http.Json;
+import io.baton.run.api.http.Refusal;
+import io.baton.run.guard.GuardClient;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * Lends the agent's grants to processes of the command. The rules are the same for a lease, a lock
+ * and a run. Thread-safe.
+ */
+final class GrantKeeper {
+  private static final long STEP_MILLIS = 50;
+
+  /** A grant that a process holds. The first ending counts. */
+  private record OpenGrant(CompletableFuture<Ending> ending, AtomicLong heartbeats) {}
+
+  private final String group;
+  private final GuardClient guard;
+  private final GuardDeadline deadline;
+  private final GroupTerms terms;
+  private final Consumer<String> log;
+  private final Map<String, OpenGrant> openGrants = new ConcurrentHashMap<>();
+
+  GrantKeeper(
+      String group,
+      GuardClient guard,
+      GuardDeadline deadline,
+      GroupTerms terms,
+      Consumer<String> log) {
+    this.group = group;
+    this.guard = guard;
+    this.deadline = deadline;
+    this.terms = terms;
+    this.log = log;
+  }
+
+  /**
+   * Ends the request's wait, once the grant leaves enough time to begin. Call {@link #hold} next.
+   *
+   * @throws InterruptedException if the request was cancelled, or the grant is lost
+   */
+  void admit(GrantRequest request, Grant grant) throws InterruptedException {
+    // Right after an outage, a new grant can be close to its deadline until the next renewal.
+    while (terms.mustStop(grant) && !grant.isReleaseRequested()) {
+      Thread.sleep(STEP_MILLIS);
+    }
+    request.endWait();
+    if (terms.mustStop(grant)) {
+      throw new InterruptedException("the grant was lost before it could be sent");
+    }
+  }
+
+  /**
+   * Sends a grant to the requesting process, and returns once its work has certainly stopped.
+   *
+   * @param details the fields of the first line that depend on the kind of grant
+   * @throws InterruptedException if the grant was not sent
+   */
+  Ending hold(GrantRequest request, Grant grant, Json details) throws InterruptedException {
+    String id = UUID.randomUUID().toString().replace("-", "");
+    OpenGrant open = new OpenGrant(new CompletableFuture<>(), new AtomicLong());
+    try (GuardDeadline.Entry entry = deadline.add(grant)) {
+      Json granted = event("granted").put("id", id).put("group", group).put("epoch", grant.epoch());
+      granted.putAll(details);
+      if (!entry.awaitArmed() || !request.holder().isAlive()) {
+        throw new InterruptedException("the requesting process is gone");
+      }
+      openGrants.put(id, open);
+      try {
+        send(request.exchange(), granted, open);
+        watch(request, grant, open);
+      } catch (RuntimeException | Error e) {
+        open.ending().complete(new Ending.Abandoned("could not be supervised: " + e));
+      }
+      return conclude(request, grant, open.ending().join());
+    } finally {
+      openGrants.remove(id);
+    }
+  }
+
+  private static Json event(String name) {
+    return new Json().put("event", name);
+  }
+
+  private static void send(Exchange exchange, Json granted, OpenGrant open) {
+    if (!exchange.send(granted)) {
+      open.ending().complete(new Ending.Undelivered());
+    }
+    Ending closed = new Ending.Abandoned("closed its connection without a release");
+    exchange.whenClosed(
+        () ->
+            open.ending()
+                .complete(exchange.wasFirstLineUnread() ? new Ending.Undelivered() : closed));
+  }
+
+  private void watch(GrantRequest request, Grant grant, OpenGrant open) {
+    GrantTimeline timeline = new GrantTimeline(System.nanoTime(), request.maxSilence());
+    while (!awaitEnding(grant, open)) {
+      GrantTimeline.Step step =
+          timeline.next(
+              new GrantTimeline.Observation(
+                  System.nanoTime(),
+                  terms.mustStop(grant),
+                  grant.isReleaseRequested() && GuardDeadline.timeLeft(grant).toNanos() > 0,
+                  terms.finishLimit(),
+                  open.heartbeats().get()));
+      if (step instanceof GrantTimeline.Send send) {
+        boolean unused = request.exchange().send(event(send.event()));
+      } else if (step instanceof GrantTimeline.Kill kill) {
+        open.ending().complete(new Ending.Abandoned(kill.reason()));
+      } else if (!request.holder().observe()) {
+        // A child that has inherited the connection keeps it open.
+        open.ending().complete(new Ending.Abandoned("exited without a release"));
+      }
+    }
+  }
+
+  /**
+   * The agent interrupts work under a lease once its time is up. It interrupts work under a lost
+   * lock at once, but the holder has until the guard's deadline to stop.
+   */
+  private static boolean awaitEnding(Grant grant, OpenGrant open) {
+    try {
+      var unused = open.ending().get(STEP_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      if (grant instanceof Lease) {
+        open.ending().complete(new Ending.Abandoned("did not release in time"));
+      }
+    } catch (TimeoutException | ExecutionException stillOpen) {
+      // The caller takes its next step.
+    }
+    return open.ending().isDone();
+  }
+
+  private Ending conclude(GrantRequest request, Grant grant, Ending ending) {
+    if (ending instanceof Ending.Released released) {
+      request.confirmWith(released.call()::respondNoContent);
+    } else if (ending instanceof Ending.Abandoned abandoned) {
+      String reason = request.holder() + " " + abandoned.reason();
+      Optional<String> doubt = Optional.of("it could not be killed alone");
+      try {
+        doubt = request.holder().kill();
+      } finally {
+        if (doubt.isPresent()) {
+          guard.killCommand();
+        }
+      }
+      log.accept(
+          "%s, epoch %d: %s; killed %s"
+              .formatted(
+                  grant.resource(),
+                  grant.epoch(),
+                  reason,
+                  doubt.map(why -> "the whole command, because " + why).orElse("its processes")));
+      return new Ending.Abandoned(reason);
+    }
+    return ending;
+  }
+
+  void heartbeat(String id) throws Refusal {
+    find(id).heartbeats().incrementAndGet();
+  }
+
+  /** Ends a grant. The grant's thread answers the request. */
+  void release(String id, Ending.Released release) throws Refusal {
+    if (!find(id).ending().complete(release)) {
+      throw ended();
+    }
+  }
+
+  private OpenGrant find(String id) throws Refusal {
+    OpenGrant open = openGrants.get(id);
+    if (open == null || open.ending().isDone()) {
+      throw ended();
+    }
+    return open;
+  }
+
+  static Refusal ended() {
+    return ApiError.GRANT_ENDED.because("the grant has ended");
+  }
+}

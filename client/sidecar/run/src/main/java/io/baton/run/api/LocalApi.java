@@ -1,0 +1,178 @@
+package io.baton.run.api;
+
+import io.baton.agent.Agent;
+import io.baton.agent.GroupHandle;
+import io.baton.agent.ShardListener;
+import io.baton.agent.internal.concurrent.RuntimeThreads;
+import io.baton.agent.internal.runtime.GroupTtl;
+import io.baton.agent.watch.GroupWatch;
+import io.baton.run.api.http.SocketServer;
+import io.baton.run.guard.GuardClient;
+import io.baton.run.os.ThisProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The local API of one member: its socket, its grants and their threads. Thread-safe. */
+public final class LocalApi implements AutoCloseable {
+  /** The environment variable that gives the command the socket's path. */
+  public static final String SOCKET_VARIABLE = "BATON_SOCKET";
+
+  private static final long TICK_MILLIS = 100;
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+  private static final int MIN_CONNECTIONS = 12;
+  private static final int MAX_CONNECTIONS = 3_072;
+
+  /** The file descriptors that are left for the agent, which must always be able to reconnect. */
+  private static final int RESERVED_DESCRIPTORS = 256;
+
+  /** Receives what the API learns about the program. No method may block. */
+  public interface Listener {
+    /** Reports why the program is not ready, or an empty string if it is. */
+    void onReadiness(String notReadyReason);
+
+    /** Reports why the active role is unused, or an empty string if that is no longer so. */
+    void onUnusedRole(String explanation);
+
+    void log(String line);
+  }
+
+  /**
+   * The member that the API serves.
+   *
+   * @param stopGrace how long a holder may take to finish, or empty for the demote deadline
+   */
+  public record Member(String group, String id, Optional<Duration> stopGrace) {}
+
+  private final Member member;
+  private final ApiSettings settings;
+  private final GuardClient guard;
+  private final Listener listener;
+  private final SocketFile socket;
+  private final GroupTerms terms;
+  private final GuardDeadline deadline;
+  private final GrantKeeper keeper;
+  private final MemberSlots slots;
+  private final RoleGrants roles;
+  private final GrantThreads threads;
+  private final RoleDemand demand = new RoleDemand();
+  private final int maxConnections =
+      Math.max(
+          MIN_CONNECTIONS,
+          Math.min(MAX_CONNECTIONS, ThisProcess.openFileLimit() - RESERVED_DESCRIPTORS));
+  private final ScheduledThreadPoolExecutor timers =
+      new ScheduledThreadPoolExecutor(1, RuntimeThreads.named("baton-api-timer"));
+  private volatile @Nullable GroupWatch watch;
+  private volatile @Nullable SocketServer server;
+  private boolean roleUnused;
+
+  /** Creates the socket. Connections wait until {@link #start}. */
+  public LocalApi(Member member, ApiSettings settings, GuardClient guard, Listener listener)
+      throws IOException {
+    this.member = member;
+    this.settings = settings;
+    this.guard = guard;
+    this.listener = listener;
+    Path chosen = settings.socket();
+    socket = chosen == null ? SocketFile.below(defaultDirectories()) : SocketFile.at(chosen);
+    terms = new GroupTerms(member.stopGrace());
+    deadline = new GuardDeadline(guard);
+    keeper = new GrantKeeper(member.group(), guard, deadline, terms, listener::log);
+    slots = new MemberSlots(terms);
+    roles = new RoleGrants(slots, keeper);
+    threads = new GrantThreads(maxConnections * 2 / 3, listener::log);
+    timers.setRemoveOnCancelPolicy(true);
+  }
+
+  private static List<Path> defaultDirectories() {
+    List<Path> directories = new ArrayList<>();
+    String fromSystemd = System.getenv().getOrDefault("RUNTIME_DIRECTORY", "");
+    if (fromSystemd.startsWith("/")) {
+      directories.add(Path.of(fromSystemd.split(":", -1)[0]));
+    }
+    directories.addAll(List.of(Path.of("/run"), Path.of("/tmp"), Path.of("/dev/shm")));
+    return directories;
+  }
+
+  public Path socketPath() {
+    return socket.path();
+  }
+
+  /** Returns the listener that must be told of the member's leases. */
+  public ShardListener leaseListener() {
+    return roles;
+  }
+
+  /** Begins to serve requests. */
+  public void start(Agent agent) throws IOException {
+    GroupWatch opened = settings.watch().group(member.group()).open();
+    watch = opened;
+    GroupHandle group = agent.group(member.group());
+    StatusRoutes status = new StatusRoutes(member.id(), slots, opened, threads);
+    GrantRoutes grants =
+        new GrantRoutes(new JobWork.Context(group, keeper, timers), roles, threads, demand);
+    Router router =
+        new Router(new CommandProcesses(guard::pid), grants, status, listener::onReadiness);
+    server =
+        new SocketServer(
+            socket.listener(),
+            new SocketServer.Limits(maxConnections, REQUEST_TIMEOUT),
+            router::identify,
+            listener::log);
+    var unused =
+        timers.scheduleWithFixedDelay(
+            () -> tick(agent, status), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void tick(Agent agent, StatusRoutes status) {
+    GroupTtl.of(agent, member.group()).ifPresent(terms::setTtl);
+    slots.dispatch();
+    status.publish();
+    boolean idle = !settings.roleOptional() && !slots.isAnyHeld() && !slots.current().isEmpty();
+    if (demand.isUnused(System.nanoTime(), idle) != roleUnused) {
+      roleUnused = !roleUnused;
+      listener.onUnusedRole(
+          roleUnused
+              ? "no process has asked for the active role for "
+                  + RoleDemand.LIMIT.toSeconds()
+                  + " s"
+              : "");
+    }
+  }
+
+  /** Passes renewals on to the guard. Call it several times a second, on a thread of its own. */
+  public void refreshDeadline() {
+    deadline.refresh();
+  }
+
+  /** Waits until every grant has ended, and the guard is disarmed. */
+  public void awaitNoGrants() throws InterruptedException {
+    deadline.awaitDisarmed();
+  }
+
+  /**
+   * Refuses further grants. Close the agent next, which asks the holders to finish.
+   *
+   * @param grace the time after which a holder is killed
+   */
+  public void beginShutdown(Duration grace) {
+    terms.beginShutdown(grace);
+    threads.beginShutdown();
+  }
+
+  /** Closes all connections, and deletes the socket. */
+  @Override
+  public void close() {
+    Optional.ofNullable(server).ifPresent(SocketServer::close);
+    Optional.ofNullable(watch).ifPresent(GroupWatch::close);
+    timers.shutdownNow();
+    threads.close();
+    socket.close();
+  }
+}

@@ -1,0 +1,114 @@
+package io.baton.run.api;
+
+import io.baton.agent.Cause;
+import io.baton.agent.ForcedStopException;
+import io.baton.agent.GroupHandle;
+import io.baton.agent.Lease;
+import io.baton.agent.ShardListener;
+import io.baton.agent.lock.LockRequest;
+import io.baton.run.api.SlotQueue.Ticket;
+import io.baton.run.api.http.ApiError;
+import io.baton.run.api.http.Json;
+import io.baton.run.api.http.Refusal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Grants the member's slots, each as a task of {@link GroupHandle#runIfActive}, for which a
+ * handover waits. Thread-safe.
+ */
+final class RoleGrants implements ShardListener {
+  private static final long RETRY_MILLIS = 10;
+
+  private final MemberSlots slots;
+  private final GrantKeeper keeper;
+
+  /** Why a holder had to be killed while its lease was being handed over. */
+  private final Map<Lease, String> forcedStops = new ConcurrentHashMap<>();
+
+  RoleGrants(MemberSlots slots, GrantKeeper keeper) {
+    this.slots = slots;
+    this.keeper = keeper;
+  }
+
+  @Override
+  public void onAssigned(List<Lease> leases) {
+    slots.add(leases);
+  }
+
+  /** The agent calls this only after the leases' tasks have returned. */
+  @Override
+  public void onRevoked(List<Lease> leases, Cause cause) {
+    slots.remove(leases);
+    List<String> reasons =
+        leases.stream().map(forcedStops::remove).filter(Objects::nonNull).toList();
+    if (!reasons.isEmpty()) {
+      throw new ForcedStopException("the holder was killed: " + reasons.get(0));
+    }
+  }
+
+  /** Takes a place in the queue now, and returns the work that waits for the slot and grants it. */
+  GrantThreads.Work enqueue(GroupHandle group, int slot, boolean shared) {
+    Ticket ticket = new Ticket(slot, shared);
+    slots.enqueue(ticket);
+    return request -> {
+      try {
+        serve(group, request, ticket);
+      } finally {
+        slots.dequeue(ticket);
+      }
+    };
+  }
+
+  private void serve(GroupHandle group, GrantRequest request, Ticket ticket)
+      throws InterruptedException, Refusal {
+    long startNanos = System.nanoTime();
+    Duration maxWait = request.maxWait().orElse(LockRequest.FOREVER);
+    while (true) {
+      Optional<Integer> slot =
+          slots.await(ticket, maxWait.minusNanos(System.nanoTime() - startNanos));
+      if (slot.isEmpty()) {
+        throw ApiError.NOT_ACTIVE.because(
+            slots.current().stream().anyMatch(lease -> ticket.accepts(lease.slot()))
+                ? "another request of this member holds the role, or the lease is about to expire"
+                : "this member is not active, or does not hold that slot");
+      }
+      if (tryHold(group, request, slot.get())) {
+        return;
+      }
+      Thread.sleep(RETRY_MILLIS);
+      slots.putBack(ticket);
+    }
+  }
+
+  /** Returns false if the lease admits no new work after all. */
+  private boolean tryHold(GroupHandle group, GrantRequest request, int slot)
+      throws InterruptedException {
+    if (group.runIfActive(slot, lease -> hold(request, lease))) {
+      return true;
+    }
+    // Under hold-if-fenced, only the method without a slot admits work on an unconfirmed lease.
+    AtomicBoolean held = new AtomicBoolean();
+    group.runIfActive(
+        lease -> {
+          if (lease.slot() == slot) {
+            held.set(true);
+            hold(request, lease);
+          }
+        });
+    return held.get();
+  }
+
+  private void hold(GrantRequest request, Lease lease) throws InterruptedException {
+    keeper.admit(request, lease);
+    Ending ending = keeper.hold(request, lease, new Json().put("slot", lease.slot()));
+    if (ending instanceof Ending.Abandoned abandoned && lease.isReleaseRequested()) {
+      forcedStops.put(lease, abandoned.reason());
+    }
+  }
+}
