@@ -1,0 +1,308 @@
+// Package baton is a client of the local API of "baton run --api".
+//
+//	err := baton.Lock(ctx, "schema", func(ctx context.Context, grant baton.Grant) error {
+//		return migrate(ctx, grant.Epoch)
+//	})
+//
+// Copy this file into your project. With BATON_LOCAL=1 and no BATON_SOCKET, every request is
+// granted immediately, which is for development only.
+package baton
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/url"
+	"os"
+	"strconv"
+	"strings"
+	"time"
+)
+
+var (
+	// ErrRefused means that the member is not active, the lock is busy, or the due time was run.
+	ErrRefused = errors.New("baton: refused")
+	// ErrLost means that the grant ended before the work did. The result of a run did not count.
+	ErrLost = errors.New("baton: the grant has ended")
+	// ErrUnavailable means that the request may succeed later.
+	ErrUnavailable = errors.New("baton: unavailable")
+)
+
+// A Grant is the active role, a lock or a job run. Baton kills a holder that stops too late.
+type Grant struct {
+	Epoch   int64 // The fencing token.
+	Slot    int
+	Due     time.Time
+	Attempt int
+	Ending  <-chan struct{} // Closed to ask the work to finish.
+	Lost    <-chan struct{} // Closed to ask the work to stop immediately.
+}
+
+// Work holds a grant until it returns, so it must wait for its goroutines and subprocesses. Its
+// context is done with the caller's, with Lost, and for the role with Ending.
+type Work func(ctx context.Context, grant Grant) error
+
+// Status is the member's role, "active" or "passive", and the group's members.
+type Status struct {
+	Group, Member, Role string
+	Connected           bool // Whether Members is current.
+	Slots               []struct{ Slot, Epoch int64 }
+	Members             []struct{ ID, Role, Address, Readiness string }
+}
+
+// An Option is a parameter of a request.
+type Option struct{ name, value string }
+
+// Wait limits the wait for a grant, after which the error is ErrRefused.
+func Wait(d time.Duration) Option { return Option{"wait", millis(d)} }
+
+// Heartbeat sets how long the process may be frozen before Baton kills it. The default is 10 s.
+func Heartbeat(d time.Duration) Option { return Option{"heartbeat", millis(d)} }
+
+// Slot selects one of the member's slots.
+func Slot(slot int) Option { return Option{"slot", strconv.Itoa(slot)} }
+
+// Shared lets several callers in the member hold the role together.
+func Shared() Option { return Option{"shared", "true"} }
+
+// Every selects the start of the current period as the due time.
+func Every(period time.Duration) Option { return Option{"every", millis(period)} }
+
+// Due selects a due time.
+func Due(t time.Time) Option { return Option{"due", strconv.FormatInt(t.UnixMilli(), 10)} }
+
+// Active holds the active role, or one slot. Only one caller in the member gets it.
+func Active(ctx context.Context, work Work, options ...Option) error {
+	return hold(ctx, "/v1/active", work, options)
+}
+
+// Lock holds a lock of the group. It is not reentrant.
+func Lock(ctx context.Context, name string, work Work, options ...Option) error {
+	return hold(ctx, "/v1/locks/"+url.PathEscape(name), work, options)
+}
+
+// Once claims the due time that Every or Due selects, and returns ErrRefused if another caller
+// has. The run succeeds only if the work returns nil.
+func Once(ctx context.Context, name string, due Option, work Work, options ...Option) error {
+	return hold(ctx, "/v1/jobs/"+url.PathEscape(name), work, append([]Option{due}, options...))
+}
+
+// WhileActive calls the work whenever this process gets the active role. It returns when the
+// context is done, or if the work fails before it is asked to end.
+func WhileActive(ctx context.Context, work Work, options ...Option) error {
+	for ctx.Err() == nil {
+		err := Active(ctx, func(ctx context.Context, grant Grant) error {
+			if err := work(ctx, grant); ctx.Err() == nil {
+				return err
+			}
+			return nil
+		}, options...)
+		if err != nil && !errors.Is(err, ErrLost) && !errors.Is(err, ErrUnavailable) {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(time.Second):
+		}
+	}
+	return ctx.Err()
+}
+
+// Watch reports the status now and after each change, until the context is done or a read fails.
+func Watch(ctx context.Context, report func(Status)) error {
+	if isLocal() {
+		slots := []struct{ Slot, Epoch int64 }{{0, 1}}
+		report(Status{Group: "local", Member: "local", Role: "active", Connected: true, Slots: slots})
+		<-ctx.Done()
+		return ctx.Err()
+	}
+	stream, err := request(ctx, "GET", "/v1/watch", nil)
+	if err != nil {
+		return err
+	}
+	defer stream.Close()
+	defer context.AfterFunc(ctx, func() { stream.Close() })()
+	for {
+		var status Status
+		if err := stream.Decode(&status); err != nil {
+			return errors.Join(ctx.Err(), err)
+		}
+		report(status)
+	}
+}
+
+// SetReady reports whether this member can be active.
+func SetReady(ctx context.Context, ready bool, reason string) error {
+	if isLocal() {
+		return nil
+	}
+	query := url.Values{"ready": {strconv.FormatBool(ready)}}
+	if reason != "" {
+		query.Set("reason", reason)
+	}
+	return call(ctx, "PUT", "/v1/readiness", query)
+}
+
+// A line is one event in the response to a request for a grant.
+type line struct {
+	Event, ID     string
+	Epoch, Due    int64
+	Slot, Attempt int
+}
+
+func hold(ctx context.Context, path string, work Work, options []Option) (err error) {
+	query := url.Values{"heartbeat": {"10000ms"}}
+	for _, option := range options {
+		query.Set(option.name, option.value)
+	}
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	lost, lose := context.WithCancel(context.Background())
+	defer lose()
+	ending, end := context.WithCancel(lost)
+	defer end()
+	granted := localGrant(query)
+	if !isLocal() {
+		var stream *body
+		if stream, err = request(ctx, "POST", path, query); err != nil {
+			return err
+		}
+		defer stream.Close() // Baton kills a holder that closes before it releases.
+		granted = line{}
+		if err = stream.Decode(&granted); err != nil {
+			return fmt.Errorf("%w: %w", ErrUnavailable, err)
+		}
+		go func() {
+			for next := (line{}); stream.Decode(&next) == nil && next.Event != "stop"; {
+				if next.Event == "finish" {
+					if end(); path == "/v1/active" {
+						cancel(ErrLost)
+					}
+				}
+			}
+			lose()
+			cancel(ErrLost)
+		}()
+		heartbeat, _ := time.ParseDuration(query.Get("heartbeat"))
+		defer beat(granted.ID, heartbeat/4)()
+		err = errors.New("panic") // Stays if the work does not return.
+		defer func() { err = release(granted, err) }()
+	}
+	if ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
+	grant := Grant{Epoch: granted.Epoch, Slot: granted.Slot, Attempt: granted.Attempt}
+	grant.Ending, grant.Lost = ending.Done(), lost.Done()
+	if granted.Attempt > 0 {
+		grant.Due = time.UnixMilli(granted.Due)
+	}
+	return work(ctx, grant)
+}
+
+// beat sends heartbeats until stop is called.
+func beat(id string, interval time.Duration) (stop func()) {
+	ctx, stop := context.WithCancel(context.Background())
+	go func() {
+		for {
+			select {
+			case <-ctx.Done():
+				return
+			case <-time.After(interval):
+				_ = call(ctx, "POST", "/v1/grants/"+id+"/heartbeat", nil)
+			}
+		}
+	}()
+	return stop
+}
+
+// release ends a grant, and returns the work's error, or ErrLost if the grant had ended.
+func release(granted line, failure error) error {
+	var query url.Values
+	if granted.Attempt > 0 && failure == nil {
+		query = url.Values{"result": {"succeeded"}}
+	} else if granted.Attempt > 0 {
+		query = url.Values{"result": {"failed"}, "message": {fmt.Sprintf("%.200s", failure)}}
+	}
+	if err := call(context.Background(), "POST", "/v1/grants/"+granted.ID+"/release", query); err != nil {
+		return errors.Join(failure, fmt.Errorf("%w: %v", ErrLost, err))
+	}
+	return failure
+}
+
+func isLocal() bool { return os.Getenv("BATON_SOCKET") == "" && os.Getenv("BATON_LOCAL") == "1" }
+
+func localGrant(query url.Values) line {
+	granted := line{Epoch: 1}
+	granted.Slot, _ = strconv.Atoi(query.Get("slot"))
+	if period, _ := time.ParseDuration(query.Get("every")); period > 0 {
+		granted.Due = time.Now().UnixMilli() / period.Milliseconds() * period.Milliseconds()
+		granted.Attempt = 1
+	} else if due, err := strconv.ParseInt(query.Get("due"), 10, 64); err == nil {
+		granted.Due, granted.Attempt = due, 1
+	}
+	return granted
+}
+
+func millis(d time.Duration) string { return strconv.FormatInt(d.Milliseconds(), 10) + "ms" }
+
+// A body is the JSON values of a response, and its connection.
+type body struct {
+	*json.Decoder
+	io.Closer
+}
+
+func call(ctx context.Context, method, path string, query url.Values) error {
+	response, err := request(ctx, method, path, query)
+	if err == nil {
+		response.Close()
+	}
+	return err
+}
+
+// request is withdrawn when the context is done. The response is then a refusal, or a grant that
+// was on its way.
+func request(ctx context.Context, method, path string, query url.Values) (*body, error) {
+	socket := os.Getenv("BATON_SOCKET")
+	if socket == "" {
+		return nil, errors.New(`baton: BATON_SOCKET is not set; start the program with ` +
+			`"baton run --api", or set BATON_LOCAL=1 for development`)
+	}
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+	if len(query) > 0 {
+		path += "?" + strings.ReplaceAll(query.Encode(), "+", "%20")
+	}
+	conn, err := net.DialUnix("unix", nil, &net.UnixAddr{Net: "unix", Name: socket})
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrUnavailable, err)
+	}
+	// If this write fails, so does the read.
+	fmt.Fprintf(conn, "%s %s HTTP/1.1\r\nHost: baton\r\n\r\n", method, path)
+	defer context.AfterFunc(ctx, func() { _ = conn.CloseWrite() })()
+	response, err := http.ReadResponse(bufio.NewReader(conn), nil)
+	if err == nil && response.StatusCode < 300 {
+		return &body{json.NewDecoder(response.Body), conn}, nil
+	}
+	defer conn.Close()
+	var reason struct{ Error, Message string }
+	if err == nil {
+		err = json.NewDecoder(response.Body).Decode(&reason)
+	}
+	switch {
+	case ctx.Err() != nil:
+		return nil, ctx.Err()
+	case err != nil:
+		return nil, fmt.Errorf("%w: %w", ErrUnavailable, err)
+	case response.StatusCode == http.StatusServiceUnavailable:
+		return nil, fmt.Errorf("%w: %s", ErrUnavailable, reason.Message)
+	case response.StatusCode == http.StatusConflict:
+		return nil, fmt.Errorf("%w: %s", ErrRefused, reason.Message)
+	}
+	return nil, fmt.Errorf("baton: %s: %s", reason.Error, reason.Message)
+}

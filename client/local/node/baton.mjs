@@ -1,0 +1,257 @@
+/**
+ * Client of the local API of `baton run --api`, for Node.js 20 and later.
+ *
+ *     await baton.lock("schema", ({ epoch, signal }) => migrate(epoch, signal));
+ *
+ * Copy this file into your project. Durations are in milliseconds. With BATON_LOCAL=1 and no
+ * BATON_SOCKET, every request is granted immediately, which is for development only.
+ */
+import http from "node:http";
+import { addAbortSignal } from "node:stream";
+import { json } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
+
+/**
+ * The active role, a lock or a job run. It is held until the work's promise settles, so the work
+ * must await the subprocesses that it starts. Baton kills a holder that stops too late.
+ *
+ * @typedef {object} Grant
+ * @property {number} epoch the fencing token
+ * @property {number} [slot]
+ * @property {Date} [due]
+ * @property {number} [attempt]
+ * @property {AbortSignal} ending asks the work to finish
+ * @property {AbortSignal} lost asks the work to stop immediately
+ * @property {AbortSignal} signal aborts with the caller's signal, with `lost`, and for the role
+ *   with `ending`
+ *
+ * @typedef {object} Options
+ * @property {AbortSignal} [signal] cancels the wait, and the work
+ * @property {number} [wait] the longest wait before a {@link Refused}; unlimited by default
+ * @property {number} [heartbeat] Baton kills a holder whose event loop is blocked for this long;
+ *   10 s by default
+ *
+ * @typedef {Options & { slot?: number, shared?: boolean }} RoleOptions
+ * @typedef {{ id: string, role: string, address: string, readiness: string }} Member
+ * @typedef {{ group: string, member: string, role: "active" | "passive", connected: boolean,
+ *   slots: { slot: number, epoch: number }[], members: Member[] }} Status
+ * @typedef {Record<string, string | number | boolean | undefined>} Query
+ */
+
+/** @template T @typedef {(grant: Grant) => T | Promise<T>} Work */
+
+/** A failed request. `code` is the API's error code, such as "unavailable". */
+export class BatonError extends Error {
+  /** @param {string} code @param {string} message @param {unknown} [cause] */
+  constructor(code, message, cause) {
+    super(message, { cause });
+    this.name = new.target.name;
+    this.code = code;
+  }
+}
+
+/** The member is not active, the lock is busy, or the due time was already run. */
+export class Refused extends BatonError {}
+
+/** The grant ended before the work did. The result of a run did not count. */
+export class Lost extends BatonError {}
+
+/**
+ * Holds the active role, or one slot. Only one caller in the member gets it, unless it is shared.
+ *
+ * @template T @param {Work<T>} work @param {RoleOptions} [options]
+ */
+export function active(work, options = {}) {
+  return hold("/v1/active", { slot: options.slot, shared: options.shared }, work, options);
+}
+
+/**
+ * Holds a lock of the group. It is not reentrant.
+ *
+ * @template T @param {string} name @param {Work<T>} work @param {Options} [options]
+ */
+export function lock(name, work, options = {}) {
+  return hold(`/v1/locks/${encodeURIComponent(name)}`, {}, work, options);
+}
+
+/**
+ * Claims `due`, or the current period of `every`. Rejects with {@link Refused} if another caller
+ * has. The run succeeds only if the work does not throw.
+ *
+ * @template T @param {string} name @param {{ every?: number, due?: Date }} time
+ * @param {Work<T>} work @param {Options} [options]
+ */
+export function once(name, time, work, options = {}) {
+  const query = { every: duration(time.every), due: time.due?.getTime() };
+  return hold(`/v1/jobs/${encodeURIComponent(name)}`, query, work, options);
+}
+
+/**
+ * Calls the work whenever this process gets the active role, until `options.signal` aborts.
+ * Rejects if the work throws before it is asked to end.
+ *
+ * @param {Work<unknown>} work @param {Omit<RoleOptions, "wait">} [options]
+ */
+export async function whileActive(work, options = {}) {
+  const { signal } = options;
+  while (!signal?.aborted) {
+    /** @type {AbortSignal | undefined} */
+    let ended;
+    await active((grant) => {
+      ended = grant.signal;
+      return work(grant);
+    }, options).catch((error) => {
+      const retry = error instanceof BatonError && ["lost", "unavailable"].includes(error.code);
+      if (!retry && !ended?.aborted && !signal?.aborted) throw error;
+    });
+    await sleep(1000, undefined, { signal }).catch(() => {});
+  }
+}
+
+/**
+ * Yields the member's role and the group's members: now, and after each change.
+ *
+ * @param {{ signal?: AbortSignal }} [options] @returns {AsyncGenerator<Status, void>}
+ */
+export async function* watch({ signal = new AbortController().signal } = {}) {
+  if (socketPath()) {
+    return yield* lines(addAbortSignal(signal, await request("GET", "/v1/watch", {})));
+  }
+  const slots = [{ slot: 0, epoch: 1 }];
+  yield { group: "local", member: "local", role: "active", connected: true, slots, members: [] };
+  for (;;) await sleep(3_600_000, undefined, { signal });
+}
+
+/** Reports whether this member can be active. @param {boolean} ready @param {string} [reason] */
+export async function setReady(ready, reason) {
+  if (socketPath()) (await request("PUT", "/v1/readiness", { ready, reason })).resume();
+}
+
+/**
+ * @template T @param {string} path @param {Query} query @param {Work<T>} work
+ * @param {Options} options @returns {Promise<T>}
+ */
+async function hold(path, query, work, { signal, wait, heartbeat = 10_000 }) {
+  signal?.throwIfAborted();
+  const ending = new AbortController();
+  const lost = new AbortController();
+  const abort = new AbortController();
+  const end = (/** @type {boolean} */ isLost) => {
+    const reason = new Lost("lost", `${path} has ended`);
+    if (isLost) lost.abort(reason);
+    ending.abort(reason);
+    if (isLost || path === "/v1/active") abort.abort(reason);
+  };
+  const forward = () => abort.abort(signal?.reason);
+  signal?.addEventListener("abort", forward);
+  try {
+    const limits = { wait: duration(wait), heartbeat: duration(heartbeat) };
+    const { granted, release } = socketPath()
+      ? await open(path, { ...query, ...limits }, heartbeat, end, abort.signal)
+      : { granted: localGrant(path, query), release: async () => true };
+    const { epoch, slot, due, attempt } = granted;
+    const signals = { ending: ending.signal, lost: lost.signal, signal: abort.signal };
+    let value;
+    try {
+      abort.signal.throwIfAborted();
+      value = await work({ epoch, slot, due: due && new Date(due), attempt, ...signals });
+    } catch (error) {
+      await release({ result: "failed", message: String(error).slice(0, 200) });
+      throw error;
+    }
+    if (await release({ result: "succeeded" })) return value;
+    throw new Lost("lost", `${path} had ended before its release`);
+  } finally {
+    signal?.removeEventListener("abort", forward);
+  }
+}
+
+/**
+ * Waits for a grant, and then sends heartbeats and reports events until the release.
+ *
+ * @param {string} path @param {Query} query @param {number} heartbeat
+ * @param {(lost: boolean) => void} end @param {AbortSignal} signal
+ */
+async function open(path, query, heartbeat, end, signal) {
+  const stream = await request("POST", path, query, signal).catch((error) => {
+    throw signal.reason ?? error;
+  });
+  const events = lines(stream);
+  const granted = (await events.next()).value;
+  const post = (/** @type {string} */ action, /** @type {Query} */ parameters = {}) =>
+    request("POST", `/v1/grants/${granted.id}/${action}`, parameters).then(
+      (response) => Boolean(response.resume()),
+      () => false,
+    );
+  const timer = setInterval(() => post("heartbeat"), heartbeat / 4);
+  const follow = async () => {
+    for await (const { event } of events) {
+      if (event === "finish" || event === "stop") end(event === "stop");
+    }
+  };
+  const lose = () => end(true);
+  follow().then(lose, lose);
+  const release = async (/** @type {Query} */ result) => {
+    const counted = await post("release", path.startsWith("/v1/jobs/") ? result : {});
+    clearInterval(timer);
+    stream.destroy(); // Baton kills a holder that closes before it releases.
+    return counted;
+  };
+  return { granted, release };
+}
+
+/** @param {string} path @param {Query} query */
+function localGrant(path, { slot = 0, every = "1ms", due }) {
+  if (!path.startsWith("/v1/jobs/"))
+    return path === "/v1/active" ? { epoch: 1, slot } : { epoch: 1 };
+  const now = Date.now();
+  return { epoch: 1, attempt: 1, due: due ?? now - (now % Number.parseInt(`${every}`, 10)) };
+}
+
+/** Returns undefined in local mode. */
+function socketPath() {
+  const path = process.env.BATON_SOCKET;
+  if (path || process.env.BATON_LOCAL === "1") return path || undefined;
+  const hint = "start the program with `baton run --api`, or set BATON_LOCAL=1 for development";
+  throw new BatonError("no-socket", `BATON_SOCKET is not set; ${hint}`);
+}
+
+/** @param {number | undefined} millis */
+function duration(millis) {
+  return millis === undefined ? undefined : `${Math.round(millis)}ms`;
+}
+
+/**
+ * The signal withdraws the request. The response is then a refusal, or a grant that was on its way.
+ *
+ * @param {string} method @param {string} path @param {Query} query @param {AbortSignal} [signal]
+ */
+async function request(method, path, query, signal) {
+  const given = new URLSearchParams();
+  for (const [name, value] of Object.entries(query)) {
+    if (value !== undefined) given.set(name, `${value}`);
+  }
+  const target = given.size ? `${path}?${given.toString().replaceAll("+", "%20")}` : path;
+  const sent = http.request({ method, path: target, socketPath: socketPath(), agent: false }).end();
+  const withdraw = () => (sent.socket ? sent.socket.end() : sent.destroy());
+  signal?.addEventListener("abort", withdraw);
+  /** @type {http.IncomingMessage} */
+  const response = await new Promise((resolve, reject) => {
+    sent.on("response", resolve).on("error", (cause) => {
+      reject(new BatonError("unavailable", `${socketPath()}: ${cause.message}`, cause));
+    });
+  }).finally(() => signal?.removeEventListener("abort", withdraw));
+  if (Number(response.statusCode) < 300) return response;
+  const body = /** @type {{ error: string, message: string }} */ (await json(response));
+  throw new (response.statusCode === 409 ? Refused : BatonError)(body.error, body.message);
+}
+
+/** Parses one JSON value per line. @param {http.IncomingMessage} stream */
+async function* lines(stream) {
+  let rest = "";
+  for await (const chunk of stream.setEncoding("utf8")) {
+    const parts = (rest + chunk).split("\n");
+    rest = parts.pop() ?? "";
+    for (const line of parts) yield JSON.parse(line);
+  }
+}
