@@ -20,6 +20,8 @@ updates:
     schedule:
       interval: monthly
   - package-ecosystem: npm
-    directory: /tests-jepsen-style/faults/src/test/resources/io/baton/jepsen/operations/browser
+    directories:
+      - /client/local/node
+      - /tests-jepsen-style/faults/src/test/resources/io/baton/jepsen/operations/browser
     schedule:
       interval: monthly

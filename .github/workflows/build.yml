@@ -30,6 +30,7 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
       - name: Keep the test reports
         if: failure()
