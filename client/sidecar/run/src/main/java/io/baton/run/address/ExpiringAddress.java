@@ -6,7 +6,6 @@ import io.baton.run.os.Link;
 import io.baton.run.os.Netlink;
 import io.baton.run.os.PacketSocket;
 import java.io.IOException;
-import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +36,7 @@ final class ExpiringAddress implements AutoCloseable {
   private final Netlink netlink;
 
   private volatile @Nullable Held held;
+  private String routeProblem = "";
   private long announcements;
   private long announceAtNanos;
 
@@ -57,9 +57,9 @@ final class ExpiringAddress implements AutoCloseable {
     if (address.isIpv6() && !ipv6Setting("disable_ipv6").equals("0")) {
       throw new IOException("IPv6 is disabled on " + address.device());
     }
-    awaitAbsence();
+    LeftoverAddress.awaitAbsence(address, log);
     try {
-      netlink.removeAddress(link, address.address(), address.prefixLength());
+      netlink.removeAddress(link, address.address(), address.assignedPrefixLength());
     } catch (IOException e) {
       throw missingPrivilege("manage", e);
     }
@@ -70,35 +70,6 @@ final class ExpiringAddress implements AutoCloseable {
         "not allowed to %s %s (%s); run as root, or with the capabilities CAP_NET_ADMIN and CAP_NET_RAW"
             .formatted(action, address, cause.getMessage()),
         cause);
-  }
-
-  /**
-   * An address from a crashed supervisor expires soon. Any other may be the machine's own, and must
-   * not be touched.
-   */
-  private void awaitAbsence() throws IOException, InterruptedException {
-    long deadline =
-        KernelTimer.nowNanos()
-            + AddressLifetime.MAX.plus(AddressLifetime.KERNEL_LATENESS).toNanos();
-    if (isOnThisMachine()) {
-      log.accept(
-          address.cidr()
-              + " is already on this machine; waiting up to 12 s, in case a"
-              + " crashed supervisor has left it to expire");
-    }
-    while (isOnThisMachine()) {
-      if (KernelTimer.nowNanos() > deadline) {
-        throw new IOException(
-            address.cidr()
-                + " is already configured on this machine; remove it from the network"
-                + " configuration, or stop the program that holds it");
-      }
-      Thread.sleep(POLL_INTERVAL.toMillis());
-    }
-  }
-
-  private boolean isOnThisMachine() throws IOException {
-    return NetworkInterface.getByInetAddress(address.address()) != null;
   }
 
   private String ipv6Setting(String name) throws IOException {
@@ -159,8 +130,18 @@ final class ExpiringAddress implements AutoCloseable {
         () -> {
           held = next; // Even a failed call may have added the address.
           netlink.setAddress(
-              next.link, address.address(), address.prefixLength(), lifetime.seconds());
+              next.link, address.address(), address.assignedPrefixLength(), lifetime.seconds());
         });
+    try {
+      SubnetRoute.update(netlink, next.link, address);
+      routeProblem = "";
+    } catch (IOException e) {
+      // The address can have been flushed or have expired meanwhile. The next extension retries.
+      if (!routeProblem.equals(e.getMessage())) {
+        routeProblem = String.valueOf(e.getMessage());
+        log.accept("warning: " + routeProblem + " (for " + address + ")");
+      }
+    }
   }
 
   /** A late announcement would divert the successor's clients, so this step has a deadline too. */
@@ -190,7 +171,7 @@ final class ExpiringAddress implements AutoCloseable {
       return;
     }
     try {
-      netlink.removeAddress(current.link, address.address(), address.prefixLength());
+      netlink.removeAddress(current.link, address.address(), address.assignedPrefixLength());
     } catch (IOException e) {
       log.accept(e.getMessage() + "; waiting for " + address + " to expire");
       while (KernelTimer.nowNanos() < current.lifetime.goneByNanos()) {

@@ -62,6 +62,15 @@ public record FloatingAddress(InetAddress address, int prefixLength, String devi
     return address instanceof Inet6Address;
   }
 
+  /**
+   * Returns the prefix length with which the address is added. With a shorter one, an IPv4 address
+   * could become the primary address of its subnet, and the kernel would remove the machine's own
+   * addresses together with it.
+   */
+  int assignedPrefixLength() {
+    return isIpv6() ? prefixLength : Integer.SIZE;
+  }
+
   /** Returns the address in the form ADDRESS/PREFIX. */
   public String cidr() {
     return NetUtil.toAddressString(address) + "/" + prefixLength;

@@ -11,8 +11,8 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * Reads network interfaces and changes their addresses. See rtnetlink(7) for the messages. The
- * kernel executes a request within the system call that sends it. Not thread-safe.
+ * Reads network interfaces, and changes their addresses and routes. See rtnetlink(7) for the
+ * messages. The kernel executes a request within the system call that sends it. Not thread-safe.
  */
 public final class Netlink implements AutoCloseable {
   private static final int AF_NETLINK = 16;
@@ -23,22 +23,40 @@ public final class Netlink implements AutoCloseable {
   private static final int RTM_GETLINK = 18;
   private static final int RTM_NEWADDR = 20;
   private static final int RTM_DELADDR = 21;
+  private static final int RTM_NEWROUTE = 24;
+  private static final int RTM_DELROUTE = 25;
   private static final int NLM_F_REQUEST = 0x1;
   private static final int NLM_F_ACK = 0x4;
   private static final int NLM_F_REPLACE = 0x100;
   private static final int NLM_F_CREATE = 0x400;
+  private static final int NLM_F_APPEND = 0x800;
 
   private static final int IFLA_ADDRESS = 1;
   private static final int IFLA_IFNAME = 3;
   private static final int IFF_RUNNING = 0x40;
   private static final int ARPHRD_ETHER = 1;
 
+  private static final int IFA_ADDRESS = 1;
   private static final int IFA_LOCAL = 2;
   private static final int IFA_CACHEINFO = 6;
   private static final int IFA_FLAGS = 8;
   private static final int IFA_F_NODAD = 0x2;
   private static final int IFA_F_NOPREFIXROUTE = 0x200;
 
+  private static final int RTA_DST = 1;
+  private static final int RTA_OIF = 4;
+  private static final int RTA_PRIORITY = 6;
+  private static final int RTA_PREFSRC = 7;
+  private static final byte RT_TABLE_MAIN = (byte) 254;
+  private static final byte RTPROT_KERNEL = 2;
+  private static final byte RT_SCOPE_LINK = (byte) 253;
+  private static final byte RTN_UNICAST = 1;
+
+  /** Above the metrics that network managers assign, so that the machine's own routes win. */
+  private static final int ROUTE_METRIC = 1_000_000;
+
+  private static final int ESRCH = 3;
+  private static final int EEXIST = 17;
   private static final int ENODEV = 19;
   private static final int EADDRNOTAVAIL = 99;
 
@@ -113,6 +131,41 @@ public final class Netlink implements AutoCloseable {
     }
   }
 
+  /**
+   * Adds a route to an IPv4 subnet, unless it exists. The kernel deletes the route together with
+   * its source address.
+   */
+  public void addRoute(Link link, byte[] subnet, int prefixLength, InetAddress source)
+      throws IOException {
+    ByteBuffer request = header(RTM_NEWROUTE, NLM_F_ACK | NLM_F_CREATE | NLM_F_APPEND);
+    putRoute(request, link, subnet, prefixLength, source);
+    int errno = errno(exchange(request));
+    check("cannot add a route", errno == EEXIST ? 0 : errno);
+  }
+
+  /** Removes what {@link #addRoute} has added, unless it is already gone. */
+  public void removeRoute(Link link, byte[] subnet, int prefixLength, InetAddress source)
+      throws IOException {
+    ByteBuffer request = header(RTM_DELROUTE, NLM_F_ACK);
+    putRoute(request, link, subnet, prefixLength, source);
+    int errno = errno(exchange(request));
+    check("cannot remove a route", errno == ESRCH ? 0 : errno);
+  }
+
+  /**
+   * Describes the route as the kernel's own prefix route, because network managers delete other
+   * routes that they do not know.
+   */
+  private static void putRoute(
+      ByteBuffer request, Link link, byte[] subnet, int prefixLength, InetAddress source) {
+    request.put(AF_INET).put((byte) prefixLength).putShort((short) 0); // any source and TOS
+    request.put(RT_TABLE_MAIN).put(RTPROT_KERNEL).put(RT_SCOPE_LINK).put(RTN_UNICAST).putInt(0);
+    putAttribute(request, RTA_DST, subnet);
+    putAttribute(request, RTA_OIF, integers(link.index()));
+    putAttribute(request, RTA_PRIORITY, integers(ROUTE_METRIC));
+    putAttribute(request, RTA_PREFSRC, source.getAddress());
+  }
+
   private static byte[] integers(int... values) {
     byte[] bytes = new byte[values.length * Integer.BYTES];
     ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder()).asIntBuffer().put(values);
@@ -134,6 +187,8 @@ public final class Netlink implements AutoCloseable {
     request.putShort((short) 0); // no flags, global scope
     request.putInt(link.index());
     putAttribute(request, IFA_LOCAL, address.getAddress());
+    // Without this attribute, a removal would match the address with any prefix length.
+    putAttribute(request, IFA_ADDRESS, address.getAddress());
   }
 
   private static void putAttribute(ByteBuffer request, int type, byte[] value) {
