@@ -170,7 +170,7 @@ final class CommandKeeper {
     retryAt = MonotonicDeadline.after(Duration.ZERO);
     status.ready();
     while (true) {
-      ProgramExit exit = command.awaitExit();
+      ProgramExit exit = mode.awaitExit(command, environment);
       if (exit.reason() == ProgramExit.Reason.LEASE_EXPIRED) {
         status.log(exit.describe("the command"));
         status.leaseExpired(exit.describe("the command"));

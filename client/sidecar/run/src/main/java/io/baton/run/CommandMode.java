@@ -24,6 +24,12 @@ interface CommandMode {
    */
   void deactivate(Lease lease, LeaseEnvironment environment, MonotonicDeadline deadline);
 
+  /** Waits until the command exits, and keeps it in its current role meanwhile. */
+  default ProgramExit awaitExit(SupervisedCommand command, LeaseEnvironment environment)
+      throws InterruptedException {
+    return command.awaitExit();
+  }
+
   /** Describes for the log what {@link #deactivate} does. */
   String deactivationStep();
 

@@ -40,11 +40,22 @@ final class EpochFileWriter {
   }
 
   /**
-   * Checks at startup that the file can be written, so that the error does not first appear during
-   * a promotion.
+   * Deletes the file of a supervisor that was killed or lost power. Also checks that the file can
+   * be written, so that the error does not first appear during a promotion.
+   *
+   * @return the path of the file itself, if the option names a symbolic link
    */
-  void requireWritable() throws IOException {
+  Path prepare() throws IOException {
+    try {
+      // A directory is a mistake in the option, and must not be deleted.
+      if (Files.isRegularFile(target())) {
+        delete();
+      }
+    } catch (IOException e) {
+      throw cannotWrite(e);
+    }
     Files.delete(writeTemporary(""));
+    return target();
   }
 
   private Path writeTemporary(String text) throws IOException {

@@ -4,7 +4,7 @@ import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
 import io.baton.run.os.Signal;
 import java.io.IOException;
-import java.net.URI;
+import java.net.URL;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +31,9 @@ interface RoleSwitch {
                   () -> new IllegalArgumentException(option + ": unknown signal " + value));
       return new SignalSwitch(option, signal, guard);
     }
+    String authorization = System.getenv().getOrDefault(HookUrl.AUTHORIZATION_VARIABLE, "");
     return value.matches("https?://\\S+")
-        ? new HttpSwitch(option, URI.create(value))
+        ? new HttpSwitch(option, HookUrl.parse(option, value, authorization))
         : new ShellSwitch(option, value, guard);
   }
 
@@ -50,6 +51,11 @@ interface RoleSwitch {
    * command does not acknowledge.
    */
   default Optional<Signal> signal() {
+    return Optional.empty();
+  }
+
+  /** Returns the URL if this switch sends a request. */
+  default Optional<URL> url() {
     return Optional.empty();
   }
 

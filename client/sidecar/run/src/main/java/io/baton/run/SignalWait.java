@@ -4,8 +4,8 @@ import io.baton.agent.Lease;
 import java.time.Duration;
 
 /**
- * Gives a warm command time to act on its {@code --on-passive} signal. A signal is not
- * acknowledged, so the wait always lasts its full duration, unless the command exits.
+ * Gives a warm command time to install its signal handlers, and to act on a signal. A signal is not
+ * acknowledged, so a wait always lasts its full duration, unless the command exits.
  */
 final class SignalWait {
   private static final Duration STEP = Duration.ofMillis(50);
@@ -18,6 +18,7 @@ final class SignalWait {
 
   private final SupervisedCommand command;
   private final RunSettings.Stop stop;
+  private MonotonicDeadline handlersDue = MonotonicDeadline.after(Duration.ZERO);
 
   SignalWait(SupervisedCommand command, RunSettings.Stop stop) {
     this.command = command;
@@ -29,8 +30,25 @@ final class SignalWait {
    * signal does not arrive before the command has handled the first signal.
    */
   void afterStart() throws InterruptedException {
+    var unused = command.awaitExit(endOfStartWait());
+  }
+
+  /** Records that the command has just been started. */
+  void onStart() {
+    handlersDue = endOfStartWait();
+  }
+
+  /**
+   * Waits until a new command has had time to replace the handlers of its runtime. The signal that
+   * promotes it is sent only once.
+   */
+  void beforePromotion() throws InterruptedException {
+    var unused = command.awaitExit(handlersDue);
+  }
+
+  private MonotonicDeadline endOfStartWait() {
     Duration wait = stop.grace() != null ? stop.grace() : DEFAULT_AFTER_START;
-    var unused = command.awaitExit(MonotonicDeadline.after(wait).atMost(LONGEST_AFTER_START));
+    return MonotonicDeadline.after(wait).atMost(LONGEST_AFTER_START);
   }
 
   /**

@@ -71,6 +71,9 @@ public final class Supervisor implements AutoCloseable {
       throws IOException, InterruptedException {
     this.log = log;
     group = settings.group();
+    Path epochFile = settings.epochFile();
+    String guardedFile =
+        epochFile == null ? "" : new EpochFileWriter(epochFile).prepare().toString();
     status = new AgentStatus(settings.group(), this::logStatus, finished::countDown);
     addresses =
         floating.isEmpty() ? Optional.empty() : Optional.of(new AddressKeeper(floating, status));
@@ -79,7 +82,7 @@ public final class Supervisor implements AutoCloseable {
         InheritedEnvironment.fromLauncher().without(List.of(SystemdNotifier.SOCKET_VARIABLE));
     SupervisorMarker marker =
         stateDirectory == null ? null : new SupervisorMarker(stateDirectory, !floating.isEmpty());
-    guard = startGuard(settings.containment(), inheritance, marker);
+    guard = startGuard(settings.containment(), inheritance, marker, guardedFile);
     RunSettings.Replicated replicated = settings.replicated();
     problems =
         replicated == null
@@ -154,9 +157,6 @@ public final class Supervisor implements AutoCloseable {
     if (!System.getProperty("os.name", "").equals("Linux")) {
       throw new IOException("baton run needs Linux");
     }
-    if (settings.epochFile() != null) {
-      new EpochFileWriter(settings.epochFile()).requireWritable();
-    }
     Supervisor supervisor = new Supervisor(settings, floating, agentBuilder, stateDirectory, log);
     try {
       if (supervisor.command.isPresent()) {
@@ -182,11 +182,14 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private GuardClient startGuard(
-      Containment containment, InheritedEnvironment inheritance, @Nullable SupervisorMarker marker)
+      Containment containment,
+      InheritedEnvironment inheritance,
+      @Nullable SupervisorMarker marker,
+      String epochFile)
       throws IOException, InterruptedException {
     try {
       return new GuardClient(
-          inheritance, containment, marker == null ? "" : marker.pathForGuard(), log);
+          inheritance, containment, marker == null ? "" : marker.pathForGuard(), epochFile, log);
     } catch (IOException e) {
       if (marker != null) {
         marker.delete();

@@ -3,6 +3,7 @@ package io.baton.run;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.health.MemberWarning;
+import io.baton.run.WorkerHistory.Verdict;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
@@ -22,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * holds.
  */
 final class WarmMode implements CommandMode {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-  private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+  private static final Duration WORKER_CHECK_INTERVAL = Duration.ofSeconds(1);
 
   /**
    * The time limit for making the command active again after a restart under a lease. The promote
@@ -57,6 +57,8 @@ final class WarmMode implements CommandMode {
   private final GuardClient guard;
   private final MemberStatus status;
   private final SignalWait signalWait;
+  private final SwitchRetries retries;
+  private final WorkerWatch workers;
   private final RoleSwitch onActive;
   private final RoleSwitch onPassive;
 
@@ -85,6 +87,8 @@ final class WarmMode implements CommandMode {
     signalWait = new SignalWait(command, settings.stop());
     onActive = RoleSwitch.parse("--on-active", warm.onActive(), guard);
     onPassive = RoleSwitch.parse("--on-passive", warm.onPassive(), guard);
+    retries = new SwitchRetries(command, status, startTimeout);
+    workers = new WorkerWatch(onActive, onPassive, status);
   }
 
   @Override
@@ -100,11 +104,15 @@ final class WarmMode implements CommandMode {
     if (restart) {
       // An interrupted switch to passive could still take effect in the running instance.
       stopIfRunning();
-      command.start(environment);
+      start();
+    }
+    if (onActive.signal().isPresent()) {
+      signalWait.beforePromotion();
     }
     MonotonicDeadline deadline = MonotonicDeadline.after(ACTIVATION_TIMEOUT);
     try {
-      if (!apply(onActive, environment, deadline, starting ? startTimeout : Duration.ZERO)) {
+      if (!retries.apply(
+          onActive, environment, deadline, starting ? startTimeout : Duration.ZERO)) {
         throw new IOException(command.awaitExit().describe("the command"));
       }
     } catch (RoleSwitch.RefusedException e) {
@@ -113,9 +121,50 @@ final class WarmMode implements CommandMode {
       throw e;
     }
     killJobsOfEarlierHooks(onActive, environment);
+    workers.onRoleChange();
     promotesEarly = promotesEarlyOnSuccess;
     role = Role.ACTIVE;
     status.ready();
+  }
+
+  /** Starts the command without an epoch, which would become stale at its next role change. */
+  private void start() throws IOException, InterruptedException {
+    command.start(LeaseEnvironment.passive(settings));
+    signalWait.onStart();
+    workers.onStart();
+  }
+
+  @Override
+  public ProgramExit awaitExit(SupervisedCommand running, LeaseEnvironment environment)
+      throws InterruptedException {
+    while (workers.isEnabled()
+        && running.awaitExit(MonotonicDeadline.after(WORKER_CHECK_INTERVAL)).isEmpty()) {
+      if (workers.check(startsPassive && role != Role.ACTIVE) == Verdict.REPLACED) {
+        repeatHook(role == Role.ACTIVE ? onActive : onPassive, environment);
+      }
+    }
+    return running.awaitExit();
+  }
+
+  /** Gives the current role to a worker that has replaced the only one. */
+  private void repeatHook(RoleSwitch hook, LeaseEnvironment environment)
+      throws InterruptedException {
+    if (hook.url().isEmpty()) {
+      return;
+    }
+    Role current = role;
+    // If a role change interrupts the request, the request could still take effect afterwards.
+    role = Role.UNKNOWN;
+    try {
+      if (retries.apply(hook, environment, MonotonicDeadline.after(startTimeout), startTimeout)) {
+        status.log("repeated " + hook + " for the new worker process");
+      }
+      workers.onHookRepeated();
+      role = current;
+    } catch (IOException e) {
+      status.log("killing the command, because its new worker has no role: " + e.getMessage());
+      command.kill();
+    }
   }
 
   @Override
@@ -132,7 +181,7 @@ final class WarmMode implements CommandMode {
       if (!wasActive) {
         command.kill();
       }
-      if (apply(onPassive, environment, deadline, Duration.ZERO)) {
+      if (retries.apply(onPassive, environment, deadline, Duration.ZERO)) {
         if (onPassive.signal().isPresent()) {
           signalWait.afterDemotion(lease);
           command.requireNotKilled();
@@ -140,6 +189,11 @@ final class WarmMode implements CommandMode {
         killJobsOfEarlierHooks(onPassive, environment);
         role = Role.DEMOTED;
         exitWindow = MonotonicDeadline.after(EXIT_WINDOW);
+        if (onPassive.url().isPresent() && workers.check(startsPassive) == Verdict.SEVERAL) {
+          status.log("restarting the command, because --on-passive reached only one worker");
+          command.stop(deadline);
+        }
+        workers.onRoleChange();
       } else if (cleanup(environment) != null) {
         // The command is gone, but the hook may also have external changes to undo.
         boolean unused = onPassive.tryApply(environment, deadline.atMost(CLEANUP_TIMEOUT));
@@ -164,7 +218,7 @@ final class WarmMode implements CommandMode {
       if (isPassive()) {
         status.ready();
       }
-      ProgramExit exit = command.awaitExit();
+      ProgramExit exit = awaitExit(command, LeaseEnvironment.passive(settings));
       if (exitWindow.hasPassed() || !isGracefulExit(exit)) {
         return Optional.of(exit);
       }
@@ -203,16 +257,18 @@ final class WarmMode implements CommandMode {
     role = Role.UNKNOWN;
     status.syncing("waiting for the command to become passive");
     LeaseEnvironment environment = LeaseEnvironment.passive(settings);
-    command.start(environment);
+    start();
     if (startsPassive) {
       role = Role.PASSIVE;
       return true;
     }
     try {
-      if (apply(new PassiveAfterStart(), environment, MonotonicDeadline.NONE, startTimeout)) {
+      if (retries.apply(
+          new PassiveAfterStart(), environment, MonotonicDeadline.NONE, startTimeout)) {
         if (onPassive.signal().isPresent()) {
           signalWait.afterStart();
         }
+        workers.onRoleChange();
         role = Role.PASSIVE;
       }
     } catch (IOException e) {
@@ -268,56 +324,6 @@ final class WarmMode implements CommandMode {
             + MemberWarning.COMMAND_STOPPED.remedy());
     status.readyWithCommandStopped(reason);
     return Optional.empty();
-  }
-
-  /**
-   * Applies a switch as soon as the command can take it.
-   *
-   * @param retryFor how long to retry after the first failure, since a command that has just
-   *     started may refuse at first; without a deadline, this also limits each attempt
-   * @return false if the command exited before the switch could be applied
-   */
-  private boolean apply(
-      RoleSwitch roleSwitch,
-      LeaseEnvironment environment,
-      MonotonicDeadline deadline,
-      Duration retryFor)
-      throws IOException, InterruptedException {
-    MonotonicDeadline retryUntil = null;
-    MonotonicDeadline warnAt = MonotonicDeadline.after(startTimeout);
-    while (command.isRunning()) {
-      Duration pause = POLL_INTERVAL;
-      MonotonicDeadline attempt =
-          deadline.equals(MonotonicDeadline.NONE) && !retryFor.isZero()
-              ? MonotonicDeadline.after(retryFor)
-              : deadline;
-      MonotonicDeadline retryUntilIfFirst = MonotonicDeadline.after(retryFor);
-      try {
-        if (roleSwitch.tryApply(environment, attempt)) {
-          return true;
-        }
-      } catch (IOException e) {
-        if (retryUntil == null) {
-          retryUntil = retryUntilIfFirst;
-          if (!retryUntil.hasPassed()) {
-            status.log(e.getMessage() + "; retrying for " + retryFor.toSeconds() + " s");
-          }
-        }
-        if (retryUntil.hasPassed()) {
-          throw e;
-        }
-        pause = RETRY_INTERVAL;
-      }
-      if (retryUntil == null && warnAt.hasPassed()) {
-        warnAt = MonotonicDeadline.NONE;
-        status.log("warning: still waiting for the command to accept " + roleSwitch);
-      }
-      if (deadline.hasPassed()) {
-        throw new IOException("timed out waiting for the command to accept " + roleSwitch);
-      }
-      var unused = command.awaitExit(MonotonicDeadline.after(pause));
-    }
-    return false;
   }
 
   @Override

@@ -16,13 +16,13 @@ final class EpochFileWriterTest {
     Path file = directory.resolve("missing/epoch");
 
     assertThatIOException()
-        .isThrownBy(new EpochFileWriter(file)::requireWritable)
+        .isThrownBy(new EpochFileWriter(file)::prepare)
         .withMessageStartingWith("--epoch-file: cannot write " + file);
   }
 
   @Test
   void theStartupCheckLeavesNoFileBehind(@TempDir Path directory) throws IOException {
-    new EpochFileWriter(directory.resolve("epoch")).requireWritable();
+    new EpochFileWriter(directory.resolve("epoch")).prepare();
 
     assertThat(directory).isEmptyDirectory();
   }

@@ -4,6 +4,7 @@ import static io.baton.run.guard.ScriptDirectory.IDLE;
 import static io.baton.run.guard.ScriptDirectory.TIMEOUT;
 import static io.baton.run.guard.ScriptDirectory.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
@@ -229,6 +230,39 @@ final class WarmModeTest extends RealGuardTest {
     command.demote();
 
     until(() -> command.metrics.starts.get() == 2);
+  }
+
+  @Test
+  void aCommandThatIsRestartedUnderALeaseGetsNoEpoch() throws Exception {
+    start("echo epoch=$BATON_EPOCH >>starts; " + SERVICE, "true", "true", TIMEOUT);
+    command.promote();
+    until(() -> !scripts.lines("pid").isEmpty());
+
+    ProcessHandle.of(Long.parseLong(scripts.lines("pid").get(0))).orElseThrow().destroyForcibly();
+
+    until(() -> scripts.lines("starts").size() == 2);
+    assertThat(scripts.lines("starts")).containsOnly("epoch=");
+  }
+
+  @Test
+  void aHookThatInsistsOnAFormStillGetsOne() throws Exception {
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          String type = exchange.getRequestHeaders().getFirst("Content-Type");
+          exchange.sendResponseHeaders(type.endsWith("form-urlencoded") ? 204 : 415, -1);
+          exchange.close();
+        });
+    server.start();
+    try {
+      start(SERVICE, "http://127.0.0.1:" + server.getAddress().getPort(), "true", TIMEOUT);
+
+      assertThatCode(command::promote).doesNotThrowAnyException();
+    } finally {
+      server.stop(0);
+    }
   }
 
   @Test

@@ -32,21 +32,34 @@ public final class GuardClient implements AutoCloseable {
   private GuardRequest.@Nullable Arm armed;
   private boolean closed;
 
-  /**
-   * Starts a guard, and waits until it is ready.
-   *
-   * @param inheritance what the command and its hooks inherit
-   * @param marker a file that the guard writes to once the supervisor and all of its processes are
-   *     gone; empty for none
-   * @throws IOException if the guard does not start
-   */
+  /** Starts a guard that deletes no epoch file. */
   public GuardClient(
       InheritedEnvironment inheritance,
       Containment containment,
       String marker,
       Consumer<String> log)
       throws IOException, InterruptedException {
-    this.configuration = new GuardRequest.Configure(inheritance, containment, marker);
+    this(inheritance, containment, marker, "", log);
+  }
+
+  /**
+   * Starts a guard, and waits until it is ready.
+   *
+   * @param inheritance what the command and its hooks inherit
+   * @param marker a file that the guard writes to once the supervisor and all of its processes are
+   *     gone; empty for none
+   * @param epochFile a file that the guard deletes when the deadline passes or the supervisor dies;
+   *     empty for none
+   * @throws IOException if the guard does not start
+   */
+  public GuardClient(
+      InheritedEnvironment inheritance,
+      Containment containment,
+      String marker,
+      String epochFile,
+      Consumer<String> log)
+      throws IOException, InterruptedException {
+    this.configuration = new GuardRequest.Configure(inheritance, containment, marker, epochFile);
     this.log = log;
     var unused = connect();
   }

@@ -11,6 +11,8 @@ import io.baton.run.os.Signal;
 import io.baton.run.os.SignalQueue;
 import io.baton.run.os.ThisProcess;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +45,7 @@ final class GuardLoop {
 
   private final ControlSocket socket;
   private final Containment containment;
+  private final String epochFile;
   private final SignalQueue signals = new SignalQueue(Signal.mask(Signal.CHLD, Signal.CONT));
   private final DeadlineTimers timers;
   private final RunningHooks hooks;
@@ -60,10 +63,11 @@ final class GuardLoop {
   private @Nullable Program onExpiry;
   private boolean supervisorGone;
 
-  GuardLoop(ControlSocket socket, Containment containment, ProgramStarter starter)
+  GuardLoop(ControlSocket socket, GuardRequest.Configure configuration, ProgramStarter starter)
       throws IOException {
     this.socket = socket;
-    this.containment = containment;
+    containment = configuration.containment();
+    epochFile = configuration.epochFile();
     timers = new DeadlineTimers(containment);
     hooks = new RunningHooks(starter, this::respond);
     command = new CommandTree(starter, hooks, this::respond);
@@ -202,6 +206,7 @@ final class GuardLoop {
       }
     } else if (state == State.KILLING) {
       timers.disarm();
+      deleteEpochFile();
       state = startCleanup() ? State.CLEANUP : State.EXPIRED;
       return true;
     } else if (state == State.CLEANUP
@@ -217,6 +222,17 @@ final class GuardLoop {
       return true;
     }
     return false;
+  }
+
+  /** A file system can block, so this must not precede the kill. */
+  private void deleteEpochFile() {
+    try {
+      if (!epochFile.isEmpty()) {
+        Files.deleteIfExists(Path.of(epochFile));
+      }
+    } catch (IOException e) {
+      System.err.println("baton: guard: cannot delete the epoch file: " + e);
+    }
   }
 
   private boolean startCleanup() {

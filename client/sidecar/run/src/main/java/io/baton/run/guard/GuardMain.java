@@ -31,7 +31,7 @@ public final class GuardMain {
       configuration = (GuardRequest.Configure) MessageCodec.decodeRequest(first.fields());
       ThisProcess.becomeSubreaper();
       starter = new ProgramStarter(configuration.inheritance());
-      loop = new GuardLoop(socket, configuration.containment(), starter);
+      loop = new GuardLoop(socket, configuration, starter);
     } catch (IOException e) {
       socket.write(
           first.id(),

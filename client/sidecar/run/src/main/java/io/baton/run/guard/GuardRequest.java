@@ -11,8 +11,11 @@ sealed interface GuardRequest {
    * The first request.
    *
    * @param marker a file to write to once the supervisor and all processes are gone; empty for none
+   * @param epochFile a file to delete when the deadline passes or the supervisor dies; empty for
+   *     none
    */
-  record Configure(InheritedEnvironment inheritance, Containment containment, String marker)
+  record Configure(
+      InheritedEnvironment inheritance, Containment containment, String marker, String epochFile)
       implements GuardRequest {}
 
   /**

@@ -35,7 +35,8 @@ final class MessageCodec {
           inheritance.ignoredSignals(),
           inheritance.descriptors(),
           r.containment(),
-          r.marker());
+          r.marker(),
+          r.epochFile());
     } else if (request instanceof GuardRequest.Arm r) {
       Program onExpiry = r.onExpiry();
       return onExpiry == null
@@ -92,7 +93,9 @@ final class MessageCodec {
     InheritedEnvironment inheritance =
         new InheritedEnvironment(
             list(in), number(in), number(in), list(in).stream().map(Integer::valueOf).toList());
-    return new GuardRequest.Configure(inheritance, Containment.valueOf(in.next()), in.next());
+    // A supervisor of release 0.3.0 sends no epoch file.
+    return new GuardRequest.Configure(
+        inheritance, Containment.valueOf(in.next()), in.next(), in.hasNext() ? in.next() : "");
   }
 
   static List<String> encode(GuardResponse response) {

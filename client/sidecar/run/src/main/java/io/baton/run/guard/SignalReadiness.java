@@ -2,6 +2,7 @@ package io.baton.run.guard;
 
 import io.baton.run.os.ProcessInfo;
 import io.baton.run.os.Signal;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Decides whether a process is prepared for a role signal. A signal that arrives before its handler
@@ -12,6 +13,10 @@ final class SignalReadiness {
   private static final long NEED_NO_HANDLER =
       Signal.mask(Signal.KILL, Signal.TERM, Signal.STOP, Signal.TSTP, Signal.CONT);
 
+  /** After this time, a handler that may be the runtime's is assumed to be the application's. */
+  private static final long RUNTIME_HANDLER_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private final long startNanos = System.nanoTime();
   private final int pid;
   private boolean wasWaiting;
   private long lastSent;
@@ -33,8 +38,10 @@ final class SignalReadiness {
   }
 
   private boolean handles(Signal signal) {
-    if (signal.isIn(ProcessInfo.statusMask(pid, "SigCgt"))) {
-      return true;
+    long caught = ProcessInfo.statusMask(pid, "SigCgt");
+    if (signal.isIn(caught)) {
+      return System.nanoTime() - startNanos > RUNTIME_HANDLER_NANOS
+          || !RuntimeHandlers.mayOwn(pid, signal, caught);
     }
     // A program that uses sigwait or a signalfd blocks the signal instead of catching it. Shells
     // also block signals for a moment while they fork, so the signal must be seen as blocked twice
