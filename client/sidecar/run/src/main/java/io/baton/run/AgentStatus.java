@@ -3,6 +3,7 @@ package io.baton.run;
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.runtime.FloatingIpCheck;
+import io.baton.agent.internal.runtime.GroupTimes;
 import io.baton.agent.internal.runtime.Vacancies;
 import io.baton.health.MemberWarning;
 import io.baton.run.address.AddressKeeper;
@@ -25,6 +26,7 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   private String reason = "";
   private String startProblem = "";
   private String programProblem = "";
+  private volatile String refusal = "";
   private boolean withheld;
   private boolean onlyForVacancy;
 
@@ -74,6 +76,26 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   synchronized void setWithheld(boolean value) {
     withheld = value;
     publish();
+  }
+
+  synchronized boolean isWithheld() {
+    return withheld;
+  }
+
+  /** Returns the group's current durations, or empty while the agent is not a member. */
+  Optional<GroupTimes> groupTimes() {
+    return GroupTimes.of(agent(), group);
+  }
+
+  /** Ends the supervisor with a usage error, because the group's settings are unsafe for it. */
+  void refuse(String message) {
+    refusal = message;
+    onFinished.run();
+  }
+
+  /** Returns the message of {@link #refuse}, or an empty string. */
+  String refusal() {
+    return refusal;
   }
 
   @Override

@@ -149,7 +149,7 @@ final class CommandRoleListener implements Workload {
         killForLostLease();
       } else {
         keeper.pause();
-        MonotonicDeadline deadline = stopDeadline(ending, cause);
+        MonotonicDeadline deadline = settings.stop().deadline(ending, cause);
         if (command.isRunning()) {
           status.log("giving up the lease (" + label(cause) + "): " + mode.deactivationStep());
         }
@@ -198,21 +198,6 @@ final class CommandRoleListener implements Workload {
       command.kill();
     }
     throw new ForcedStopException("the command was killed because the lease was lost");
-  }
-
-  /**
-   * Returns the deadline for stopping the command. Without a configured stop grace, a handover that
-   * the cluster requested has no local deadline: the coordinators apply the demote deadline, and
-   * the agent interrupts this thread if they force the handover.
-   */
-  private MonotonicDeadline stopDeadline(Lease ending, Cause cause) {
-    Duration grace = settings.stop().grace();
-    if (grace != null) {
-      return MonotonicDeadline.after(grace);
-    }
-    return cause == Cause.CLOSING
-        ? MonotonicDeadline.after(ending.demoteDeadline())
-        : MonotonicDeadline.NONE;
   }
 
   private void deleteEpochFile() {

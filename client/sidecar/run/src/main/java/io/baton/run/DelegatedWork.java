@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * Recognizes a command that hands its work to a daemon, such as {@code systemctl start}. The guard
  * cannot kill that work. Only the arguments are examined, and not the scripts that they name.
  */
-final class DelegatedWork {
+public final class DelegatedWork {
   private static final String USE_UNIT = "use baton run --unit UNIT instead";
   private static final String RUN_INSIDE = "run baton run inside the container instead";
   private static final String RUN_DIRECTLY = "make the program itself the command of baton run";
@@ -52,7 +52,7 @@ final class DelegatedWork {
   private DelegatedWork() {}
 
   /** Returns a warning that names the safe way, or empty if no delegation is recognized. */
-  static Optional<String> find(List<String> command) {
+  public static Optional<String> find(List<String> command) {
     if (command.isEmpty()) {
       return Optional.empty();
     }

@@ -1,5 +1,7 @@
 package io.baton.run;
 
+import io.baton.agent.Cause;
+import io.baton.agent.Lease;
 import io.baton.run.api.ApiSettings;
 import io.baton.run.guard.Containment;
 import io.baton.run.os.Signal;
@@ -11,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The command that the supervisor runs, and the settings for starting and stopping it.
  *
- * @param command the program and its arguments, or empty if the supervisor only holds addresses
+ * @param command the program and its arguments, or empty if the supervisor only has units or
+ *     addresses
+ * @param units the systemd units to run in place of a command
  * @param forking whether the command daemonizes, and so keeps running after its first process has
  *     exited
  * @param warm the settings for a command that runs in both roles and is switched by hooks, or null
@@ -26,6 +30,7 @@ public record RunSettings(
     String group,
     String member,
     List<String> command,
+    List<String> units,
     boolean forking,
     Containment containment,
     @Nullable Warm warm,
@@ -37,11 +42,13 @@ public record RunSettings(
     @Nullable ApiSettings api) {
   public RunSettings {
     command = List.copyOf(command);
+    units = List.copyOf(units);
   }
 
   /** Returns whether the command runs only while the member is active. */
   boolean isCold() {
-    return !command.isEmpty() && warm == null && replicated == null && api == null;
+    return !units.isEmpty()
+        || (!command.isEmpty() && warm == null && replicated == null && api == null);
   }
 
   RunSettings withStopSignal(Signal signal) {
@@ -49,6 +56,7 @@ public record RunSettings(
         group,
         member,
         command,
+        units,
         forking,
         containment,
         warm,
@@ -66,6 +74,7 @@ public record RunSettings(
         group,
         member,
         command,
+        units,
         forking,
         containment,
         warm,
@@ -114,6 +123,20 @@ public record RunSettings(
    * @param onSighup whether SIGHUP shuts the supervisor down, instead of being forwarded
    */
   public record Stop(Signal signal, Duration linger, @Nullable Duration grace, boolean onSighup) {
+    /**
+     * Returns the deadline for stopping the command. Without a configured stop grace, a handover
+     * that the cluster requested has no local deadline: the coordinators apply the demote deadline,
+     * and the agent interrupts this thread if they force the handover.
+     */
+    MonotonicDeadline deadline(Lease ending, Cause cause) {
+      if (grace != null) {
+        return MonotonicDeadline.after(grace);
+      }
+      return cause == Cause.CLOSING
+          ? MonotonicDeadline.after(ending.demoteDeadline())
+          : MonotonicDeadline.NONE;
+    }
+
     /** Returns the time allowed for stopping a command that runs under no lease. */
     Duration graceOrDefault() {
       return grace != null ? grace : Duration.ofSeconds(10);

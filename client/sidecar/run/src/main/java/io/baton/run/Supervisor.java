@@ -5,6 +5,7 @@ import io.baton.agent.AgentBuilder;
 import io.baton.agent.health.Check;
 import io.baton.agent.internal.runtime.AgentMeters;
 import io.baton.agent.internal.runtime.FloatingIpCheck;
+import io.baton.agent.internal.runtime.GroupTimes;
 import io.baton.metrics.MeterGroup;
 import io.baton.run.address.AddressKeeper;
 import io.baton.run.address.FloatingAddress;
@@ -15,6 +16,7 @@ import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
 import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Signal;
+import io.baton.run.unit.UnitDeadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,7 +61,6 @@ public final class Supervisor implements AutoCloseable {
   private final Agent agent;
   private final ProblemLog problems;
   private final String group;
-  private volatile String refusal = "";
   private boolean closed;
 
   private Supervisor(
@@ -80,8 +81,9 @@ public final class Supervisor implements AutoCloseable {
     // The supervisor notifies systemd itself, so the command must not do so.
     InheritedEnvironment inheritance =
         InheritedEnvironment.fromLauncher().without(List.of(SystemdNotifier.SOCKET_VARIABLE));
+    boolean outlived = !floating.isEmpty() || !settings.units().isEmpty();
     SupervisorMarker marker =
-        stateDirectory == null ? null : new SupervisorMarker(stateDirectory, !floating.isEmpty());
+        stateDirectory == null ? null : new SupervisorMarker(stateDirectory, outlived);
     guard = startGuard(settings.containment(), inheritance, marker, guardedFile);
     RunSettings.Replicated replicated = settings.replicated();
     problems =
@@ -167,7 +169,7 @@ public final class Supervisor implements AutoCloseable {
       supervisor.close();
       throw e;
     }
-    supervisor.begin(settings.containment());
+    supervisor.begin(settings);
     return supervisor;
   }
 
@@ -175,6 +177,9 @@ public final class Supervisor implements AutoCloseable {
       throws IOException, InterruptedException {
     if (settings.api() != null) {
       return Optional.of(new ApiCommand(settings, settings.api(), guard, status, metrics));
+    }
+    if (!settings.units().isEmpty()) {
+      return Optional.of(new UnitWorkload(settings, guard, status, metrics));
     }
     return settings.command().isEmpty()
         ? Optional.empty()
@@ -230,6 +235,9 @@ public final class Supervisor implements AutoCloseable {
       // A holder may finish its work while a handover waits.
       agentBuilder.activeDuringRelease(true);
     }
+    if (!settings.units().isEmpty()) {
+      agentBuilder.metadata(GroupTimes.MIN_TTL_KEY, Long.toString(UnitDeadline.MIN_TTL.toMillis()));
+    }
     Duration grace = settings.stop().grace();
     return grace == null ? agentBuilder : agentBuilder.closeTimeout(grace.plus(CLOSE_ALLOWANCE));
   }
@@ -243,10 +251,13 @@ public final class Supervisor implements AutoCloseable {
     };
   }
 
-  private void begin(Containment containment) {
-    if (command.isPresent()) {
+  private void begin(RunSettings settings) {
+    if (!settings.command().isEmpty()) {
+      Containment containment = settings.containment();
       log.accept(
           "containment: " + containment.optionValue() + " (" + containment.guarantee() + ")");
+    }
+    if (command.isPresent()) {
       schedulePeriodically(DEADLINE_REFRESH, command.get()::refreshDeadline);
     }
     if (addresses.isPresent()) {
@@ -282,6 +293,9 @@ public final class Supervisor implements AutoCloseable {
       if (problem.isEmpty() || commandHoldsLease()) {
         problem = addresses.map(AddressKeeper::findProblem).orElse("");
       }
+      if (problem.isEmpty()) {
+        problem = command.map(Workload::findProblem).orElse("");
+      }
       status.setStartProblem(problem.isEmpty() ? systemd.problem() : problem);
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
@@ -297,14 +311,13 @@ public final class Supervisor implements AutoCloseable {
    */
   private void checkGroupOnce() {
     Optional<String> obstacle = status.floatingIpObstacle();
-    refusal = obstacle.orElse("");
     if (obstacle.isEmpty()) {
       var unused =
           timers.schedule(this::checkGroupOnce, JOIN_POLL.toMillis(), TimeUnit.MILLISECONDS);
-    } else if (refusal.isEmpty()) {
+    } else if (obstacle.get().isEmpty()) {
       status.setWithheld(false);
     } else {
-      finished.countDown();
+      status.refuse("--ip: cannot use the group " + group + ": " + obstacle.get());
     }
   }
 
@@ -321,12 +334,12 @@ public final class Supervisor implements AutoCloseable {
   /**
    * Blocks until the command has completed its work, or a signal requests a shutdown.
    *
-   * @throws IllegalArgumentException if the group is unsafe for the floating addresses
+   * @throws IllegalArgumentException if the group is unsafe for the floating addresses or the units
    */
   public void await() throws InterruptedException {
     finished.await();
-    if (!refusal.isEmpty()) {
-      throw new IllegalArgumentException("--ip: cannot use the group " + group + ": " + refusal);
+    if (!status.refusal().isEmpty()) {
+      throw new IllegalArgumentException(status.refusal());
     }
   }
 

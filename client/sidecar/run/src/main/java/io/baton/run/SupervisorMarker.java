@@ -15,19 +15,20 @@ import java.util.UUID;
  * <p>A command can outlive its supervisor. The guard writes to this marker once all processes are
  * gone, which completes the proof of death for a crash witness and for the next supervisor.
  *
- * <p>A floating address outlives all processes, so a supervisor with one allows no such proof.
+ * <p>A floating address or a systemd unit can outlive all of these processes, so a supervisor with
+ * one allows no such proof.
  */
 final class SupervisorMarker {
   private static final String PREFIX = "supervisor-";
 
   private final Path directory;
   private final Path file;
-  private final boolean floatingAddress;
+  private final boolean outlived;
   private final List<Path> earlier = new ArrayList<>();
 
   /** Creates this supervisor's marker, and then looks for others. */
-  SupervisorMarker(Path stateDirectory, boolean floatingAddress) throws IOException {
-    this.floatingAddress = floatingAddress;
+  SupervisorMarker(Path stateDirectory, boolean outlived) throws IOException {
+    this.outlived = outlived;
     directory = stateDirectory.toAbsolutePath();
     file = directory.resolve(PREFIX + UUID.randomUUID());
     try {
@@ -44,8 +45,8 @@ final class SupervisorMarker {
 
   /** Sets the agent's state directory, and allows only the proofs of death that are safe. */
   void configure(AgentBuilder agent) {
-    agent.stateDirectory(directory).detectDeadPredecessors(!floatingAddress);
-    if (!floatingAddress) {
+    agent.stateDirectory(directory).detectDeadPredecessors(!outlived);
+    if (!outlived) {
       agent.crashWitnessMarker(file.getFileName().toString());
     }
   }
@@ -55,7 +56,7 @@ final class SupervisorMarker {
    * that proves nothing.
    */
   String pathForGuard() {
-    return floatingAddress ? "" : file.toString();
+    return outlived ? "" : file.toString();
   }
 
   /** Deletes the marker of a supervisor that has failed to start. */

@@ -27,6 +27,11 @@ interface Workload extends RoleListener {
   /** Makes the member a standby. */
   void start();
 
+  /** Returns why the member must not be active, or an empty string. Called every second. */
+  default String findProblem() {
+    return "";
+  }
+
   boolean holdsLease();
 
   boolean isCommandRunning();

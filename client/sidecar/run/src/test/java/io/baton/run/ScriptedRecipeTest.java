@@ -34,6 +34,7 @@ abstract class ScriptedRecipeTest extends RealGuardTest {
                 "jobs",
                 "a",
                 List.of(scripts.file("").toString()),
+                List.of(),
                 false,
                 Containment.SUBREAPER,
                 null,

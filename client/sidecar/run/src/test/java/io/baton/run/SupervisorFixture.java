@@ -43,6 +43,7 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
             "jobs",
             "a",
             List.of("/bin/sh", "-c", line),
+            List.of(),
             false,
             Containment.SUBREAPER,
             warm,

@@ -10,6 +10,7 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.FloatingIpRules;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides {@link GroupCommand}s. Reads the state but does not change it. */
 public final class GroupDecisions implements GroupCommand.Handler<Decision> {
+  /** The metadata key with which a member states the shortest TTL that it can work with. */
+  private static final String MIN_TTL_KEY = "baton.min-ttl-millis";
+
   private final ClusterState state;
 
   public GroupDecisions(ClusterState state) {
@@ -78,6 +82,7 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
       return Decision.accept(new Outcome.GroupStored(group.info().specRevision()), List.of());
     }
     Decision unsafe = unsafeForFloatingIp(group, command.spec());
+    unsafe = unsafe != null ? unsafe : ttlBelowMinimum(group, command.spec());
     unsafe = unsafe != null ? unsafe : unenforcedMinInSync(group, command.spec());
     unsafe = unsafe != null ? unsafe : synchronousWithoutPrimary(group, command.spec());
     if (unsafe != null) {
@@ -121,6 +126,24 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
         "the active member "
             + lease.member()
             + " cannot enforce it; it must report its data with an agent of version 0.4.0 or later");
+  }
+
+  /** Rejects a shorter TTL than a member can work with, which would take its service down. */
+  private @Nullable Decision ttlBelowMinimum(Group group, GroupSpec next) {
+    if (state.cluster().featureLevel() < FeatureLevel.FOURTH
+        || next.ttlMillis() >= group.info().spec().ttlMillis()) {
+      return null;
+    }
+    for (Member member : group.members().values()) {
+      String minimum = member.metadata().getOrDefault(MIN_TTL_KEY, "");
+      if (minimum.matches("[0-9]{1,9}") && next.ttlMillis() < Long.parseLong(minimum)) {
+        return Decision.reject(
+            Code.PRECONDITION,
+            "spec.ttl_millis",
+            "member " + member.id() + " needs a ttl of at least " + minimum + "ms");
+      }
+    }
+    return null;
   }
 
   /** Rejects settings under which the members would have to give up their floating IP address. */

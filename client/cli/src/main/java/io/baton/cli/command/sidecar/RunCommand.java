@@ -12,12 +12,16 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
 
 /** Runs a supervisor in this process until the command has finished or a signal shuts it down. */
 @Command(
@@ -31,6 +35,8 @@ import picocli.CommandLine.Parameters;
 public final class RunCommand implements Callable<Integer> {
   private final CliContext context;
 
+  @Spec @Nullable CommandSpec spec;
+
   @Parameters(
       index = "0",
       paramLabel = "GROUP",
@@ -42,7 +48,7 @@ public final class RunCommand implements Callable<Integer> {
       arity = "0..*",
       paramLabel = "COMMAND",
       description =
-          "The program and its arguments, after --. No shell is involved. Optional with --ip.")
+          "The program and its arguments, after --. No shell is involved. Optional with --ip or --unit.")
   List<String> command = List.of();
 
   @Mixin RunMemberOptions member = new RunMemberOptions();
@@ -55,6 +61,8 @@ public final class RunCommand implements Callable<Integer> {
           "The command daemonizes: it counts as running for as long as the daemon does, although"
               + " its first process exits with status 0.")
   boolean forking;
+
+  @Mixin UnitOptions units = new UnitOptions();
 
   @Mixin ApiOptions api = new ApiOptions();
 
@@ -165,6 +173,28 @@ public final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    ParseResult parsed = Objects.requireNonNull(spec).commandLine().getParseResult();
+    units.validate(parsed, command);
+    try {
+      if (units.install) {
+        // The service would report these usage errors only in its log.
+        var unused = List.of(settings(), floatingIp.parse(), member.agent(context, group));
+      }
+      if (units.install || units.uninstall) {
+        units.setUp(context, group, parsed);
+      } else {
+        supervise();
+      }
+    } catch (IOException
+        | UncheckedIOException
+        | IllegalArgumentException
+        | IllegalStateException e) {
+      throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+    }
+    return ExitCode.OK.number();
+  }
+
+  private void supervise() throws IOException, InterruptedException {
     try (Supervisor supervisor =
         Supervisor.start(
             api.applyTo(settings(), context),
@@ -180,13 +210,7 @@ public final class RunCommand implements Callable<Integer> {
       } finally {
         Runtime.getRuntime().removeShutdownHook(hook);
       }
-    } catch (IOException
-        | UncheckedIOException
-        | IllegalArgumentException
-        | IllegalStateException e) {
-      throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
-    return ExitCode.OK.number();
   }
 
   private static void shutDown(Supervisor supervisor) {
@@ -195,7 +219,7 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private RunSettings settings() throws IOException {
-    if (command.isEmpty() && floatingIp.addresses.isEmpty()) {
+    if (command.isEmpty() && floatingIp.addresses.isEmpty() && units.names.isEmpty()) {
       throw new CommandFailure(
           ExitCode.USAGE, "missing COMMAND; give it after --, or use --ip to hold only an address");
     }
@@ -218,6 +242,7 @@ public final class RunCommand implements Callable<Integer> {
         group,
         member.id(context),
         command,
+        units.names,
         forking,
         containment.level(),
         warm ? new RunSettings.Warm(onActive, onPassive, startTimeout, startsPassive) : null,

@@ -100,6 +100,8 @@ final class Libc {
 
   static native int socketpair(int domain, int type, int protocol, int[] fds);
 
+  static native NativeLong sendmsg(int fd, Pointer message, int flags);
+
   static native int shutdown(int fd, int how);
 
   static native NativeLong read(int fd, byte[] buffer, NativeLong count);

@@ -1,0 +1,171 @@
+package io.baton.run.unit;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Sets up {@code baton-run@GROUP} for existing units, and gives the units back. The supervisor in
+ * that service adopts them, exactly as one in the foreground does.
+ */
+public final class UnitInstallation {
+  private static final long POLL_MILLIS = 500;
+
+  private final UnitLayout layout;
+  private final Systemctl systemctl = new Systemctl((command, timeout) -> run(command));
+  private final String service;
+  private final Path file;
+
+  public UnitInstallation(String group) {
+    layout = UnitLayout.of(group);
+    service = "baton-run@" + group + ".service";
+    file = Path.of("/etc/baton", group + ".env");
+  }
+
+  /**
+   * Enables and starts the service, and returns once it has adopted the units. If it does not, the
+   * earlier setup is restored.
+   *
+   * @param options the options of {@code baton run}
+   * @param variables further environment variables for the service
+   * @return a sentence for the user
+   * @throws IllegalArgumentException if the units cannot be made safe
+   */
+  public String install(
+      List<String> names, List<String> options, Map<String, String> variables, Duration timeout)
+      throws IOException, InterruptedException {
+    String text = ServiceEnvironment.text(options, variables);
+    UnitSet units = ManagedUnits.examine(layout, names, systemctl);
+    var unused = SystemdHost.sliceCgroup(layout, systemctl);
+    if (!systemctl.show("LoadState", service).is("LoadState", "loaded")) {
+      throw new IOException(
+          "--install needs baton-run@.service; copy it from the distribution's directory examples"
+              + " to /etc/systemd/system");
+    }
+    Optional<String> earlier = read();
+    if (earlier.isPresent() && !ServiceEnvironment.isGenerated(earlier.get())) {
+      throw new IOException(file + " was not written by --install; edit it, or delete it first");
+    }
+    boolean wasAdopted = !new DropIns(layout).units().isEmpty();
+    systemctl.call("stop", service);
+    SystemdHost.lock(layout).close();
+    Files.deleteIfExists(layout.adoptedFile());
+    DropIns.replace(file, text, "rw-------");
+    Instant started = Instant.now();
+    try {
+      systemctl.call("enable --now", service);
+      awaitAdoption(timeout);
+    } catch (IOException e) {
+      String log = lastLogLines(started);
+      restore(earlier, wasAdopted);
+      throw new IOException(
+          "%s has not adopted the units (%s), so --install was undone; its log ends with: %s"
+              .formatted(service, e.getMessage(), log),
+          e);
+    }
+    // The link that enables the service must survive a power failure, as the drop-ins do.
+    unused = run(List.of("sync", "-f", layout.unitDirectory().toString()));
+    return "%s is enabled, and runs %s while this member is active."
+        .formatted(service, String.join(", ", units.all()));
+  }
+
+  private void awaitAdoption(Duration timeout) throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    String pid = systemctl.show("MainPID", service).get("MainPID");
+    while (!Files.exists(layout.adoptedFile())) {
+      if (!Files.exists(Path.of("/proc", pid))) {
+        throw new IOException("it has exited");
+      }
+      if (System.nanoTime() - deadline > 0) {
+        throw new IOException("timed out after " + timeout.toSeconds() + " s");
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+  }
+
+  private String lastLogLines(Instant since) throws InterruptedException {
+    try {
+      var unused = run(List.of("journalctl", "--sync"));
+      String start = "--since=@" + since.getEpochSecond();
+      List<String> lines =
+          run(List.of("journalctl", "-qocat", start, "_SYSTEMD_UNIT=" + service)).lines().toList();
+      return String.join(" | ", lines.subList(Math.max(0, lines.size() - 2), lines.size()));
+    } catch (IOException e) {
+      return "(journalctl has failed: " + e.getMessage() + ")";
+    }
+  }
+
+  private void restore(Optional<String> earlier, boolean wasAdopted)
+      throws IOException, InterruptedException {
+    if (earlier.isPresent()) {
+      DropIns.replace(file, earlier.get(), "rw-------");
+      systemctl.call("restart --no-block", service);
+      return;
+    }
+    systemctl.call("stop", service);
+    systemctl.call("disable", service);
+    Files.delete(file);
+    if (!wasAdopted) {
+      new DropIns(layout).delete();
+      systemctl.call("daemon-reload");
+    }
+  }
+
+  /**
+   * Hands the lease over, disables the service, and deletes what Baton has added. The units are not
+   * started, because another member may be running them.
+   *
+   * @return a sentence for the user
+   */
+  public String uninstall() throws IOException, InterruptedException {
+    SystemdHost.require(layout);
+    DropIns dropIns = new DropIns(layout);
+    List<String> units = dropIns.units();
+    boolean generated = read().filter(ServiceEnvironment::isGenerated).isPresent();
+    if (units.isEmpty() && !generated) {
+      throw new IOException("the group " + layout.group() + " has no units on this machine");
+    }
+    if (Files.exists(file)) {
+      systemctl.call("disable --now", service);
+    }
+    Closeable lock = SystemdHost.lock(layout);
+    try (lock) {
+      if (Files.exists(layout.leaseServiceFile())) {
+        systemctl.call("stop", layout.leaseService());
+        Files.delete(layout.leaseServiceFile());
+      }
+      dropIns.delete();
+      if (generated) {
+        Files.delete(file);
+      }
+      systemctl.call("daemon-reload");
+    }
+    return units.isEmpty()
+        ? service + " is disabled."
+        : ("Baton no longer manages %1$s. Enabled units start at the next boot, even if another"
+                + " machine runs them. To start them now: systemctl start %1$s")
+            .formatted(String.join(" ", units));
+  }
+
+  private Optional<String> read() throws IOException {
+    return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
+  }
+
+  private static String run(List<String> command) throws IOException, InterruptedException {
+    Process process = new ProcessBuilder(command).start();
+    process.getOutputStream().close();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String errors = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.waitFor() != 0) {
+      throw new IOException(errors.strip().replace('\n', ' '));
+    }
+    return output;
+  }
+}
