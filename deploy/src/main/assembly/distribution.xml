@@ -39,6 +39,15 @@
         <exclude>helm/baton/alerts.yml</exclude>
       </excludes>
     </fileSet>
+    <fileSet>
+      <directory>${maven.multiModuleProjectDirectory}/client/local</directory>
+      <outputDirectory>clients</outputDirectory>
+      <includes>
+        <include>python/*.py</include>
+        <include>node/baton.mjs</include>
+        <include>go/baton.go</include>
+      </includes>
+    </fileSet>
   </fileSets>
   <files>
     <file>

@@ -71,6 +71,7 @@ public enum Need {
                   "python=3.11",
                   "gunicorn=25.3.0",
                   "celery=5.6.3",
+                  "redis-py=6",
                   "gevent=26.4.0"))),
 
   /** Go in the cache's directory {@code go}. */

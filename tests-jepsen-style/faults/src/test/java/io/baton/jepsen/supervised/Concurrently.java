@@ -9,13 +9,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Runs independent trials at the same time. */
-final class Concurrently {
+public final class Concurrently {
   private Concurrently() {}
 
   /**
    * Runs each task on its own thread, waits for all of them, and returns their results in order.
    */
-  static <T> List<T> run(List<Callable<T>> tasks) throws InterruptedException {
+  public static <T> List<T> run(List<Callable<T>> tasks) throws InterruptedException {
     ExecutorService threads = Executors.newCachedThreadPool();
     try {
       List<T> results = new ArrayList<>();

@@ -18,7 +18,15 @@ public record ProcessFault(Target target, Effect effect) {
   /** What the signal does to it. */
   public enum Effect {
     KILLED,
-    FROZEN
+    FROZEN;
+
+    /** Sends the signal to the process. */
+    public void inject(ProcessHandle process) {
+      switch (this) {
+        case KILLED -> process.destroyForcibly();
+        case FROZEN -> Signals.send("STOP", List.of(process));
+      }
+    }
   }
 
   public static final ProcessFault GUARD_KILLED = new ProcessFault(Target.GUARD, Effect.KILLED);
@@ -59,10 +67,7 @@ public record ProcessFault(Target target, Effect effect) {
 
   /** Sends the signal. */
   public void inject(Running running) {
-    switch (effect) {
-      case KILLED -> process(running).destroyForcibly();
-      case FROZEN -> Signals.send("STOP", List.of(process(running)));
-    }
+    effect.inject(process(running));
   }
 
   /** Returns whether Baton has to replace the instance after this fault, without an operator. */
