@@ -1,6 +1,6 @@
 """A Baton group member that uses the gRPC API directly. It joins a group, holds a lease and hands it over.
 
-docs/guides/other-languages.md lists the protocol rules that this module implements.
+docs/reference/agent-protocol.md lists the protocol rules that this module implements.
 
 The thread that calls `Member.run` takes all events from one queue and makes all decisions. Callbacks run on a
 separate thread, so a slow callback does not delay renewals.
