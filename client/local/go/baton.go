@@ -87,7 +87,7 @@ func Lock(ctx context.Context, name string, work Work, options ...Option) error 
 }
 
 // Once claims the due time that Every or Due selects, and returns ErrRefused if another caller
-// has. The run succeeds only if the work returns nil.
+// has. The run succeeds only if the work returns nil before Lost is closed.
 func Once(ctx context.Context, name string, due Option, work Work, options ...Option) error {
 	return hold(ctx, "/v1/jobs/"+url.PathEscape(name), work, append([]Option{due}, options...))
 }
@@ -201,7 +201,10 @@ func hold(ctx context.Context, path string, work Work, options []Option) (err er
 	if granted.Attempt > 0 {
 		grant.Due = time.UnixMilli(granted.Due)
 	}
-	return work(ctx, grant)
+	if err := work(ctx, grant); err != nil || lost.Err() == nil {
+		return err
+	}
+	return ErrLost // Work that was told to stop may be incomplete.
 }
 
 // beat sends heartbeats until stop is called.

@@ -76,7 +76,7 @@ export function lock(name, work, options = {}) {
 
 /**
  * Claims `due`, or the current period of `every`. Rejects with {@link Refused} if another caller
- * has. The run succeeds only if the work does not throw.
+ * has. The run succeeds only if the work does not throw, and ends before `lost` aborts.
  *
  * @template T @param {string} name @param {{ every?: number, due?: Date }} time
  * @param {Work<T>} work @param {Options} [options]
@@ -155,6 +155,7 @@ async function hold(path, query, work, { signal, wait, heartbeat = 10_000 }) {
     try {
       abort.signal.throwIfAborted();
       value = await work({ epoch, slot, due: due && new Date(due), attempt, ...signals });
+      lost.signal.throwIfAborted(); // Work that was told to stop may be incomplete.
     } catch (error) {
       await release({ result: "failed", message: String(error).slice(0, 200) });
       throw error;

@@ -79,8 +79,11 @@ class Grant:
         return self
 
     def __exit__(self, kind: object, error: BaseException | None, trace: object) -> None:
-        if not self._release(error) and error is None:
-            raise Lost("lost", f"{self._path} had ended before its release")
+        lost = Lost("lost", f"{self._path} ended before its work did")
+        # A block that was told to stop may have left its work incomplete.
+        failure = lost if error is None and self.lost.is_set() else error
+        if (not self._release(failure) or failure is lost) and error is None:
+            raise lost
 
     async def __aenter__(self) -> Self:
         with self._waiting():
@@ -208,7 +211,7 @@ def once(
 ) -> Grant:
     """Claims `due`, or the current period of `every`. Raises Refused if another caller has.
 
-    The run succeeds only if the block ends without an exception.
+    The run succeeds only if the block ends without an exception, and before `lost` is set.
     """
     millis = None if due is None else round(due.timestamp() * 1000)
     path = f"/v1/jobs/{quote(name, safe='')}"
