@@ -77,7 +77,7 @@ final class GrantKeeper {
       Json granted = event("granted").put("id", id).put("group", group).put("epoch", grant.epoch());
       granted.putAll(details);
       if (!entry.awaitArmed() || !request.holder().isAlive()) {
-        throw new InterruptedException("the requesting process is gone");
+        throw new InterruptedException("the grant was lost, or the requesting process is gone");
       }
       openGrants.put(id, open);
       try {

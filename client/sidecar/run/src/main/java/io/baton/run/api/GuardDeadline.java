@@ -34,20 +34,17 @@ final class GuardDeadline {
   /** An open grant. Close it once the grant's work has stopped. */
   final class Entry implements AutoCloseable {
     private final Grant grant;
-    private final CompletableFuture<Boolean> confirmed;
+    private CompletableFuture<Boolean> confirmed = CompletableFuture.completedFuture(false);
     private long deadlineNanos;
 
     private Entry(Grant grant) {
       this.grant = grant;
-      synchronized (GuardDeadline.this) {
-        deadlineNanos = KernelTimer.nowNanos();
-        open.add(this);
-        armedNanos = earliestNanos();
-        confirmed = guard.armAndConfirm(armedNanos);
-      }
     }
 
-    /** Waits until the guard enforces the deadline, and returns false if the guard has died. */
+    /**
+     * Waits until the guard enforces the deadline, and returns false if the guard has died or the
+     * grant is lost.
+     */
     boolean awaitArmed() {
       return confirmed.join();
     }
@@ -76,8 +73,16 @@ final class GuardDeadline {
   }
 
   /** Includes a grant in the guard's deadline. */
-  Entry add(Grant grant) {
-    return new Entry(grant);
+  synchronized Entry add(Grant grant) {
+    Entry entry = new Entry(grant);
+    long nowNanos = KernelTimer.nowNanos();
+    // A grant that is already lost would have the command killed for work that never begins.
+    if (entry.update(nowNanos) > nowNanos) {
+      open.add(entry);
+      armedNanos = earliestNanos();
+      entry.confirmed = guard.armAndConfirm(armedNanos);
+    }
+    return entry;
   }
 
   /** Passes renewals on to the guard. Call it several times a second. */

@@ -85,7 +85,7 @@ public final class LocalApi implements AutoCloseable {
     deadline = new GuardDeadline(guard);
     keeper = new GrantKeeper(member.group(), guard, deadline, terms, listener::log);
     slots = new MemberSlots(terms);
-    roles = new RoleGrants(slots, keeper);
+    roles = new RoleGrants(slots, keeper, listener::log);
     threads = new GrantThreads(maxConnections * 2 / 3, listener::log);
     timers.setRemoveOnCancelPolicy(true);
   }

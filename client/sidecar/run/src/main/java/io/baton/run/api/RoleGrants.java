@@ -12,11 +12,13 @@ import io.baton.run.api.http.Json;
 import io.baton.run.api.http.Refusal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /**
  * Grants the member's slots, each as a task of {@link GroupHandle#runIfActive}, for which a
@@ -27,11 +29,13 @@ final class RoleGrants implements ShardListener {
 
   private final MemberSlots slots;
   private final GrantKeeper keeper;
+  private final Consumer<String> log;
 
   /** Why a holder had to be killed while its lease was being handed over. */
   private final Map<Lease, String> forcedStops = new ConcurrentHashMap<>();
 
-  RoleGrants(MemberSlots slots, GrantKeeper keeper) {
+  RoleGrants(MemberSlots slots, GrantKeeper keeper, Consumer<String> log) {
+    this.log = log;
     this.slots = slots;
     this.keeper = keeper;
   }
@@ -39,17 +43,30 @@ final class RoleGrants implements ShardListener {
   @Override
   public void onAssigned(List<Lease> leases) {
     slots.add(leases);
+    Lease first = leases.get(0);
+    log.accept(
+        isRole(leases) ? "active under epoch " + first.epoch() : "active for " + describe(leases));
   }
 
   /** The agent calls this only after the leases' tasks have returned. */
   @Override
   public void onRevoked(List<Lease> leases, Cause cause) {
     slots.remove(leases);
+    String why = cause.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    log.accept((isRole(leases) ? "passive" : "passive for " + describe(leases)) + ": " + why);
     List<String> reasons =
         leases.stream().map(forcedStops::remove).filter(Objects::nonNull).toList();
     if (!reasons.isEmpty()) {
       throw new ForcedStopException("the holder was killed: " + reasons.get(0));
     }
+  }
+
+  private static boolean isRole(List<Lease> leases) {
+    return leases.size() == 1 && leases.get(0).slot() == 0;
+  }
+
+  private static String describe(List<Lease> leases) {
+    return leases.size() == 1 ? "slot " + leases.get(0).slot() : leases.size() + " slots";
   }
 
   /** Takes a place in the queue now, and returns the work that waits for the slot and grants it. */

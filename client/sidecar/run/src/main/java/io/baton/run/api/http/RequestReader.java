@@ -5,6 +5,7 @@ import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.TooLongFrameException;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpContent;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpDecoderConfig;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpMessage;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObject;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequestDecoder;
@@ -22,11 +23,19 @@ final class RequestReader implements AutoCloseable {
   private final Decoder decoder = new Decoder();
   private final EmbeddedChannel channel = new EmbeddedChannel(decoder);
   private @Nullable HttpRequest head;
-  private boolean partial;
+  private long completeRequests;
 
   private static final class Decoder extends HttpRequestDecoder {
+    private long begunRequests;
+
     Decoder() {
       super(new HttpDecoderConfig().setMaxInitialLineLength(MAX_BYTES).setMaxHeaderSize(MAX_BYTES));
+    }
+
+    @Override
+    protected HttpMessage createMessage(String[] requestLine) throws Exception {
+      begunRequests++;
+      return super.createMessage(requestLine);
     }
 
     boolean hasUndecodedBytes() {
@@ -35,13 +44,12 @@ final class RequestReader implements AutoCloseable {
   }
 
   void add(byte[] bytes, int count) {
-    partial = true;
     boolean unused = channel.writeInbound(Unpooled.copiedBuffer(bytes, 0, count));
   }
 
   /** Returns whether a request has begun to arrive, after {@link #next} has returned no request. */
   boolean hasPartialRequest() {
-    return partial || head != null;
+    return decoder.begunRequests > completeRequests || decoder.hasUndecodedBytes();
   }
 
   /**
@@ -59,7 +67,7 @@ final class RequestReader implements AutoCloseable {
         HttpRequest request = head;
         if (part instanceof LastHttpContent && request != null) {
           head = null;
-          partial = decoder.hasUndecodedBytes();
+          completeRequests++;
           return Optional.of(convert(request));
         }
       } finally {
