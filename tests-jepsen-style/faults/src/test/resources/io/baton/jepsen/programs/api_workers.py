@@ -4,6 +4,7 @@ For each file MEMBER.NAME.py that appears, it forks a worker that runs the file'
 them to the file "events". Work holds a file lock, which subprocesses inherit, so the kernel detects an overlap with any
 process that is still there, even a frozen one.
 """
+import contextlib
 import fcntl
 import glob
 import json
@@ -85,7 +86,9 @@ class Grant:
         return event
 
     def beat(self):
-        while call(f"grants/{self.fields['id']}/heartbeat") == "204":
+        while True:
+            with contextlib.suppress(OSError):  # The connection may be evicted.
+                call(f"grants/{self.fields['id']}/heartbeat")
             time.sleep(0.2)
 
     def release(self, query=""):

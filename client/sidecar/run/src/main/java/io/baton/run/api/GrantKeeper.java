@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Lends the agent's grants to processes of the command. The rules are the same for a lease, a lock
@@ -32,6 +33,7 @@ final class GrantKeeper {
   private final GuardClient guard;
   private final GuardDeadline deadline;
   private final GroupTerms terms;
+  private final LongSupplier heardUntilNanos;
   private final Consumer<String> log;
   private final Map<String, OpenGrant> openGrants = new ConcurrentHashMap<>();
 
@@ -40,7 +42,9 @@ final class GrantKeeper {
       GuardClient guard,
       GuardDeadline deadline,
       GroupTerms terms,
+      LongSupplier heardUntilNanos,
       Consumer<String> log) {
+    this.heardUntilNanos = heardUntilNanos;
     this.group = group;
     this.guard = guard;
     this.deadline = deadline;
@@ -117,7 +121,8 @@ final class GrantKeeper {
                   terms.mustStop(grant),
                   grant.isReleaseRequested() && GuardDeadline.timeLeft(grant).toNanos() > 0,
                   terms.finishLimit(),
-                  open.heartbeats().get()));
+                  open.heartbeats().get(),
+                  heardUntilNanos.getAsLong()));
       if (step instanceof GrantTimeline.Send send) {
         boolean unused = request.exchange().send(event(send.event()));
       } else if (step instanceof GrantTimeline.Kill kill) {

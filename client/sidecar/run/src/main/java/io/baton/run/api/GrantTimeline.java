@@ -12,6 +12,9 @@ final class GrantTimeline {
    */
   private static final long MAX_STEP_NANOS = Duration.ofMillis(100).toNanos();
 
+  /** How much slower silence counts while the server is behind. It still counts in the end. */
+  private static final int BACKLOG_SLOWDOWN = 10;
+
   private static final long NOT_FINISHING = Long.MIN_VALUE;
 
   /**
@@ -21,13 +24,15 @@ final class GrantTimeline {
    * @param finishLimit how long the holder may take after a release was requested; empty if the
    *     coordinators enforce the limit
    * @param heartbeats how many heartbeats have arrived
+   * @param heardUntilNanos the time up to which the server has read the heartbeats
    */
   record Observation(
       long nowNanos,
       boolean lost,
       boolean releaseRequested,
       Optional<Duration> finishLimit,
-      long heartbeats) {}
+      long heartbeats,
+      long heardUntilNanos) {}
 
   /** What to do next. */
   sealed interface Step {}
@@ -54,7 +59,9 @@ final class GrantTimeline {
 
   Step next(Observation seen) {
     long stepNanos = Math.min(seen.nowNanos() - lastNanos, MAX_STEP_NANOS);
-    silenceNanos = seen.heartbeats() == heartbeats ? silenceNanos + stepNanos : 0;
+    boolean heard = seen.heardUntilNanos() - lastNanos > 0;
+    silenceNanos += heard ? stepNanos : stepNanos / BACKLOG_SLOWDOWN;
+    silenceNanos = seen.heartbeats() == heartbeats ? silenceNanos : 0;
     heartbeats = seen.heartbeats();
     lastNanos = seen.nowNanos();
     if (maxSilence.isPresent() && Duration.ofNanos(silenceNanos).compareTo(maxSilence.get()) > 0) {

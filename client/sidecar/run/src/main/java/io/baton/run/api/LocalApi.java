@@ -83,7 +83,9 @@ public final class LocalApi implements AutoCloseable {
     socket = chosen == null ? SocketFile.below(defaultDirectories()) : SocketFile.at(chosen);
     terms = new GroupTerms(member.stopGrace());
     deadline = new GuardDeadline(guard);
-    keeper = new GrantKeeper(member.group(), guard, deadline, terms, listener::log);
+    keeper =
+        new GrantKeeper(
+            member.group(), guard, deadline, terms, this::heardUntilNanos, listener::log);
     slots = new MemberSlots(terms);
     roles = new RoleGrants(slots, keeper, listener::log);
     threads = new GrantThreads(maxConnections * 2 / 3, listener::log);
@@ -98,6 +100,11 @@ public final class LocalApi implements AutoCloseable {
     }
     directories.addAll(List.of(Path.of("/run"), Path.of("/tmp"), Path.of("/dev/shm")));
     return directories;
+  }
+
+  private long heardUntilNanos() {
+    SocketServer started = server;
+    return started == null ? System.nanoTime() : started.heardUntilNanos();
   }
 
   public Path socketPath() {

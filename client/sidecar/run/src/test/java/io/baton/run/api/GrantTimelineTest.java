@@ -18,6 +18,7 @@ final class GrantTimelineTest {
   private boolean releaseRequested;
   private Optional<Duration> finishLimit = Optional.empty();
   private long heartbeats;
+  private boolean serverIsBehind;
 
   @Test
   void eachEventIsSentOnce() {
@@ -65,9 +66,26 @@ final class GrantTimelineTest {
     assertThat(after(50)).isEqualTo(new Kill("sent no heartbeat for 200ms"));
   }
 
+  @Test
+  void silenceCountsSlowlyWhileTheServerIsBehind() {
+    timeline = new GrantTimeline(0, Optional.of(Duration.ofMillis(200)));
+    serverIsBehind = true;
+    for (int i = 0; i < 40; i++) {
+      assertThat(after(50)).isEqualTo(new Continue());
+    }
+
+    assertThat(after(50)).isInstanceOf(Kill.class);
+  }
+
   private Step after(long millis) {
     nowNanos += Duration.ofMillis(millis).toNanos();
     return timeline.next(
-        new Observation(nowNanos, lost, releaseRequested, finishLimit, heartbeats));
+        new Observation(
+            nowNanos,
+            lost,
+            releaseRequested,
+            finishLimit,
+            heartbeats,
+            serverIsBehind ? 0 : nowNanos));
   }
 }

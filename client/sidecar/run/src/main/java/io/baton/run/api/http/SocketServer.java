@@ -51,6 +51,9 @@ public final class SocketServer implements AutoCloseable {
   private final List<Connection> connections = new ArrayList<>();
 
   private volatile boolean closed;
+  private volatile boolean idle;
+  private volatile long caughtUpNanos = System.nanoTime();
+  private boolean backlog;
 
   /** Starts to serve. The caller closes the listener after this server. */
   public SocketServer(
@@ -86,14 +89,25 @@ public final class SocketServer implements AutoCloseable {
     poller.reset(count + 1);
     connections.forEach(connection -> connection.addTo(poller));
     poller.add(listener.descriptor(), Poller.READABLE);
-    poller.await(count == 0 ? -1 : TIMEOUT_CHECK_MILLIS);
+    idle = !backlog;
+    poller.await(count == 0 && !backlog ? -1 : TIMEOUT_CHECK_MILLIS);
+    long turnNanos = System.nanoTime();
+    idle = false;
     for (int i = 0; i < count; i++) {
       advance(connections.get(i), poller.events(i));
     }
-    boolean waiting = poller.events(count) != 0;
-    for (int i = 0; waiting && i < ACCEPTS_PER_TURN; i++) {
-      waiting = accept();
+    backlog = poller.events(count) != 0;
+    for (int i = 0; backlog && i < ACCEPTS_PER_TURN; i++) {
+      backlog = accept();
     }
+    if (!backlog) {
+      caughtUpNanos = turnNanos;
+    }
+  }
+
+  /** Returns the {@link System#nanoTime} up to which the server has heard every connection. */
+  public long heardUntilNanos() {
+    return idle ? System.nanoTime() : caughtUpNanos;
   }
 
   private void advance(Connection connection, int events) {
