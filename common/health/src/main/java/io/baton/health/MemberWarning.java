@@ -54,9 +54,9 @@ public enum MemberWarning {
     return code.detail(explanation);
   }
 
-  /** Returns whether the member has this problem. Delegated work outlives its member. */
+  /** Returns whether the member has this problem. */
   public boolean appliesTo(Member member) {
-    return (member.getPresence() != Presence.PRESENCE_GONE || this == WORK_DELEGATED)
+    return member.getPresence() != Presence.PRESENCE_GONE
         && code.isCodeOf(member.getReadinessDetail());
   }
 }

@@ -45,16 +45,17 @@ final class OutlivedLeaseIT extends ProgramTestBase {
   }
 
   @Test
-  void aDaemonsClientIsAProblemEvenAfterItsMemberHasLeft() throws Exception {
+  void aDaemonsClientIsAProblemEvenOnAStandby() throws Exception {
     host.run("ln -s /bin/true systemctl");
+    member("m1").startActive(IDLE);
 
-    SupervisorProcess member = member("m1").start(List.of("./systemctl", "start", "nginx"));
+    member("m2").startReady(List.of("./systemctl", "start", "nginx"));
 
-    await("baton run has exited").until(() -> !member.isAlive());
-    assertThat(log("m1")).contains("warning: systemctl hands the work to a daemon", "--unit");
+    assertThat(log("m2")).contains("warning: systemctl hands the work to a daemon", "--unit");
+    await("m2 reports it").until(() -> group().member("m2").toString().contains("--unit"));
     CommandResult status = baton("status", "--check");
     assertThat(status.exitCode()).isNotZero();
-    assertThat(baton("status").output()).contains("handing work to a daemon", "baton run --unit");
+    assertThat(status.output()).contains("handing work to a daemon", "baton run --unit");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.baton.jepsen.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.baton.jepsen.cluster.SupervisorProcess;
 import io.baton.jepsen.testbed.Member;
@@ -11,6 +12,7 @@ import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,9 +25,14 @@ final class WarmHooksIT extends ProgramTestBase {
   /** Longer than the time that every command gets for installing its handlers. */
   private static final String HANDLER_DELAY_MILLIS = "3000";
 
-  @ParameterizedTest
-  @ValueSource(strings = {"fastify", "express", "flask", "django", "go"})
-  void plainRoutesAcceptTheRequestsAndGetTheirCredentials(String framework) throws Exception {
+  @Test
+  void plainRoutesAcceptTheRequestsAndGetTheirCredentials() {
+    assertAll(
+        Stream.of("fastify", "express", "flask", "django", "go")
+            .map(framework -> () -> assertRequestsArrive(framework)));
+  }
+
+  private void assertRequestsArrive(String framework) throws Exception {
     List<String> program =
         switch (framework) {
           case "go" -> go();
@@ -33,17 +40,21 @@ final class WarmHooksIT extends ProgramTestBase {
           default -> node();
         };
 
-    member("m1")
-        .variable("NODE_PATH", Checkout.cache() + "/npm/node_modules")
-        .variable("BATON_HOOK_AUTHORIZATION", "Bearer secret")
-        .options(warm("http://user:secret@127.0.0.1:8080/promote", "http://127.0.0.1:8080/demote"))
-        .start(concat(program, framework, "8080"));
+    Member member =
+        member(framework)
+            .variable("NODE_PATH", Checkout.cache() + "/npm/node_modules")
+            .variable("BATON_HOOK_AUTHORIZATION", "Bearer secret")
+            .options(
+                warm("http://user:secret@127.0.0.1:8080/promote", "http://127.0.0.1:8080/demote"));
 
-    await("m1 is active")
-        .failFast("a request was refused", () -> log("m1").contains("responded with"))
-        .until(() -> group().actives().contains("m1"));
-    assertThat(text(framework + ".hooks").lines())
-        .containsExactly("demote Bearer secret", "promote Basic dXNlcjpzZWNyZXQ=");
+    SupervisorProcess process = member.start(concat(program, framework, "8080"));
+    try (process) {
+      await(framework + " is active")
+          .failFast(framework + " has refused", () -> log(framework).contains("responded with"))
+          .until(() -> group().actives().contains(framework));
+      assertThat(text(framework + ".hooks").lines())
+          .containsExactly("demote Bearer secret", "promote Basic dXNlcjpzZWNyZXQ=");
+    }
   }
 
   @Test
@@ -54,7 +65,7 @@ final class WarmHooksIT extends ProgramTestBase {
         .start(concat(node(), "express", "8080"));
 
     await("the refusal is logged").until(() -> log("m1").contains("responded with status 404"));
-    assertThat(log("m1") + baton("members").output() + baton("history").output())
+    assertThat(log("m1") + group().member("m1") + testbed.operator().history().list(GROUP))
         .doesNotContain("secret");
   }
 
