@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Requires({Need.GO, Need.NODE, Need.WEB_FRAMEWORKS})
 final class WarmHooksIT extends ProgramTestBase {
   /** Longer than the time that every command gets for installing its handlers. */
-  private static final String HANDLER_DELAY_MILLIS = "3000";
+  private static final String HANDLER_DELAY_MILLIS = "2000";
 
   @Test
   void plainRoutesAcceptTheRequestsAndGetTheirCredentials() {

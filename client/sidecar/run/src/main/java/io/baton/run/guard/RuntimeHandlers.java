@@ -26,8 +26,8 @@ final class RuntimeHandlers {
     if ((caught & REAL_TIME) == REAL_TIME) {
       return ProcessDetails.threads(pid).stream().noneMatch(id -> isGoSignalThread(id, signal));
     }
-    // Node.js opens its debugger on SIGUSR1. An application's handler replaces that one invisibly,
-    // but it usually installs the handler for the other role at the same time.
+    // Node.js blocks SIGUSR1 at first, and then opens its debugger on it. An application's handler
+    // replaces that one invisibly, but usually comes with the handler for the other role.
     return signal.equals(Signal.USR1)
         && (caught & Signal.mask(Signal.USR2, Signal.HUP)) == 0
         && ProcessDetails.executable(pid).matches(".*/node(js)?");

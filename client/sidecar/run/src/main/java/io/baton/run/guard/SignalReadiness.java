@@ -39,9 +39,13 @@ final class SignalReadiness {
 
   private boolean handles(Signal signal) {
     long caught = ProcessInfo.statusMask(pid, "SigCgt");
+    if (System.nanoTime() - startNanos < RUNTIME_HANDLER_NANOS
+        && RuntimeHandlers.mayOwn(pid, signal, caught)) {
+      wasWaiting = false;
+      return false;
+    }
     if (signal.isIn(caught)) {
-      return System.nanoTime() - startNanos > RUNTIME_HANDLER_NANOS
-          || !RuntimeHandlers.mayOwn(pid, signal, caught);
+      return true;
     }
     // A program that uses sigwait or a signalfd blocks the signal instead of catching it. Shells
     // also block signals for a moment while they fork, so the signal must be seen as blocked twice
