@@ -10,7 +10,6 @@ import io.baton.testing.Need;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -102,10 +101,9 @@ final class WarmHooksIT extends ProgramTestBase {
   }
 
   private List<String> go() throws IOException {
-    Path cache = Checkout.cache();
     host.run(
-        "CGO_ENABLED=0 GOCACHE=%s/go-build %s/go/bin/go build -o service %s"
-            .formatted(cache, cache, resource("warm_hooks.go")));
+        "CGO_ENABLED=0 %s/go/bin/go build -o service %s"
+            .formatted(Checkout.cache(), resource("warm_hooks.go")));
     return List.of(file("service").toString());
   }
 }
