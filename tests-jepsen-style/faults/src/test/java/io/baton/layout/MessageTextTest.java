@@ -40,6 +40,7 @@ final class MessageTextTest {
           "Relay", // the operating system
           "Rewind", // pg_rewind
           "StatusText", // Netty
+          "WorkerProcess", // the command line of a Python helper
           "YamlFile");
 
   /** These only add quotes or units to a message, and print any other wording as it is. */
