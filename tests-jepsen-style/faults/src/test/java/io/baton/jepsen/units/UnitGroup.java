@@ -36,8 +36,8 @@ final class UnitGroup {
 
   UnitGroup(Testbed testbed, String settings) throws IOException, InterruptedException {
     this.testbed = testbed;
-    testbed.startCluster(1);
-    testbed.shell().run("baton group create web --promote-deadline 3m " + settings);
+    testbed.startCluster(ClusterPlan.of(1).withFlags("--timing.election-timeout=1s..2s"));
+    baton("group create web --promote-deadline 3m " + settings);
     group = new TestGroup(testbed.operator(), "web");
     log = testbed.closeAfterwards(new SharedLog(testbed.machines()));
   }
@@ -54,6 +54,11 @@ final class UnitGroup {
         "[Service]\nWatchdogSec=0\nTimeoutStartSec=10min\n");
     guest.installBaton(ClusterPlan.of(1).home());
     return guest;
+  }
+
+  /** Runs the CLI outside of the guests, and returns its output. */
+  String baton(String arguments) throws InterruptedException {
+    return testbed.shell().run("baton --timeout 2m " + arguments);
   }
 
   /** Returns the one command that makes units highly available. */

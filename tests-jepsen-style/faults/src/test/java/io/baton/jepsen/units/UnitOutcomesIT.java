@@ -3,6 +3,7 @@ package io.baton.jepsen.units;
 import static io.baton.jepsen.units.UnitGroup.await;
 import static io.baton.jepsen.units.UnitGroup.freezeBaton;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.baton.jepsen.guest.Guest;
 import io.baton.jepsen.machine.CommandResult;
@@ -27,23 +28,24 @@ final class UnitOutcomesIT {
   private static final String UNITS = "/etc/systemd/system/";
   private static final String KILL_WORKER = "systemctl kill -s KILL worker";
 
-  private Testbed testbed;
   private UnitGroup web;
   private Guest guest;
 
   @Test
-  void whateverHappensToAUnitHasAVisibleOutcome(Testbed given) throws Exception {
-    testbed = given;
+  void whateverHappensToAUnitHasAVisibleOutcome(Testbed testbed) throws Exception {
     web = new UnitGroup(testbed, "--ttl 9s --demote-deadline 3m");
     guest = web.boot("a");
     writeUnits();
     unsafeSetupsAreRefused();
 
-    testbed.shell().run("baton group set web --ttl 30s");
+    web.baton("group set web --ttl 30s");
     guest.run(web.install("--unit app.target --restarts 1 --restart-window 1h"));
     assertActive();
     assertThat(guest.run("cat /proc/$(systemctl show -P MainPID worker)/environ"))
         .contains("BATON_EPOCH=" + web.epoch());
+    assertThatIllegalStateException()
+        .isThrownBy(() -> web.baton("group set web --ttl 9s"))
+        .withMessageContaining("a needs a ttl of at least");
     web.startPlainMember();
 
     aFailedUnitIsRestartedAndThenFailsOver();
@@ -119,7 +121,7 @@ final class UnitOutcomesIT {
 
   private void aFreezeDuringAnEndlessStopDelaysNothing() throws InterruptedException {
     // systemd must have finished its reload, which is slow in a guest, before the deadline.
-    testbed.shell().run("baton group set web --ttl 1m");
+    web.baton("group set web --ttl 1m");
     web.group.switchoverTo("a");
     assertActive();
     guest.run("touch /root/endless; systemctl stop --no-block worker");
@@ -140,7 +142,7 @@ final class UnitOutcomesIT {
 
   private void assertFailedOver(String reason) throws InterruptedException {
     web.assertWorkOn("plain", "command");
-    assertThat(testbed.shell().run("baton history web -o wide")).contains(reason);
+    assertThat(web.baton("history web -o wide")).contains(reason);
     await("a to stand by", () -> web.group.isReady("a"));
   }
 }
