@@ -125,6 +125,7 @@ final class UnitKeeper {
   private void watchPassive() throws InterruptedException {
     // A running service is not stopped for a group that does not exist or does not suit it.
     while (!accepted) {
+      status.syncing("checking that the group suits --unit");
       if (groupObstacle().isPresent()) {
         status.refuse(groupObstacle().orElse("the group's ttl is too short"));
         return;
