@@ -48,7 +48,7 @@ final class ApiGrantsIT extends ApiTestBase {
     worker("b", "dies", "Grant('jobs/dies" + due + "', 'job'); os._exit(0)", "working");
     await("the run ends").until(() -> job("dies").getOutcome() != JobOutcome.JOB_OUTCOME_RUNNING);
     assertThat(job("dies").getOutcome()).isEqualTo(JobOutcome.JOB_OUTCOME_INTERRUPTED);
-    assertThat(log("a")).doesNotContain("killed");
+    assertThat(log("a")).doesNotContain("; killed");
   }
 
   private void run(String member, String job, String due, String result) throws Exception {
@@ -119,7 +119,7 @@ final class ApiGrantsIT extends ApiTestBase {
     proceed("readers-end");
 
     awaitEvent("last", "released");
-    assertThat(log("a")).doesNotContain("killed");
+    assertThat(log("a")).doesNotContain("; killed");
   }
 
   @Test

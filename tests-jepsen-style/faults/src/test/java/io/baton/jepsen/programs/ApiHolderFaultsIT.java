@@ -158,15 +158,16 @@ final class ApiHolderFaultsIT extends ApiTestBase {
     spec.setTtlMillis(6_000);
     SupervisorProcess a = startActive(member("a", level));
     SupervisorProcess b = start(member("b", level));
-    start(member("c", level));
     worker("a", "holder", "Grant('active', 'role')", "working");
     worker("b", "former", LOCK + "g.release()", "released");
 
-    Signals.send("STOP", List.of(b.supervisor(), a.supervisor(), a.guard()));
-    worker("c", "successor", COOPERATE, "working");
+    Signals.send("STOP", b.supervisor().pid());
     await("b has expired").until(() -> group().member("b").isEmpty());
     assertServerSurvived("b");
-    Signals.send("CONT", List.of(a.supervisor(), b.supervisor()));
+    Signals.send("CONT", b.supervisor().pid());
+    Signals.send("STOP", List.of(a.supervisor(), a.guard()));
+    worker("b", "successor", COOPERATE, "working");
+    Signals.send("CONT", a.supervisor().pid());
 
     awaitStarts("a", 2);
     worker("a", "again", LOCK + "g.release()", "released");

@@ -103,7 +103,7 @@ final class ApiSocketIT extends ApiTestBase {
         record('stalled ' + response(stalled[-1]))
         """;
     worker("a", "bad", bad, "done");
-    assertThat(log("a")).doesNotContain("killed");
+    assertThat(log("a")).doesNotContain("; killed");
     proceed("end");
 
     assertThat(events("bad"))

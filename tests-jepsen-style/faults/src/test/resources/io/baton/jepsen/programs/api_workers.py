@@ -18,6 +18,7 @@ import time
 import traceback
 
 EVENTS = os.open("events", os.O_WRONLY | os.O_APPEND)
+GRANTS = []
 name = os.environ["BATON_MEMBER"]
 
 
@@ -64,6 +65,7 @@ def call(path, method="POST"):
 class Grant:
     def __init__(self, path, resource):
         """Waits for the grant and begins to work on the resource, or exits after a refusal."""
+        GRANTS.append(self)  # The garbage collector would close the connection.
         self.connection = request(path)
         record("waiting")
         status, self.stream = read_head(self.connection)

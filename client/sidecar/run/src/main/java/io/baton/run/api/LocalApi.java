@@ -4,7 +4,7 @@ import io.baton.agent.Agent;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.ShardListener;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
-import io.baton.agent.internal.runtime.GroupTtl;
+import io.baton.agent.internal.runtime.GroupTimes;
 import io.baton.agent.watch.GroupWatch;
 import io.baton.run.api.http.SocketServer;
 import io.baton.run.guard.GuardClient;
@@ -138,7 +138,7 @@ public final class LocalApi implements AutoCloseable {
   }
 
   private void tick(Agent agent, StatusRoutes status) {
-    GroupTtl.of(agent, member.group()).ifPresent(terms::setTtl);
+    GroupTimes.of(agent, member.group()).map(GroupTimes::ttl).ifPresent(terms::setTtl);
     slots.dispatch();
     status.publish();
     boolean idle = !settings.roleOptional() && !slots.isAnyHeld() && !slots.current().isEmpty();
