@@ -33,7 +33,8 @@ import org.junit.jupiter.api.Test;
  * The two take turns against one cluster of three coordinators, so that the machine's load affects
  * both alike. The API's client is Python, and opens a connection for each request. It holds no
  * other grant, so the guard is armed and disarmed for each lock. The system properties {@code
- * warmUps} and {@code trials} set the repetitions.
+ * warmUps} and {@code trials} set the repetitions, and {@code coordinators} the size of the
+ * cluster.
  */
 @Tag(Tier.BENCHMARK)
 @Tag(Area.PROGRAMS)
@@ -71,7 +72,7 @@ final class ApiLockBenchmark {
 
   @Test
   void aLockThroughTheSocketTakesAtMostHalfAsLongAgain(Testbed testbed) throws Exception {
-    testbed.startCluster(ClusterPlan.of(3));
+    testbed.startCluster(ClusterPlan.of(Integer.getInteger("coordinators", 3)));
     testbed.createGroup("locks", GroupSpec.newBuilder().setTtlMillis(30_000).build());
     Member member = testbed.member("locks", "api").options("--api");
     Path turns = member.machine().directory().resolve("turns");
