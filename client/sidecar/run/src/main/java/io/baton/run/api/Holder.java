@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * A process of the command that may hold grants, and its descendants. Thread-safe.
@@ -121,19 +122,18 @@ final class Holder {
       return Optional.of("/proc does not show all of its descendants");
     } else if (!await(() -> known.values().stream().allMatch(Holder::isGone), EXIT_TIMEOUT)) {
       return Optional.of("it could not be killed alone");
-    } else if (!await(() -> hasNoYoungOrphan() && hasNoYoungOrphan(), ORPHAN_TIMEOUT)) {
-      // The check is made twice, because a list that changes while it is read can skip an entry.
+    } else if (!await(this::hasNoYoungOrphan, ORPHAN_TIMEOUT)) {
       return Optional.of("an orphaned process may be its descendant");
     }
     return Optional.empty();
   }
 
+  /** Looks twice, because a list that changes while it is read can skip an entry. */
   private boolean hasNoYoungOrphan() {
     ProcessInfo guard = ancestors.get(ancestors.size() - 1);
-    return hasNoYoungChild(guard)
-        && ancestors.stream()
-            .filter(ancestor -> SUBREAPERS.contains(ancestor.name()) && !isGone(ancestor))
-            .allMatch(this::hasNoYoungChild);
+    return Stream.concat(ancestors.stream(), ancestors.stream())
+        .filter(each -> each.equals(guard) || (SUBREAPERS.contains(each.name()) && !isGone(each)))
+        .allMatch(this::hasNoYoungChild);
   }
 
   private boolean hasNoYoungChild(ProcessInfo subreaper) {
