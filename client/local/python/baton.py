@@ -109,6 +109,8 @@ class Grant:
     @contextmanager
     def _waiting(self) -> Iterator[None]:
         """Sends the request. If the caller gives up, a grant that was on its way is released."""
+        if _exiting:
+            raise Lost("lost", "the process is exiting")
         self._granted.set_running_or_notify_cancel()
         if _socket_path():
             self._connection = _send("POST", self._path, **self._query)
@@ -118,10 +120,9 @@ class Grant:
             _grants.add(self)
             self._accept(_local_grant(self._path, self._query))
         try:
-            if not _exiting:
-                yield
-            if _exiting:
+            if _exiting:  # The exit handler may have missed this request.
                 raise Lost("lost", "the process is exiting")
+            yield
         except BaseException as error:
             cause = error
             self._withdraw()
