@@ -28,7 +28,7 @@ import java.util.Optional;
 /** Two members that run a {@link Program} under {@code baton run --api}. Not thread-safe. */
 final class ProgramGroup {
   static final Duration TTL = Duration.ofSeconds(6);
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** The process that works under the active role, and those that are responsible for it. */
   record Holder(Line line, ProcessHandle worker, SupervisorProcess supervision, Machine machine) {}

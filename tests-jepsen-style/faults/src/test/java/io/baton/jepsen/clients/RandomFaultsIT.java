@@ -44,7 +44,7 @@ final class RandomFaultsIT {
   void workNeverOverlapsAndAlwaysResumes(Testbed testbed) throws Exception {
     LocalCluster cluster = testbed.startCluster(1);
     List<ProgramGroup> groups = new ArrayList<>();
-    for (Program program : Program.values()) {
+    for (Program program : Program.selected()) {
       groups.add(new ProgramGroup(testbed, program));
     }
     // One after the other: twenty JVMs that start at once can starve the coordinator.
@@ -88,7 +88,7 @@ final class RandomFaultsIT {
   @Test
   void localModeOnBothMembersIsCaught(Testbed testbed) throws Exception {
     testbed.startCluster(1);
-    for (Program program : Program.values()) {
+    for (Program program : Program.selected()) {
       ProgramGroup group = new ProgramGroup(testbed, program).inLocalMode();
       group.awaitWork();
 
