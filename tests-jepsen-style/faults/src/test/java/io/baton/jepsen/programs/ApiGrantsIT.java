@@ -201,7 +201,9 @@ final class ApiGrantsIT extends ApiTestBase {
   @Tag(Tier.SOAK)
   void aFloatingAddressIsThereForAsLongAsTheHolderWorks() throws Exception {
     String address = host.address().replaceAll("[0-9]+$", "250");
-    SupervisorProcess a = startActive(member("a").options("--ip=" + address + "/32"));
+    String device = host.run("ip -o address show to " + host.address()).strip().split(" +", -1)[1];
+    SupervisorProcess a =
+        startActive(member("a").options("--ip=" + address + "/32", "--dev=" + device));
     String bind = "socket.socket().bind(('" + address + "', 0)); ";
     String code =
         "g = Grant('active', 'role'); " + bind + "g.next_event(); time.sleep(0.5); " + bind;
