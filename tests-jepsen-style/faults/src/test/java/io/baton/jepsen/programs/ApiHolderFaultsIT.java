@@ -98,6 +98,26 @@ final class ApiHolderFaultsIT extends ApiTestBase {
 
   @Test
   @Tag(Tier.SOAK)
+  void aDaemonThatTheServerHasAdoptedDoesNotOutliveItsGrant() throws Exception {
+    start(member("a"));
+    String adopts =
+        """
+        import ctypes
+        ctypes.CDLL(None).prctl(36, 1)  # PR_SET_CHILD_SUBREAPER
+        if os.fork() == 0:
+            g = Grant('locks/x', 'lock')
+            subprocess.run('sleep 600 &', shell=True, pass_fds=[g.work])
+            os._exit(0)
+        """;
+    start(member("b"));
+
+    worker("a", "adopts", adopts, "working");
+
+    worker("b", "successor", LOCK + "g.release()", "released");
+  }
+
+  @Test
+  @Tag(Tier.SOAK)
   void aProcessThatReusesTheHoldersPidIsLeftAlone() throws Exception {
     SupervisorProcess a = start(member("a"));
     worker("a", "holder", "Grant('locks/x', 'lock')", "done");

@@ -2,6 +2,7 @@ package io.baton.run.api;
 
 import io.baton.run.os.Descendants;
 import io.baton.run.os.ProcessInfo;
+import io.baton.run.os.ProcessMark;
 import io.baton.run.os.Signal;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -22,16 +24,13 @@ import java.util.stream.Stream;
  *
  * <p>The kernel forgets where an orphan came from, so this class records the descendants while the
  * process holds a grant. That record can be incomplete, and proves nothing by itself. The proof is
- * that every descendant which was missed must be below a subreaper, among orphans that are no older
- * than the holder. If there are none, nothing is left.
+ * that every descendant which was missed must be below a child of one of the holder's ancestors,
+ * and that this child is no older than the holder. The kernel does not show which ancestors adopt
+ * orphans, so a {@link ProcessMark} tells their own children from the holder's.
  */
 final class Holder {
   /** Programs that only relay a request, so that another process does the work. */
   private static final Set<String> RELAYS = Set.of("curl", "wget", "nc", "ncat", "netcat", "socat");
-
-  /** Programs that may adopt orphans. The kernel does not show which processes are subreapers. */
-  private static final Set<String> SUBREAPERS =
-      Set.of("tini", "tini-static", "docker-init", "dumb-init", "catatonit", "systemd");
 
   private static final long OBSERVE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
   private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -46,12 +45,42 @@ final class Holder {
   private final Map<String, ProcessInfo> known = new HashMap<>();
   private long observedAtNanos = System.nanoTime() - OBSERVE_NANOS;
   private boolean hasHiddenProcess;
+  private final boolean marked;
 
   /** Creates a holder from a process and its ancestors, of which the guard is the last. */
   Holder(ProcessInfo process, List<ProcessInfo> ancestors) {
     this.process = process;
     this.ancestors = List.copyOf(ancestors);
     known.put(process.identity(), process);
+    this.marked = mark();
+  }
+
+  /** Returns whether all processes that the holder starts from now on have a holder's mark. */
+  private boolean mark() {
+    OptionalInt inherited = ProcessMark.of(process.pid());
+    if (inherited.isEmpty()) {
+      return false;
+    }
+    if (!isOwnChild(ancestors.get(0), process.pid())) {
+      return true; // Another holder has to recognize this process as its orphan.
+    }
+    boolean all = ProcessMark.set(process.pid(), process.pid());
+    recordDescendants();
+    for (ProcessInfo each : known.values()) {
+      if (ProcessMark.of(each.pid()).equals(inherited)) {
+        all &= ProcessMark.set(each.pid(), process.pid()) || isGone(each);
+      }
+    }
+    return all;
+  }
+
+  /** Returns whether the marks show that a process was not started by a holder below its parent. */
+  private static boolean isOwnChild(ProcessInfo parent, int pid) {
+    OptionalInt mark = ProcessMark.of(pid);
+    return mark.isPresent()
+        && (mark.getAsInt() == ProcessMark.NONE
+            || mark.getAsInt() == pid
+            || mark.equals(ProcessMark.of(parent.pid())));
   }
 
   boolean isAlive() {
@@ -130,18 +159,27 @@ final class Holder {
 
   /** Looks twice, because a list that changes while it is read can skip an entry. */
   private boolean hasNoYoungOrphan() {
-    ProcessInfo guard = ancestors.get(ancestors.size() - 1);
-    return Stream.concat(ancestors.stream(), ancestors.stream())
-        .filter(each -> each.equals(guard) || (SUBREAPERS.contains(each.name()) && !isGone(each)))
-        .allMatch(this::hasNoYoungChild);
+    return Stream.concat(ancestors.stream(), ancestors.stream()).allMatch(this::hasAdoptedNothing);
   }
 
-  private boolean hasNoYoungChild(ProcessInfo subreaper) {
-    Optional<List<Integer>> pids = ProcessInfo.childPids(subreaper.pid());
+  /** The guard starts no workers, so all of its young children are suspect, even unmarked ones. */
+  private boolean hasAdoptedNothing(ProcessInfo ancestor) {
+    boolean isGuard = ancestor.equals(ancestors.get(ancestors.size() - 1));
+    Optional<List<Integer>> pids = ProcessInfo.childPids(ancestor.pid());
+    if (isGone(ancestor)) {
+      return !isGuard; // Its children have passed to a later ancestor.
+    }
     return pids.isPresent()
-        && !isGone(subreaper)
         && pids.get().stream()
-            .allMatch(pid -> ProcessInfo.of(pid).filter(this::isOlder).isPresent());
+            .allMatch(
+                pid ->
+                    ProcessInfo.of(pid).filter(this::isHarmless).isPresent()
+                        || (marked && !isGuard && isOwnChild(ancestor, pid)));
+  }
+
+  /** The dead holder is a child too, until its parent has reaped it. */
+  private boolean isHarmless(ProcessInfo child) {
+    return child.identity().equals(process.identity()) || isOlder(child);
   }
 
   /** The clock's ticks are coarse, so an ancestor can have the holder's start time. */

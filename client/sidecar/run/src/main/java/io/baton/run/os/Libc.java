@@ -114,6 +114,8 @@ final class Libc {
 
   static native int kill(int pid, int signal);
 
+  static native int prlimit(int pid, int resource, long @Nullable [] next, long @Nullable [] old);
+
   static native int waitpid(int pid, int[] status, int options);
 
   static native int prctl(int option, NativeLong a, NativeLong b, NativeLong c, NativeLong d);
