@@ -46,6 +46,10 @@ final class UnitOutcomesIT {
     assertThatIllegalStateException()
         .isThrownBy(() -> web.baton("group set web --ttl 9s"))
         .withMessageContaining("a needs a ttl of at least");
+    assertThat(guest.run("systemctl is-active report.timer; ls /root"))
+        .as("a timer does not repeat what was due before this member became active")
+        .startsWith("active")
+        .doesNotContain("report");
     web.startPlainMember();
 
     aFailedUnitIsRestartedAndThenFailsOver();
@@ -58,7 +62,7 @@ final class UnitOutcomesIT {
     guest.write("/root/work", web.stubbornWork("worker", "a"));
     guest.write("/root/stop", web.stubbornWork("stopping", "a"));
     guest.write("/root/asked", web.stubbornWork("asked", "a").replace("trap '' TERM", ""));
-    guest.write(UNITS + "app.target", "[Unit]\nWants=worker.service asked.socket\n");
+    guest.write(UNITS + "app.target", "[Unit]\nWants=worker.service asked.socket report.timer\n");
     guest.write(
         UNITS + "worker.service",
         """
@@ -72,6 +76,13 @@ final class UnitOutcomesIT {
         """);
     guest.write(UNITS + "asked.socket", "[Unit]\nPartOf=app.target\n[Socket]\nListenStream=99\n");
     guest.write(UNITS + "asked.service", "[Service]\nExecStart=bash /root/asked\n");
+    guest.write(
+        UNITS + "report.timer",
+        "[Unit]\nPartOf=app.target\n[Timer]\nOnCalendar=2020-01-01\nPersistent=true\nAccuracySec=1ms\n");
+    guest.write(
+        UNITS + "report.service", "[Service]\nType=oneshot\nExecStart=touch /root/report\n");
+    guest.run(
+        "mkdir -p /var/lib/systemd/timers; touch -d 2019-01-01 /var/lib/systemd/timers/stamp-report.timer");
     guest.write(UNITS + "boxed.service", "[Service]\nExecStart=/usr/bin/docker run --rm web\n");
   }
 

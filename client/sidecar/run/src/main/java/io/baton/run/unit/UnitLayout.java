@@ -98,6 +98,15 @@ record UnitLayout(Path root, String group) {
         ConditionFileNotEmpty=%3$s
         """
             .formatted(group, OWNER_KEY, gate());
+    if (unit.endsWith(".timer")) {
+      return text
+          + """
+
+          [Timer]
+          # What was due while this machine stood by has run on another machine.
+          Persistent=false
+          """;
+    }
     return !unit.endsWith(".service")
         ? text
         : text
