@@ -15,7 +15,7 @@ import os
 import socket
 import threading
 import time
-from collections.abc import Callable, Generator, Iterator
+from collections.abc import Awaitable, Callable, Generator, Iterator
 from concurrent.futures import Future, InvalidStateError
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
@@ -24,7 +24,7 @@ from typing import Any, Self
 from urllib.parse import quote, urlencode
 
 HEARTBEAT = 10.0
-"""Baton kills a holder whose heartbeat thread cannot run for this long."""
+"""Baton kills a holder whose heartbeat thread, or whose event loop, cannot run for this long."""
 
 _EXIT_TIMEOUT = 10.0
 _sockets: set[socket.socket] = set()
@@ -72,6 +72,8 @@ class Grant:
         self._granted: Future[None] = Future()
         self._interrupted: Future[None] = Future()
         self._released = threading.Event()
+        self._loop: asyncio.AbstractEventLoop | None = None
+        self._reports_failure = False
 
     def __enter__(self) -> Self:
         with self._waiting():
@@ -88,7 +90,7 @@ class Grant:
     async def __aenter__(self) -> Self:
         with self._waiting():
             await asyncio.wrap_future(self._granted)
-        loop = asyncio.get_running_loop()
+        self._loop = loop = asyncio.get_running_loop()
         self._scope = await asyncio.timeout(None).__aenter__()
 
         def cancel(_: object) -> None:
@@ -104,7 +106,9 @@ class Grant:
         except TimeoutError:
             raise Lost("lost", f"{self._path} has ended") from None
         finally:
-            await asyncio.shield(asyncio.to_thread(self.__exit__, kind, error, trace))
+            # Unlike a task, this future is not cancelled when the event loop shuts down.
+            loop = asyncio.get_running_loop()
+            await asyncio.shield(loop.run_in_executor(None, self.__exit__, kind, error, trace))
 
     @contextmanager
     def _waiting(self) -> Iterator[None]:
@@ -159,8 +163,12 @@ class Grant:
 
     def _beat(self) -> None:
         while not self._released.wait(self._heartbeat / 4):
-            with suppress(Error):
-                _call("POST", f"{self._url}/heartbeat")
+            with suppress(Error, RuntimeError):  # The event loop may be closed.
+                responded = threading.Event()
+                if self._loop:
+                    self._loop.call_soon_threadsafe(responded.set)
+                if not self._loop or responded.wait(self._heartbeat):
+                    _call("POST", f"{self._url}/heartbeat")
 
     def _end(self, *, lost: bool) -> None:
         if lost:
@@ -174,7 +182,8 @@ class Grant:
         """Returns whether the grant was still open. A forked child releases nothing."""
         failure = {"result": "failed", "message": repr(error)[:200]}
         result = {"result": "succeeded"} if error is None else failure
-        query = result if self._path.startswith("/v1/jobs/") else {}
+        failed = self._reports_failure and isinstance(error, Exception) and not self.ending.is_set()
+        query = result if failed or self._path.startswith("/v1/jobs/") else {}
         try:
             if self._url and self._pid == os.getpid():
                 _call("POST", f"{self._url}/release", **query)
@@ -225,20 +234,45 @@ def while_active(
     """Calls `work` on a background thread whenever this process gets the active role.
 
     `work` must return once `grant.ending` is set, which also happens when the process exits.
+    If it raises an exception, it is called again, and the group fails over if that keeps happening.
     """
 
     def run() -> None:
         while not _exiting:
-            try:
-                with suppress(Lost), active(slot=slot, heartbeat=heartbeat) as grant:
-                    work(grant)
-            except Exception:
-                if not _exiting:
-                    logging.getLogger(__name__).exception("Active work failed; retrying")
+            with _attempt(slot, heartbeat) as grant, grant:
+                work(grant)
             time.sleep(1)
 
     _socket_path()
     _start(run)
+
+
+async def async_while_active(
+    work: Callable[[Grant], Awaitable[object]],
+    *,
+    slot: int | None = None,
+    heartbeat: float = HEARTBEAT,
+) -> None:
+    """Like `while_active`, but runs until it is cancelled. `work` is cancelled when it must end."""
+    _socket_path()
+    while not _exiting:
+        with _attempt(slot, heartbeat) as grant:
+            async with grant:
+                await work(grant)
+        await asyncio.sleep(1)
+
+
+@contextmanager
+def _attempt(slot: int | None, heartbeat: float) -> Iterator[Grant]:
+    """Yields a request for the role, whose failure is reported and logged instead of raised."""
+    grant = active(slot=slot, heartbeat=heartbeat)
+    grant._reports_failure = True
+    try:
+        with suppress(Lost):
+            yield grant
+    except Exception:
+        if not _exiting:
+            logging.getLogger(__name__).exception("Active work failed; retrying")
 
 
 def watch() -> Generator[dict[str, Any], None, None]:

@@ -1,5 +1,6 @@
 """The snippets of docs/guides/other-languages.md, which test_baton.py runs."""
 
+import asyncio
 from contextlib import suppress
 
 import baton
@@ -8,8 +9,8 @@ calls: list[object] = []
 process_batch = migrate = send_report = calls.append
 
 
-async def serve(epoch: int) -> None:
-    calls.append(epoch)
+async def serve(grant: baton.Grant) -> None:
+    calls.append(grant.epoch)
 
 
 def consume(grant: baton.Grant) -> None:
@@ -25,6 +26,6 @@ def lock_and_job() -> None:
         send_report(run.due)
 
 
-async def role() -> None:
-    async with baton.active() as grant:
-        await serve(grant.epoch)
+def start_role() -> asyncio.Task[None]:
+    task = asyncio.create_task(baton.async_while_active(serve))
+    return task

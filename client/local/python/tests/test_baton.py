@@ -105,8 +105,7 @@ class BlockingTest(unittest.TestCase):
 
     def test_the_snippets_of_the_guide_do_their_work(self) -> None:
         guide.lock_and_job()
-        asyncio.run(guide.role())
-        self.assertEqual([type(call) for call in guide.calls], [int, datetime, int])
+        self.assertEqual([type(call) for call in guide.calls], [int, datetime])
         with baton.active() as grant, mock.patch.object(guide, "process_batch") as process_batch:
             process_batch.side_effect = lambda _: grant.ending.set()
             guide.consume(grant)
@@ -128,6 +127,15 @@ class BlockingTest(unittest.TestCase):
 
 
 class AsyncTest(unittest.IsolatedAsyncioTestCase):
+    async def test_the_guides_task_asks_for_the_role_again(self) -> None:
+        grants: asyncio.Queue[baton.Grant] = asyncio.Queue()
+        with mock.patch.object(guide, "serve", grants.put):
+            task = guide.start_role()
+        async with asyncio.timeout(TIMEOUT):
+            self.assertIsNot(await grants.get(), await grants.get())
+        task.cancel()
+        await asyncio.wait([task])
+
     async def test_a_lost_grant_cancels_its_block(self) -> None:
         with self.assertRaises(baton.Lost):
             async with baton.lock("py-async-revoked"):

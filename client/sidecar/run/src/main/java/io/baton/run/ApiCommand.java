@@ -48,7 +48,9 @@ final class ApiCommand implements Workload {
     LocalApi.Member member =
         new LocalApi.Member(
             settings.group(), settings.member(), Optional.ofNullable(settings.stop().grace()));
-    api = new LocalApi(member, apiSettings, guard, new StatusReporter(status));
+    RestartPolicy failures =
+        new RestartPolicy(settings.restarts(), settings.restartWindow().toNanos());
+    api = new LocalApi(member, apiSettings, guard, new StatusReporter(status, failures));
     Map<String, String> variables = new HashMap<>(LeaseEnvironment.passive(settings).variables());
     variables.put(LocalApi.SOCKET_VARIABLE, api.socketPath().toString());
     command = new SupervisedCommand(settings, guard, metrics);
@@ -56,7 +58,8 @@ final class ApiCommand implements Workload {
     keeper = new CommandKeeper(settings, mode, command, status, metrics);
   }
 
-  private record StatusReporter(AgentStatus status) implements LocalApi.Listener {
+  private record StatusReporter(AgentStatus status, RestartPolicy failures)
+      implements LocalApi.Listener {
     @Override
     public void onReadiness(String notReadyReason) {
       status.setProgramProblem(notReadyReason);
@@ -68,6 +71,15 @@ final class ApiCommand implements Workload {
         status.clearWarning(MemberWarning.ROLE_UNUSED);
       } else {
         status.warn(MemberWarning.ROLE_UNUSED, explanation);
+      }
+    }
+
+    /** The role's work gets as many tries on this member as a command does. */
+    @Override
+    public synchronized void onRoleFailed(String reason) {
+      if (failures.nextDelayNanos(System.nanoTime()).isEmpty()) {
+        status.log("giving up the lease, because the active work keeps failing: " + reason);
+        status.giveUpLease(reason);
       }
     }
 

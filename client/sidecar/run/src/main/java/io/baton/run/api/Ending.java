@@ -8,9 +8,11 @@ sealed interface Ending {
    * The program has released the grant.
    *
    * @param call the request, which is answered once the agent has released the grant too
-   * @param succeeded whether the program has reported a successful run
+   * @param succeeded whether the program has reported success
+   * @param failed whether it has reported a failure. It may report neither.
    */
-  record Released(Exchange call, boolean succeeded, String message) implements Ending {}
+  record Released(Exchange call, boolean succeeded, boolean failed, String message)
+      implements Ending {}
 
   /** The client went away without having seen the grant, so no work has begun. */
   record Undelivered() implements Ending {}

@@ -8,7 +8,6 @@ import io.baton.run.api.http.Exchange;
 import io.baton.run.api.http.Refusal;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /** Validates the requests about grants, and starts their work. No method blocks. */
@@ -85,13 +84,13 @@ final class GrantRoutes {
 
   void release(Exchange exchange, String id) throws Refusal {
     Parameters parameters = new Parameters(exchange.request(), "POST", "result", "message");
-    String result = parameters.text("result").orElse("failed");
-    if (!List.of("succeeded", "failed").contains(result)) {
+    String result = parameters.text("result").orElse("");
+    boolean succeeded = result.equals("succeeded");
+    boolean failed = result.equals("failed");
+    if (parameters.text("result").isPresent() && !succeeded && !failed) {
       throw Parameters.invalid("result", "must be succeeded or failed");
     }
     String message = parameters.text("message").orElse("");
-    context
-        .keeper()
-        .release(id, new Ending.Released(exchange, result.equals("succeeded"), message));
+    context.keeper().release(id, new Ending.Released(exchange, succeeded, failed, message));
   }
 }

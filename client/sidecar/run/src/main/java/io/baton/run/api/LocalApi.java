@@ -40,6 +40,11 @@ public final class LocalApi implements AutoCloseable {
     /** Reports why the active role is unused, or an empty string if that is no longer so. */
     void onUnusedRole(String explanation);
 
+    /**
+     * Reports that a holder of the role has failed or was killed, without having been asked to end.
+     */
+    void onRoleFailed(String reason);
+
     void log(String line);
   }
 
@@ -87,7 +92,7 @@ public final class LocalApi implements AutoCloseable {
         new GrantKeeper(
             member.group(), guard, deadline, terms, this::heardUntilNanos, listener::log);
     slots = new MemberSlots(terms);
-    roles = new RoleGrants(slots, keeper, listener::log);
+    roles = new RoleGrants(slots, keeper, listener);
     threads = new GrantThreads(maxConnections * 2 / 3, listener::log);
     timers.setRemoveOnCancelPolicy(true);
   }

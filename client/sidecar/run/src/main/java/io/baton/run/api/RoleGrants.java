@@ -18,7 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 
 /**
  * Grants the member's slots, each as a task of {@link GroupHandle#runIfActive}, for which a
@@ -29,13 +28,13 @@ final class RoleGrants implements ShardListener {
 
   private final MemberSlots slots;
   private final GrantKeeper keeper;
-  private final Consumer<String> log;
+  private final LocalApi.Listener listener;
 
   /** Why a holder had to be killed while its lease was being handed over. */
   private final Map<Lease, String> forcedStops = new ConcurrentHashMap<>();
 
-  RoleGrants(MemberSlots slots, GrantKeeper keeper, Consumer<String> log) {
-    this.log = log;
+  RoleGrants(MemberSlots slots, GrantKeeper keeper, LocalApi.Listener listener) {
+    this.listener = listener;
     this.slots = slots;
     this.keeper = keeper;
   }
@@ -44,7 +43,7 @@ final class RoleGrants implements ShardListener {
   public void onAssigned(List<Lease> leases) {
     slots.add(leases);
     Lease first = leases.get(0);
-    log.accept(
+    listener.log(
         isRole(leases) ? "active under epoch " + first.epoch() : "active for " + describe(leases));
   }
 
@@ -53,7 +52,7 @@ final class RoleGrants implements ShardListener {
   public void onRevoked(List<Lease> leases, Cause cause) {
     slots.remove(leases);
     String why = cause.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-    log.accept((isRole(leases) ? "passive" : "passive for " + describe(leases)) + ": " + why);
+    listener.log((isRole(leases) ? "passive" : "passive for " + describe(leases)) + ": " + why);
     List<String> reasons =
         leases.stream().map(forcedStops::remove).filter(Objects::nonNull).toList();
     if (!reasons.isEmpty()) {
@@ -126,6 +125,17 @@ final class RoleGrants implements ShardListener {
     Ending ending = keeper.hold(request, lease, new Json().put("slot", lease.slot()));
     if (ending instanceof Ending.Abandoned abandoned && lease.isReleaseRequested()) {
       forcedStops.put(lease, abandoned.reason());
+    } else if (lease.isValid() && !lease.isReleaseRequested()) {
+      failure(request, ending).ifPresent(listener::onRoleFailed);
     }
+  }
+
+  private static Optional<String> failure(GrantRequest request, Ending ending) {
+    if (ending instanceof Ending.Released released && released.failed()) {
+      return Optional.of("the work of " + request.holder() + " failed: " + released.message());
+    }
+    return ending instanceof Ending.Abandoned abandoned
+        ? Optional.of(abandoned.reason())
+        : Optional.empty();
   }
 }
