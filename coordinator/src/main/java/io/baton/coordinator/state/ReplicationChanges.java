@@ -102,6 +102,7 @@ final class ReplicationChanges {
 
   /**
    * Starts the absence of the copies that are absent now, and asks the agents for their details.
+   * Level 3 has not recorded whether a lineage's holder started, so only its lease can show that.
    */
   void onDataPutFirst() {
     for (Group group : state.groups().values()) {
@@ -110,7 +111,9 @@ final class ReplicationChanges {
         data.replicas().values().stream()
             .filter(copy -> group.member(copy.member()) == null)
             .forEach(copy -> beginAbsence(group, copy));
-        changes.unsettle(data.group());
+        FinalPosition last = data.succession().finalPosition();
+        Lease latest = group.leases().findFirst().orElse(last == null ? null : last.lease());
+        put(group, latest != null && latest.started() ? data : data.withStartUnknown());
         notifyMembers(group);
       }
     }

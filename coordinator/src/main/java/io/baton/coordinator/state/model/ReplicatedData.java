@@ -134,6 +134,14 @@ public record ReplicatedData(
         .with(succession.withFinalPosition(null).withAttempts(List.of()));
   }
 
+  /** Returns a copy in which the latest holder counts as a primary only if it has written. */
+  public ReplicatedData withStartUnknown() {
+    Lineage latest = lineages.latest();
+    boolean unstarted = latest.highestOffset() <= latest.latestForkOffset();
+    return new ReplicatedData(
+        group, replicas, lineages.withUnstarted(latest.epoch(), unstarted), inSync, succession);
+  }
+
   private ReplicatedData withUnstarted(Lease lease, boolean unstarted) {
     return new ReplicatedData(
         group, replicas, lineages.withUnstarted(lease.epoch(), unstarted), inSync, succession);

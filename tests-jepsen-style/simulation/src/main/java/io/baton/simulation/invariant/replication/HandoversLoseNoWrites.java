@@ -86,7 +86,9 @@ public final class HandoversLoseNoWrites extends Invariant {
         stop.planned
             && present.contains(stop.holder.member())
             && ledger.hasChosenData(stop.holder, stop.epoch);
-    WriteLog writes = ledger.acknowledgedBy(stop.epoch);
+    // A holder that never served does not bring back writes that an earlier failover has lost.
+    WriteLog had = ledger.acknowledgedBy(stop.epoch);
+    WriteLog writes = ledger.hasServed(stop.epoch) ? had : had.commonPrefix(ledger.served());
     boolean canCatchUp =
         stop.hasFinalOffset
             && grant.isBefore(GroupSetting.CATCH_UP_DEADLINE)
