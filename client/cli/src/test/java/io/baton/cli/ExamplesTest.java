@@ -34,6 +34,8 @@ class ExamplesTest {
           Files.readString(file)
               .lines()
               .filter(line -> line.contains(BATON) && !line.contains(BATON + " server"))
+              // The launcher handles these steps itself.
+              .filter(line -> !line.contains(BATON + " --systemd "))
               .map(line -> List.of(line.substring(line.indexOf(BATON)).split(" ")))
               .forEach(lines::add);
         }
