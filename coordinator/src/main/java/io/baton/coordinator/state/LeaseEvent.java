@@ -62,9 +62,11 @@ public sealed interface LeaseEvent extends Event {
               == ReplicationMode.SYNCHRONOUS;
       if (data == null
           || !before.cluster().putsDataFirst()
-          || data.lineages().lastServed().epoch() == 0
           || (synchronous && data.isInSync(data.replica(member)))) {
         return "";
+      }
+      if (data.lineages().lastServed().epoch() == 0) {
+        return data.mayLackLaterWrites(data.replica(member)) ? "unknown" : "";
       }
       OptionalLong loss = data.loss(data.replica(member));
       // If no copy of the last primary's log is left, the loss is measured against another log.

@@ -211,7 +211,8 @@ public record ReplicatedData(
    * Returns whether a copy lacks writes that {@link #loss} does not count, as they are unproven.
    */
   public boolean mayLackLaterWrites(ReplicaRecord replica) {
-    return unprovenLineages().stream()
+    return lineages.after(lineages.lastServed().epoch()).stream()
+        .filter(later -> later.highestOffset() > later.forkOffset())
         .anyMatch(
             later -> SharedLog.certain(replica, later.epoch(), lineages) < later.highestOffset());
   }
