@@ -33,7 +33,7 @@ final class RuntimeHandlers {
         && ProcessDetails.executable(pid).matches(".*/node(js)?");
   }
 
-  /** The first {@code signal.Notify} starts a thread that blocks what nobody has asked for. */
+  /** The first {@code signal.Notify} starts a thread that blocks all unrequested signals. */
   private static boolean isGoSignalThread(int thread, Signal signal) {
     long blocked = ProcessInfo.statusMask(thread, "SigBlk");
     return UNUSED.isIn(blocked) && !signal.isIn(blocked);
