@@ -96,7 +96,6 @@ import picocli.CommandLine.ScopeType;
     name = "baton",
     description = "Manage leader election and failover for services.",
     synopsisSubcommandLabel = "SUBCOMMAND",
-    commandListHeading = "%nSubcommands:%n",
     footer = {
       "",
       "Exit codes: 0 success, 1 failure, 2 usage error, 3 no coordinator reachable, 4 no leader or"
@@ -106,50 +105,7 @@ import picocli.CommandLine.ScopeType;
       "All times are UTC. Run \"baton SUBCOMMAND --help\" for details."
     })
 public final class BatonCommand implements Runnable {
-  /** The subcommands, in the order in which the help lists them. */
-  private static final List<String> SUBCOMMANDS =
-      List.of(
-          "status",
-          "doctor",
-          "top",
-          "members",
-          "groups",
-          "group",
-          "apply",
-          "leases",
-          "locks",
-          "jobs",
-          "watch",
-          "history",
-          "timeline",
-          "switchover",
-          "failover",
-          "revoke",
-          "drain",
-          "undrain",
-          "rebalance",
-          "restart",
-          "reclone",
-          "forget",
-          "pause",
-          "resume",
-          "ack",
-          "explain",
-          "coordinator",
-          "cluster",
-          "log-level",
-          "access",
-          "certs",
-          "snapshot",
-          "recover",
-          "run",
-          "once",
-          "lock",
-          "witness",
-          "proxy",
-          "lb",
-          "server",
-          "version");
+  private static final List<String> SUBCOMMANDS = HelpSection.allSubcommands();
 
   /** The maximum width of help text. Longer lines are hard to read. */
   private static final int MAX_HELP_WIDTH = 100;
@@ -214,8 +170,12 @@ public final class BatonCommand implements Runnable {
     for (String name : named.isEmpty() ? SUBCOMMANDS : named) {
       line.addSubcommand(name, createSubcommand(name, context, words));
     }
+    boolean mayPrintHelp = named.isEmpty() || wantsHelp;
+    if (mayPrintHelp) {
+      RootHelp.applyTo(line.getCommandSpec().usageMessage());
+    }
     return configureParser(line, InputRules.forFlags(streams))
-        .setUsageHelpWidth(named.isEmpty() || wantsHelp ? helpWidth(streams) : MIN_HELP_WIDTH);
+        .setUsageHelpWidth(mayPrintHelp ? helpWidth(streams) : MIN_HELP_WIDTH);
   }
 
   private static CommandLine configureParser(CommandLine line, Ambiguity ambiguity) {

@@ -1,11 +1,15 @@
 package io.baton.cli.manual;
 
+import static java.util.Objects.requireNonNull;
+
+import io.baton.cli.command.BatonCommand;
+import io.baton.cli.command.HelpSection;
+import io.baton.cli.command.RootHelp;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,7 +45,12 @@ final class ManPage {
     ManPage page = new ManPage(command, version, date);
     page.paragraphs("SYNOPSIS", page.synopsis());
     page.paragraphs("DESCRIPTION", command.usageMessage().description());
-    page.addSubcommands();
+    if (command.userObject() instanceof BatonCommand) {
+      page.addExample();
+      page.addSubcommandsByTask();
+    } else {
+      page.addSubcommands();
+    }
     page.arguments("ARGUMENTS", command.positionalParameters());
     page.arguments("OPTIONS", command.options());
     page.paragraphs("NOTES", command.usageMessage().footer());
@@ -73,15 +82,30 @@ final class ManPage {
     }
   }
 
+  private void addExample() {
+    lines.addAll(List.of(".SH EXAMPLE", ".nf"));
+    RootHelp.EXAMPLE.lines().map(ManPage::escape).forEach(lines::add);
+    lines.add(".fi");
+  }
+
+  private void addSubcommandsByTask() {
+    lines.add(".SH SUBCOMMANDS");
+    for (HelpSection section : HelpSection.values()) {
+      lines.add(".SS " + section.title());
+      section.subcommands().forEach(this::addSubcommand);
+    }
+  }
+
   private void addSubcommands() {
     if (!command.subcommands().isEmpty()) {
       lines.add(".SH SUBCOMMANDS");
     }
-    for (CommandLine subcommand : command.subcommands().values()) {
-      lines.add(".TP");
-      lines.add(reference(subcommand.getCommandSpec()));
-      lines.add(escape(summary(subcommand.getCommandSpec())));
-    }
+    command.subcommands().keySet().forEach(this::addSubcommand);
+  }
+
+  private void addSubcommand(String name) {
+    CommandSpec subcommand = requireNonNull(command.subcommands().get(name)).getCommandSpec();
+    lines.addAll(List.of(".TP", reference(subcommand), escape(summary(subcommand))));
   }
 
   private void arguments(String heading, List<? extends ArgSpec> all) {

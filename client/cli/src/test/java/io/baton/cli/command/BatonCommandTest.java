@@ -20,8 +20,8 @@ class BatonCommandTest {
 
   @Test
   void loadsAllSubcommandsForHelpOrAnUnknownName() {
-    assertThat(subcommands("stauts")).contains("status", "members", "group", "server").hasSize(41);
-    assertThat(subcommands("--help", "status")).hasSize(41);
+    assertThat(subcommands("stauts")).containsExactlyElementsOf(HelpSection.allSubcommands());
+    assertThat(subcommands("--help", "status")).isEqualTo(subcommands("stauts"));
   }
 
   @Test

@@ -29,6 +29,8 @@ final class ManualGeneratorTest {
     requirePages(BatonCommand.commandLine(ProcessStreams.ofThisProcess()));
 
     assertThat(FILES).containsKeys("man/man1/baton.1", "man/man1/baton-group-create.1");
+    assertThat(FILES.get("man/man1/baton.1"))
+        .containsSubsequence(".SH EXAMPLE", ".SS Run programs", "baton\\-run");
   }
 
   private static void requirePages(CommandLine command) {

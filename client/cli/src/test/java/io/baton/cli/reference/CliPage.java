@@ -3,6 +3,7 @@ package io.baton.cli.reference;
 import static io.baton.cli.reference.Markdown.code;
 
 import io.baton.cli.command.BatonCommand;
+import io.baton.cli.command.HelpSection;
 import io.baton.cli.output.ProcessStreams;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -35,12 +36,20 @@ final class CliPage {
     CommandSpec root = BatonCommand.commandLine(ProcessStreams.ofThisProcess()).getCommandSpec();
     Markdown page = Markdown.page("CLI reference", INTRODUCTION, "the CLI's help texts");
     page.heading(2, "Subcommands");
-    subcommands(page, root);
+    page.table(
+        List.of("Task", "Subcommands"),
+        Stream.of(HelpSection.values()).map(task -> List.of(task.title(), links(task))).toList());
     page.heading(2, "Global options")
         .paragraph("Every subcommand except `baton server` accepts these options.");
     arguments(page, "Option", root.options());
     children(root).forEach(command -> section(page, command, 2));
     return page.toString();
+  }
+
+  private static String links(HelpSection task) {
+    return task.subcommands().stream()
+        .map(name -> Markdown.link("baton " + name))
+        .collect(Collectors.joining(", "));
   }
 
   private static void section(Markdown page, CommandSpec command, int level) {
