@@ -34,7 +34,7 @@ public final class EventCodec {
     return handover == null ? wire.build() : wire.setHandover(handover(handover)).build();
   }
 
-  private static Handover handover(HandoverRecord record) {
+  static Handover handover(HandoverRecord record) {
     Handover.Builder wire =
         Handover.newBuilder()
             .setFrom(record.from())

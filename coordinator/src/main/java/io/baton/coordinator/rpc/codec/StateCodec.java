@@ -60,6 +60,7 @@ public final class StateCodec {
     wire.addAllWarnings(SpecWarnings.of(view.state(), info.name(), info.spec(), safeTtlMillis));
     encode(info.operating(), wire);
     heldBack(group).forEach(wire::addHeldBack);
+    wire.addAllVacancies(VacancyCodec.encode(group));
     wire.addAllCrossZoneWaits(crossZoneWaits(view.state(), group));
     ReplicationCodec.encode(view.state(), group).ifPresent(wire::setReplication);
     PeerAgreement agreement = view.state().agreement(info.name());

@@ -95,6 +95,7 @@ public final class LockQueries {
         .setPhase(claim.phase().name())
         .setPermits(claim.permits())
         .setSession(claim.session())
+        .setHeldSinceMillis(claim.heldSinceMillis())
         .build();
   }
 }

@@ -75,6 +75,11 @@ public record LockClaimState(
         account);
   }
 
+  /** Returns the wall-clock time of the grant, or 0 if the claim is not held. */
+  public long heldSinceMillis() {
+    return phase == Phase.HELD ? restEndMillis - restMillis : 0;
+  }
+
   public LockClaimState inMinHold(long millis, long endMillis) {
     return new LockClaimState(
         group, name, epoch, 0, 0, permits, millis, endMillis, Phase.RESTING, account);
