@@ -1,9 +1,15 @@
 package io.baton.operator;
 
+import io.baton.operator.internal.TokenIssuer;
 import io.baton.proto.v1.Account;
+import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.ChangeAccessRequest;
 import io.baton.proto.v1.ChangeAccessResponse;
+import io.baton.proto.v1.DryRunResult;
 import io.baton.proto.v1.GetAccessResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Consumer;
 
 /**
  * Manages accounts and role-based access control. Obtain an instance from {@link Operator#access}.
@@ -27,6 +33,10 @@ public interface AccessAdmin {
    * Creates an account, or replaces the account of the same name. An existing token is kept unless
    * the account has a new token hash. Limiting a viewer or an operator to groups, and letting an
    * agent create groups, require feature level 3.
+   *
+   * <p>To renew a token, use {@link #issueToken}. A grant with a token hash ends all earlier tokens
+   * at once. It fails with {@link ExitCode#PRECONDITION} if it omits the limit to groups, the
+   * member pattern or the permission to create groups that the name has now.
    */
   default ChangeAccessResponse grant(Account account) {
     return change(ChangeAccessRequest.newBuilder().setGrant(account).build());
@@ -45,12 +55,62 @@ public interface AccessAdmin {
    * Turns access control on or off. The accounts are kept in either case.
    *
    * @throws OperatorException with {@link ExitCode#PRECONDITION} if it cannot be turned on, because
-   *     a coordinator does not require TLS or the caller has no admin account
+   *     a coordinator does not require TLS, the caller has no admin account, or a member would lose
+   *     access
    */
   default ChangeAccessResponse setEnforced(boolean enforced) {
     return change(ChangeAccessRequest.newBuilder().setEnforce(enforced).build());
   }
 
-  /** Makes any one of the changes above. Use this method to record a reason in the history. */
+  /**
+   * Gives an existing account a new token, and writes it to a file. The account's permissions do
+   * not change. The file is replaced atomically, keeps its owner and mode, and holds a valid token
+   * whichever step fails. Clients that read the file switch to the new token within seconds.
+   * Requires feature level 4.
+   *
+   * <pre>{@code
+   * operator.access().issueToken("web", Duration.ofHours(24), Path.of("web/token"));
+   * }</pre>
+   *
+   * @param keepOld the longest time for which the account's earlier tokens stay valid; zero for a
+   *     token that has leaked
+   * @return the old tokens that are still valid, and the connected clients that need the new one
+   * @throws OperatorException with {@link ExitCode#NOT_FOUND} if there is no such account, or with
+   *     {@link ExitCode#FAILED} if the file cannot be written
+   */
+  default ChangeAccessResponse issueToken(String account, Duration keepOld, Path file) {
+    return new TokenIssuer(this, Actor.getDefaultInstance(), account, keepOld).issue(file);
+  }
+
+  /**
+   * Like {@link #issueToken(String, Duration, Path)}, but passes the valid token to {@code store}.
+   * If {@code store} throws, the previous token stays valid for at least 24 hours.
+   */
+  default ChangeAccessResponse issueToken(
+      String account, Duration keepOld, Consumer<String> store) {
+    return new TokenIssuer(this, Actor.getDefaultInstance(), account, keepOld).issue(store);
+  }
+
+  /** Ends all tokens of an account except its newest, and closes the streams that use them. */
+  default ChangeAccessResponse endOldTokens(String account) {
+    return change(
+        new TokenIssuer(this, Actor.getDefaultInstance(), account, Duration.ZERO).request(""));
+  }
+
+  /**
+   * Makes any one of the changes above. Use this method to record a reason in the history, or to
+   * set {@code force}.
+   */
   ChangeAccessResponse change(ChangeAccessRequest request);
+
+  /**
+   * Returns whether {@link #change} would accept the request, and which connected clients would
+   * lose access. Changes nothing.
+   *
+   * @throws OperatorException as {@link #change} would for an invalid request, or with {@link
+   *     ExitCode#PRECONDITION} if the leader is older than 0.4.0
+   */
+  default DryRunResult preview(ChangeAccessRequest request) {
+    throw new UnsupportedOperationException("preview");
+  }
 }

@@ -43,6 +43,7 @@ public final class Credentials implements AutoCloseable {
   private final Source source;
   private final Demand requirement;
   private final CountDownLatch closed = new CountDownLatch(1);
+  private final OpenStreams openStreams = new OpenStreams();
   private volatile FileContents contents = FileContents.NONE;
   private volatile @Nullable Keys keys;
 
@@ -262,6 +263,7 @@ public final class Credentials implements AutoCloseable {
         if (reload()) {
           info.accept("credentials were renewed" + validity());
         }
+        openStreams.moveTo(token(), warning);
         lastWarning = "";
       } catch (IOException | RuntimeException e) {
         String problem =
@@ -305,6 +307,10 @@ public final class Credentials implements AutoCloseable {
   /** Returns the token, or an empty string if there is none. */
   String token() {
     return contents.token().content();
+  }
+
+  OpenStreams openStreams() {
+    return openStreams;
   }
 
   /** Builds an object that is expensive to create from keys, such as an SSL context. */

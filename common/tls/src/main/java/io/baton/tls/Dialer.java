@@ -9,6 +9,8 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,10 @@ public final class Dialer {
    * could reuse it.
    */
   private static final String PEER_SERVICE = "baton.v1.PeerService";
+
+  /** The services whose streams every client opens again after a broken connection. */
+  private static final Set<String> RESUMABLE_SERVICES =
+      Set.of("baton.v1.SessionService", "baton.v1.WatchService");
 
   private final Credentials credentials;
   private @Nullable ClientContext context;
@@ -52,7 +58,7 @@ public final class Dialer {
     }
     AuthInterceptor interceptor = new AuthInterceptor();
     ManagedChannel channel = builder.sslContext(context).intercept(interceptor).build();
-    interceptor.reconnect = channel::enterIdle;
+    interceptor.channel = channel;
     return channel;
   }
 
@@ -61,26 +67,35 @@ public final class Dialer {
    * first call after the keys change forces a new connection.
    */
   private final class AuthInterceptor implements ClientInterceptor {
-    private volatile Runnable reconnect = () -> {};
+    private volatile @Nullable ManagedChannel channel;
     private final AtomicReference<Keys> connectedWith = new AtomicReference<>(credentials.keys());
 
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(
         MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+      ManagedChannel own = Objects.requireNonNull(channel);
       Keys currentKeys = credentials.keys();
       if (!connectedWith.getAndSet(currentKeys).equals(currentKeys)) {
-        reconnect.run();
+        own.enterIdle();
       }
-      return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
-        @Override
-        public void start(ClientCall.Listener<A> listener, Metadata headers) {
-          String token = credentials.token();
-          if (!token.isEmpty() && !PEER_SERVICE.equals(method.getServiceName())) {
-            headers.put(AUTHORIZATION, BEARER + token);
-          }
-          super.start(listener, headers);
-        }
-      };
+      String token = PEER_SERVICE.equals(method.getServiceName()) ? "" : credentials.token();
+      return RESUMABLE_SERVICES.contains(String.valueOf(method.getServiceName()))
+              && !method.getType().serverSendsOneMessage()
+          ? new TokenStream<>(
+              credentials, own, token, () -> withToken(next.newCall(method, options), token))
+          : withToken(next.newCall(method, options), token);
     }
+  }
+
+  private static <Q, A> ClientCall<Q, A> withToken(ClientCall<Q, A> call, String token) {
+    return new SimpleForwardingClientCall<>(call) {
+      @Override
+      public void start(ClientCall.Listener<A> listener, Metadata headers) {
+        if (!token.isEmpty()) {
+          headers.put(AUTHORIZATION, BEARER + token);
+        }
+        super.start(listener, headers);
+      }
+    };
   }
 }

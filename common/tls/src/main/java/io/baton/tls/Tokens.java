@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
 
@@ -13,6 +14,9 @@ import java.util.HexFormat;
  * to store them safely.
  */
 public final class Tokens {
+  /** How long a replaced token stays valid unless the request states a time. */
+  public static final Duration DEFAULT_KEEP_OLD = Duration.ofHours(24);
+
   private static final int BYTES = 32;
 
   private Tokens() {}

@@ -5,6 +5,7 @@ import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Account;
 import io.baton.disk.v1.AccessImage;
+import io.baton.disk.v1.ChangeTokenCommand;
 import io.baton.disk.v1.LogRequest;
 import io.baton.disk.v1.StoredAccount;
 import java.util.SortedMap;
@@ -32,12 +33,32 @@ record AccessCodec(LogRequest.Builder request)
     return request.setEnforceAccess(command.enforced());
   }
 
+  @Override
+  public LogRequest.Builder changeToken(AccessCommand.ChangeToken command) {
+    return request.setChangeToken(
+        ChangeTokenCommand.newBuilder()
+            .setName(command.name())
+            .setTokenHash(command.tokenHash())
+            .setKeepOldMillis(command.keepOldMillis()));
+  }
+
+  @Override
+  public LogRequest.Builder expireTokens(AccessCommand.ExpireTokens command) {
+    return request.setExpireTokens(command.name());
+  }
+
   /** Returns the request's access command, or null if it has another kind of command. */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
       case GRANT_ACCESS -> new AccessCommand.GrantAccess(account(request.getGrantAccess()));
       case REVOKE_ACCESS -> new AccessCommand.RevokeAccess(request.getRevokeAccess());
       case ENFORCE_ACCESS -> new AccessCommand.EnforceAccess(request.getEnforceAccess());
+      case CHANGE_TOKEN ->
+          new AccessCommand.ChangeToken(
+              request.getChangeToken().getName(),
+              request.getChangeToken().getTokenHash(),
+              request.getChangeToken().getKeepOldMillis());
+      case EXPIRE_TOKENS -> new AccessCommand.ExpireTokens(request.getExpireTokens());
       default -> null;
     };
   }
@@ -65,6 +86,14 @@ record AccessCodec(LogRequest.Builder request)
         .setMembers(account.members())
         .setTokenHash(account.tokenHash())
         .setCreateGroups(account.createGroups())
+        .addAllOldTokens(account.oldTokens().stream().map(AccessCodec::stored).toList())
+        .build();
+  }
+
+  private static StoredAccount.OldToken stored(Account.OldToken token) {
+    return StoredAccount.OldToken.newBuilder()
+        .setHash(token.hash())
+        .setExpiresAtMillis(token.expiresAtMillis())
         .build();
   }
 
@@ -75,6 +104,9 @@ record AccessCodec(LogRequest.Builder request)
         stored.getGroupsList(),
         stored.getMembers(),
         stored.getTokenHash(),
-        stored.getCreateGroups());
+        stored.getCreateGroups(),
+        stored.getOldTokensList().stream()
+            .map(old -> new Account.OldToken(old.getHash(), old.getExpiresAtMillis()))
+            .toList());
   }
 }

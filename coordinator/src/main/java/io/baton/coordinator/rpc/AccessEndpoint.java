@@ -10,6 +10,7 @@ import io.baton.coordinator.rpc.codec.RequestCodec;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.service.VoterChanges;
+import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.AccessControl;
@@ -22,6 +23,7 @@ import io.baton.proto.v1.GetAccessRequest;
 import io.baton.proto.v1.GetAccessResponse;
 import io.baton.proto.v1.GetAudienceRequest;
 import io.baton.proto.v1.GetAudienceResponse;
+import io.baton.proto.v1.OldToken;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
@@ -154,7 +156,20 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
             applied ->
                 UnaryResponse.send(
                     out,
-                    ChangeAccessResponse.newBuilder().setRevision(applied.revision()).build())));
+                    ChangeAccessResponse.newBuilder()
+                        .setRevision(applied.revision())
+                        .addAllOldTokens(oldTokens(change))
+                        .build())));
+  }
+
+  /** Returns the old tokens that are valid after a change of tokens has been applied. */
+  private List<OldToken> oldTokens(CommandRequest change) {
+    return change.command() instanceof AccessCommand.ChangeToken token
+        ? auth.access()
+            .of(token.name())
+            .map(account -> AccountCodec.encode(account).getOldTokensList())
+            .orElse(List.of())
+        : List.of();
   }
 
   private static void reject(String reason, StreamObserver<?> out) {

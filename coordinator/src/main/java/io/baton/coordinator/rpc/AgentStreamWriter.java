@@ -12,6 +12,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.LongConsumer;
 
 /**
  * Writes the outbound side of one agent's session stream. If the agent stops reading, the stream is
@@ -32,13 +33,17 @@ final class AgentStreamWriter implements AgentStream {
 
   private final ServerCallStreamObserver<CoordinatorMessage> call;
   private final CoordinatorMessageCodec codec;
+  private final LongConsumer onWelcome;
   private long session;
   private final Map<String, CoordinatorMessage> heldViews = new LinkedHashMap<>();
   private int unreadBytes;
   private boolean ended;
 
   AgentStreamWriter(
-      ServerCallStreamObserver<CoordinatorMessage> call, CoordinatorMessageCodec codec) {
+      ServerCallStreamObserver<CoordinatorMessage> call,
+      CoordinatorMessageCodec codec,
+      LongConsumer onWelcome) {
+    this.onWelcome = onWelcome;
     this.call = call;
     this.codec = codec;
   }
@@ -47,6 +52,7 @@ final class AgentStreamWriter implements AgentStream {
   public void send(ToAgent message) {
     if (message instanceof ToAgent.Welcome welcome) {
       session = welcome.session();
+      onWelcome.accept(session);
     }
     CoordinatorMessage wire = codec.encode(message);
     synchronized (this) {

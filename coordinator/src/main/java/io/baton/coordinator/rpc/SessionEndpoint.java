@@ -37,15 +37,11 @@ final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
   public StreamObserver<AgentMessage> session(StreamObserver<CoordinatorMessage> out) {
     ServerCallStreamObserver<CoordinatorMessage> call =
         (ServerCallStreamObserver<CoordinatorMessage>) out;
-    AgentStreamWriter outbound = new AgentStreamWriter(call, codec);
+    SessionAuthorizer authorizer = new SessionAuthorizer(api, auth, AuthInterceptor.caller());
+    AgentStreamWriter outbound = new AgentStreamWriter(call, codec, authorizer::onWelcome);
     AgentStreamReader inbound =
         new AgentStreamReader(
-            api,
-            core,
-            call,
-            outbound,
-            new SessionAuthorizer(api, auth, AuthInterceptor.caller()),
-            new GroupLimit(api, auth.limits().groups()));
+            api, core, call, outbound, authorizer, new GroupLimit(api, auth.limits().groups()));
     call.disableAutoRequest();
     call.setOnReadyHandler(outbound::onReady);
     call.setOnCancelHandler(inbound::end);

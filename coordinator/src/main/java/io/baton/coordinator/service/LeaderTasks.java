@@ -33,6 +33,7 @@ final class LeaderTasks {
   private final Runnable transferLeadership;
   private final EventJournal journal;
   private final MassExpiryDetector massExpiryDetector;
+  private final TokenExpiryScanner tokenScanner = new TokenExpiryScanner();
   private final Set<Command> pending = new HashSet<>();
   private long term;
 
@@ -92,6 +93,7 @@ final class LeaderTasks {
     // Use only a part of the limit, so that there is always room for expiry commands.
     due.addAll(lockHoldTimes.due(leaseNanos, MAX_PENDING / 2));
     due.addAll(expiryScanner.expiredRevokedClaims(state, leaseNanos, MAX_PENDING / 10));
+    due.addAll(tokenScanner.due(state.access(), wallMillis, MAX_PENDING / 10));
     for (JobState job : state.jobs().pastDeadline(wallMillis, MAX_PENDING / 10)) {
       due.add(new JobCommand.MissJob(job.group(), job.name(), job.schedule().nextDueMillis()));
     }

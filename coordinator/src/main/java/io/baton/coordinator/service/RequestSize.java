@@ -72,6 +72,9 @@ final class RequestSize {
     if (command instanceof AccessCommand.GrantAccess grant) {
       return grant.account().toString().length();
     }
+    if (command instanceof AccessCommand.ChangeToken change) {
+      return change.name().length() + change.tokenHash().length();
+    }
     if (command instanceof ClusterCommand.Witness witness) {
       return witness.groups().toString().length();
     }

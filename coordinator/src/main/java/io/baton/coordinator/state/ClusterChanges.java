@@ -174,8 +174,12 @@ final class ClusterChanges {
     put(state.access().without(event.name()));
   }
 
+  void tokensChanged(ClusterEvent.TokensChanged event) {
+    put(state.access().with(event.account()));
+  }
+
   void accessSwitched(ClusterEvent.AccessSwitched event) {
-    put(new AccessControl(event.enforced(), state.access().accounts()));
+    put(state.access().withEnforced(event.enforced()));
   }
 
   private void put(AccessControl access) {

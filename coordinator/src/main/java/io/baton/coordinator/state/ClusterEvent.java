@@ -265,6 +265,25 @@ public sealed interface ClusterEvent extends Event {
     }
   }
 
+  /** An account has got a new token, or its old tokens have ended or will end sooner. */
+  record TokensChanged(Account account, ChangeCause cause) implements ClusterEvent {
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      boolean issued =
+          !account.tokenHash().isEmpty() && before.access().ofToken(account.tokenHash()).isEmpty();
+      return HistoryEventBuilder.of(
+              issued ? HistoryEvent.Type.TOKEN_ISSUED : HistoryEvent.Type.OLD_TOKENS_CHANGED)
+          .cause(cause)
+          .detail("account", account.name())
+          .detail("old_tokens", Integer.toString(account.oldTokens().size()));
+    }
+
+    @Override
+    public void applyTo(ClusterChanges changes) {
+      changes.tokensChanged(this);
+    }
+  }
+
   record AccessSwitched(boolean enforced) implements ClusterEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {

@@ -86,7 +86,7 @@ public final class ClusterState {
           new OperatorDecisions(this),
           new AgentDecisions(this),
           new LeaderDecisions(this),
-          new AccessDecisions(this),
+          new AccessDecisions(this, () -> roundAtMillis),
           new LockDecisions(this),
           new JobDecisions(this, () -> roundAtMillis));
   private final FollowUpDecisions followUps = new FollowUpDecisions(this);

@@ -84,6 +84,8 @@ final class CoverageTest {
             HistoryEvent.Type.ACCESS_GRANTED,
             HistoryEvent.Type.ACCESS_REVOKED,
             HistoryEvent.Type.ACCESS_SWITCHED,
+            HistoryEvent.Type.TOKEN_ISSUED,
+            HistoryEvent.Type.OLD_TOKENS_CHANGED,
             HistoryEvent.Type.JOB_RUN_REQUESTED,
             HistoryEvent.Type.JOB_REQUEST_EXPIRED,
             HistoryEvent.Type.JOB_SUSPENDED,

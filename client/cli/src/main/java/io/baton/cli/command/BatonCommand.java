@@ -4,6 +4,7 @@ import io.baton.cli.command.access.AccessChangeCommand;
 import io.baton.cli.command.access.AccessCommands;
 import io.baton.cli.command.access.AccessGrantCommand;
 import io.baton.cli.command.access.AccessListCommand;
+import io.baton.cli.command.access.AccessTokenCommand;
 import io.baton.cli.command.access.CertsCommands;
 import io.baton.cli.command.access.CertsInitCommand;
 import io.baton.cli.command.access.CertsIssueCommand;
@@ -304,6 +305,7 @@ public final class BatonCommand implements Runnable {
     return new CommandLine(new AccessCommands())
         .addSubcommand("list", new AccessListCommand(context))
         .addSubcommand("grant", new AccessGrantCommand(context))
+        .addSubcommand("token", new AccessTokenCommand(context))
         .addSubcommand("revoke", new AccessChangeCommand.Revoke(context))
         .addSubcommand("enable", new AccessChangeCommand.Enable(context))
         .addSubcommand("disable", new AccessChangeCommand.Disable(context));

@@ -2,8 +2,13 @@ package io.baton.cli.text;
 
 import io.baton.proto.v1.AccessRole;
 import io.baton.proto.v1.Account;
+import io.baton.proto.v1.ChangeAccessResponse;
 import io.baton.proto.v1.GetAccessResponse;
+import io.baton.proto.v1.OldToken;
+import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** Formats the accounts of a cluster. */
 public final class AccessText {
@@ -27,6 +32,8 @@ public final class AccessText {
                     "ROLE",
                     a -> a.getRole().name().replace("ACCESS_ROLE_", "").toLowerCase(Locale.ROOT))
                 .text("TOKEN", Account::getTokenHash)
+                .text("OLD TOKENS END", a -> expiries(a.getOldTokensList()))
+                .omitIfEmpty()
                 .text(
                     "MEMBERS",
                     a ->
@@ -39,5 +46,21 @@ public final class AccessText {
                         String.join(", ", a.getGroupsList())
                             + (a.getCreateGroups() ? " (may create)" : ""))
                 .render(access.getAccountsList(), display);
+  }
+
+  /** Returns a sentence, with a leading space, about the old tokens that are still valid. */
+  public static String oldTokens(ChangeAccessResponse response) {
+    List<OldToken> old = response.getOldTokensList();
+    return switch (old.size()) {
+      case 0 -> " No other token of the account is valid.";
+      case 1 -> " The old token is valid until " + expiries(old) + ".";
+      default -> " The " + old.size() + " old tokens are valid until " + expiries(old) + ".";
+    };
+  }
+
+  private static String expiries(List<OldToken> tokens) {
+    return tokens.stream()
+        .map(old -> Instant.ofEpochSecond(old.getExpiresAtMillis() / 1_000).toString())
+        .collect(Collectors.joining(", "));
   }
 }

@@ -10,6 +10,7 @@ import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.baton.proto.v1.ChangeAccessRequest;
 import io.baton.proto.v1.ChangeAccessResponse;
+import io.baton.proto.v1.DryRunResult;
 import io.baton.proto.v1.GetAccessRequest;
 import io.baton.proto.v1.GetAccessResponse;
 import java.util.function.Supplier;
@@ -34,12 +35,26 @@ final class AccessAdminClient implements AccessAdmin {
 
   @Override
   public ChangeAccessResponse change(ChangeAccessRequest request) {
-    requireSupportFor(request.getGrant());
+    requireSupportFor(request);
     ChangeAccessRequest.Builder complete =
         request.toBuilder().setActor(withActorName.apply(request.getActor()));
     return clients
         .get()
         .command((stub, id) -> accessStub(stub).changeAccess(complete.setId(id).build()));
+  }
+
+  @Override
+  public DryRunResult preview(ChangeAccessRequest request) {
+    requireSupportFor(request);
+    return FeatureLevels.callDryRun(
+        () -> clients.get().read(false, stub -> accessStub(stub).previewAccessChange(request)));
+  }
+
+  private void requireSupportFor(ChangeAccessRequest request) {
+    requireSupportFor(request.getGrant());
+    if (request.hasToken()) {
+      FeatureLevels.of(clients.get()).requireTokenChanges();
+    }
   }
 
   /** An older coordinator would drop {@code create_groups} without an error. */

@@ -47,6 +47,8 @@ public record CallFailure(
           Map.entry("grant.groups", "--groups"),
           Map.entry("grant.members", "--members"),
           Map.entry("grant.name", "NAME"),
+          Map.entry("token.name", "NAME"),
+          Map.entry("token.keep_old_millis", "--keep-old"),
           Map.entry("spec.replication", "--replication"),
           Map.entry("spec.position_wait_millis", "--position-wait (in ms)"),
           Map.entry("spec.catch_up_deadline_millis", "--catch-up-deadline (in ms)"),
@@ -229,7 +231,7 @@ public record CallFailure(
    * identified by a field named {@code id}.
    */
   private String listCommands() {
-    if (detail.getField().equals("revoke")) {
+    if (detail.getField().equals("revoke") || detail.getField().equals("token.name")) {
       return "baton access list";
     }
 

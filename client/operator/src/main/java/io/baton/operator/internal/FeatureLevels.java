@@ -25,6 +25,8 @@ public record FeatureLevels(int current, int latest) {
   /** The feature level that adds running, suspending and resuming a job. */
   static final int JOB_ORDERS = 4;
 
+  private static final int TOKEN_CHANGES = 4;
+
   /** The highest feature level whose group settings this client knows. */
   static final int KNOWN = 4;
 
@@ -102,6 +104,31 @@ public record FeatureLevels(int current, int latest) {
     if (levels.current() < level) {
       throw new CommandFailure(
           ExitCode.PRECONDITION, "cannot " + action + ": " + levels.missing(level));
+    }
+  }
+
+  /** Makes the call of a dry run, and explains the failure if the coordinator is too old for it. */
+  static <T> T callDryRun(Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (CommandFailure failure) {
+      throw failure.isUnknownRequest()
+          ? new CommandFailure(
+              ExitCode.PRECONDITION,
+              "this dry run requires coordinators of version 0.4.0 or later; nothing was changed")
+          : failure;
+    }
+  }
+
+  /** Throws, with the remedies in the message, unless the cluster can keep old tokens. */
+  void requireTokenChanges() {
+    if (current < TOKEN_CHANGES) {
+      throw new CommandFailure(
+          ExitCode.PRECONDITION,
+          "cannot change a token: "
+              + missing(TOKEN_CHANGES)
+              + ". Until then, repeat the account's baton access grant with all its options and"
+              + " --token FILE, which ends the previous token at once");
     }
   }
 

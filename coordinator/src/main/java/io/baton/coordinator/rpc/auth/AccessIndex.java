@@ -15,6 +15,10 @@ public record AccessIndex(
   static AccessIndex of(AccessControl access) {
     Map<String, String> names = new HashMap<>();
     access.accounts().forEach((name, account) -> names.putIfAbsent(account.tokenHash(), name));
+    access
+        .accounts()
+        .forEach(
+            (name, account) -> account.oldTokens().forEach(old -> names.put(old.hash(), name)));
     return new AccessIndex(access, UUID.randomUUID().toString(), names);
   }
 }

@@ -10,6 +10,7 @@ import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ErrorDetail;
 import io.baton.tls.Audit;
 import io.baton.tls.Dialer;
+import io.baton.tls.Keys;
 import io.baton.tls.Tokens;
 import io.grpc.Attributes;
 import io.grpc.Context;
@@ -22,6 +23,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerTransportFilter;
 import io.grpc.StatusRuntimeException;
 import java.security.cert.CertificateException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -58,6 +60,7 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
   private final Supplier<AccessControl> access;
   private final Audit audit;
   private final ClientQuotas quotas;
+  private final ConnectedClients clients = new ConnectedClients();
   private volatile boolean caughtUp;
   private volatile AccessIndex index = AccessIndex.of(AccessControl.NONE);
 
@@ -204,7 +207,7 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     Caller caller = tls == null ? state.anonymous : byCertificate(state, tls, method);
     String token = headers.get(Dialer.AUTHORIZATION);
     if (tls != null && token != null) {
-      return byToken(state, token, method);
+      return byToken(state, caller, token, method);
     }
     if (!caller.isAuthenticated() && trust.requiresAuthentication()) {
       throw reject(caller, method, Permissions.missingCredentials());
@@ -231,7 +234,12 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
                 .authenticate(tls)
                 .map(
                     name ->
-                        new Caller(name, "", trust.isCoordinator(name), state.anonymous.address()))
+                        new Caller(
+                            name,
+                            "",
+                            trust.isCoordinator(name),
+                            state.anonymous.address(),
+                            List.of(Keys.peerCertificates(tls))))
                 .orElse(state.anonymous);
       } catch (CertificateException e) {
         ErrorDetail why = Permissions.unauthenticated(String.valueOf(e.getMessage()));
@@ -243,13 +251,13 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     return known;
   }
 
-  private Caller byToken(ConnectionState state, String header, String method) {
+  private Caller byToken(ConnectionState state, Caller certified, String header, String method) {
     String hash = Tokens.hash(header.substring(header.indexOf(' ') + 1));
     String name = index().namesByTokenHash().get(hash);
     if (name == null) {
       throw caughtUp ? reject(state.anonymous, method, Permissions.unknownToken()) : notCaughtUp();
     }
-    return new Caller(name, hash, false, state.anonymous.address());
+    return new Caller(name, hash, false, certified.address(), certified.certificates());
   }
 
   /** Returns the index of the current accounts. */
@@ -340,6 +348,11 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     if (caller.isAuthenticated()) {
       audit.allowed(caller.displayName(), caller.address(), action);
     }
+  }
+
+  /** Returns the clients that are connected to this coordinator. */
+  public ConnectedClients clients() {
+    return clients;
   }
 
   public TrustSettings trust() {

@@ -61,12 +61,14 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
       @Override
       public void onCancel() {
+        auth.clients().callEnded(AuthorizedCall.this);
         onEnd.run();
         super.onCancel();
       }
 
       @Override
       public void onComplete() {
+        auth.clients().callEnded(AuthorizedCall.this);
         onEnd.run();
         if (isDenied()) {
           super.onCancel();
@@ -89,6 +91,9 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
   private synchronized boolean authorizeRequest(Q message) {
     if (firstRequest == null) {
       firstRequest = message;
+      if (checkAuthorized()) {
+        auth.clients().callStarted(this, caller, message);
+      }
     }
     return checkAuthorized();
   }

@@ -2,6 +2,8 @@ package io.baton.coordinator.rpc.auth;
 
 import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Account;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -11,8 +13,20 @@ import java.util.Optional;
  * @param tokenHash the hash of the token that the client presented, or an empty string if it did
  *     not authenticate with a token
  * @param coordinator whether the client presented a coordinator's certificate
+ * @param certificates the verified chain that the client presented, its own certificate first, or
+ *     an empty list. A client that authenticates with a token may have one too.
  */
-public record Caller(String name, String tokenHash, boolean coordinator, String address) {
+public record Caller(
+    String name,
+    String tokenHash,
+    boolean coordinator,
+    String address,
+    List<X509Certificate> certificates) {
+  /** Creates a caller whose certificates are not known. */
+  public Caller(String name, String tokenHash, boolean coordinator, String address) {
+    this(name, tokenHash, coordinator, address, List.of());
+  }
+
   static Caller anonymous(String address) {
     return new Caller("", "", false, address);
   }
@@ -27,9 +41,7 @@ public record Caller(String name, String tokenHash, boolean coordinator, String 
    */
   public Optional<Account> account(AccessControl access) {
     return isAuthenticated()
-        ? access
-            .of(name)
-            .filter(account -> tokenHash.isEmpty() || tokenHash.equals(account.tokenHash()))
+        ? access.of(name).filter(account -> tokenHash.isEmpty() || account.acceptsToken(tokenHash))
         : Optional.empty();
   }
 

@@ -7,6 +7,7 @@ import io.baton.coordinator.service.FromAgent;
 import io.baton.coordinator.service.OpenRequest;
 import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.RollbackDetector;
+import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.ClusterCommand;
@@ -44,6 +45,13 @@ public final class SessionAuthorizer {
   /** Returns the name of the caller's account, or an empty string if it has none. */
   public String account() {
     return caller.account(auth.access()).map(Account::name).orElse("");
+  }
+
+  /** Records that the stream now serves the session. */
+  public void onWelcome(long session) {
+    Optional<ClusterState> state =
+        LocalRead.of(api, view -> Optional.of(view.state()), Optional.empty());
+    state.ifPresent(current -> auth.clients().sessionOpened(session, caller, current));
   }
 
   /**

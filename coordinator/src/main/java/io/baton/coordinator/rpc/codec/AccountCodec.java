@@ -4,6 +4,10 @@ import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.model.Account;
 import io.baton.proto.v1.AccessRole;
 import io.baton.proto.v1.ChangeAccessRequest;
+import io.baton.proto.v1.OldToken;
+import io.baton.proto.v1.TokenChange;
+import io.baton.tls.Tokens;
+import java.time.Duration;
 import java.util.regex.Pattern;
 
 /** Converts accounts and access changes between their protobuf and internal forms. */
@@ -12,6 +16,7 @@ public final class AccountCodec {
   private static final Pattern ID_PATTERN = Pattern.compile("[a-z0-9._*-]{1,63}");
   private static final Pattern HASH = Pattern.compile("([0-9a-f]{64})?");
   private static final int MAX_GROUPS = 64;
+  private static final Duration MAX_KEEP_OLD = Duration.ofDays(365);
   private static final int SHOWN_HASH_DIGITS = 8;
 
   private AccountCodec() {}
@@ -23,8 +28,27 @@ public final class AccountCodec {
           new AccessCommand.RevokeAccess(
               FieldValidation.requiredText("revoke", request.getRevoke()));
       case ENFORCE -> new AccessCommand.EnforceAccess(request.getEnforce());
+      case TOKEN -> decode(request.getToken());
       case CHANGE_NOT_SET -> throw InvalidRequestException.field("change", "is missing");
     };
+  }
+
+  private static AccessCommand decode(TokenChange wire) {
+    if (!NAME.matcher(wire.getName()).matches() || wire.getName().contains("*")) {
+      throw InvalidRequestException.field(
+          "token.name", "must be an account's name, and not a pattern");
+    }
+    if (!HASH.matcher(wire.getTokenHash()).matches()) {
+      throw InvalidRequestException.field(
+          "token.token_hash", "is not a SHA-256 hash in lower-case hex");
+    }
+    long keepOldMillis =
+        wire.hasKeepOldMillis() ? wire.getKeepOldMillis() : Tokens.DEFAULT_KEEP_OLD.toMillis();
+    if (keepOldMillis < 0 || keepOldMillis > MAX_KEEP_OLD.toMillis()) {
+      throw InvalidRequestException.field(
+          "token.keep_old_millis", "must be at most " + MAX_KEEP_OLD.toDays() + " days");
+    }
+    return new AccessCommand.ChangeToken(wire.getName(), wire.getTokenHash(), keepOldMillis);
   }
 
   private static Account decode(io.baton.proto.v1.Account wire) {
@@ -100,10 +124,19 @@ public final class AccountCodec {
         .addAllGroups(account.groups())
         .setMembers(account.members())
         .setCreateGroups(account.createGroups())
-        .setTokenHash(
-            account
-                .tokenHash()
-                .substring(0, Math.min(SHOWN_HASH_DIGITS, account.tokenHash().length())))
+        .setTokenHash(shorten(account.tokenHash()))
+        .addAllOldTokens(account.oldTokens().stream().map(AccountCodec::encode).toList())
         .build();
+  }
+
+  private static OldToken encode(Account.OldToken token) {
+    return OldToken.newBuilder()
+        .setTokenHash(shorten(token.hash()))
+        .setExpiresAtMillis(token.expiresAtMillis())
+        .build();
+  }
+
+  private static String shorten(String hash) {
+    return hash.substring(0, Math.min(SHOWN_HASH_DIGITS, hash.length()));
   }
 }

@@ -52,6 +52,37 @@ public sealed interface AccessCommand extends Command {
     }
   }
 
+  /**
+   * Changes an account's tokens, and never its permissions.
+   *
+   * @param tokenHash the hash of the new token, or empty to keep the current one
+   * @param keepOldMillis the longest time for which the account's earlier tokens stay valid
+   */
+  record ChangeToken(String name, String tokenHash, long keepOldMillis) implements AccessCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.FOURTH;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.changeToken(this);
+    }
+  }
+
+  /** Ends an account's old tokens that have expired by the round's time. The leader proposes it. */
+  record ExpireTokens(String name) implements AccessCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.FOURTH;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.expireTokens(this);
+    }
+  }
+
   /** A visitor with one method per command, so that the compiler reports an unhandled command. */
   interface Handler<R> {
     R grant(GrantAccess command);
@@ -59,5 +90,9 @@ public sealed interface AccessCommand extends Command {
     R revoke(RevokeAccess command);
 
     R enforce(EnforceAccess command);
+
+    R changeToken(ChangeToken command);
+
+    R expireTokens(ExpireTokens command);
   }
 }

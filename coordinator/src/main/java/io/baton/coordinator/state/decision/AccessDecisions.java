@@ -6,14 +6,22 @@ import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Account;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.spec.StateLimits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
 
 /** Decides {@link AccessCommand}s. Reads the state but does not change it. */
 public final class AccessDecisions implements AccessCommand.Handler<Decision> {
-  private final ClusterState state;
+  private static final int MAX_OLD_TOKENS = 16;
 
-  public AccessDecisions(ClusterState state) {
+  private final ClusterState state;
+  private final LongSupplier roundAtMillis;
+
+  public AccessDecisions(ClusterState state, LongSupplier roundAtMillis) {
     this.state = state;
+    this.roundAtMillis = roundAtMillis;
   }
 
   @Override
@@ -38,8 +46,9 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
           "another account already uses this token");
     }
     Account next =
-        before != null && wanted.tokenHash().isEmpty()
-            ? wanted.withToken(before.tokenHash())
+        before != null
+                && (wanted.tokenHash().isEmpty() || wanted.tokenHash().equals(before.tokenHash()))
+            ? wanted.withTokens(before.tokenHash(), before.oldTokens())
             : wanted;
     return next.equals(before)
         ? Decision.noChange()
@@ -78,5 +87,63 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
     return state.access().enforced() == command.enforced()
         ? Decision.noChange()
         : Decision.accept(new ClusterEvent.AccessSwitched(command.enforced()));
+  }
+
+  @Override
+  public Decision changeToken(AccessCommand.ChangeToken command) {
+    Account account = state.access().accounts().get(command.name());
+    if (account == null) {
+      return Decision.reject(
+          Outcome.Code.NOT_FOUND, "token.name", "account " + command.name() + " does not exist");
+    }
+    String next = command.tokenHash().isEmpty() ? account.tokenHash() : command.tokenHash();
+    boolean replaces = !next.equals(account.tokenHash());
+    if (replaces && state.access().ofToken(next).isPresent()) {
+      return Decision.reject(
+          Outcome.Code.ALREADY_EXISTS, "token.token_hash", "this token is already in use");
+    }
+    long latest = roundAtMillis.getAsLong() + command.keepOldMillis();
+    List<Account.OldToken> old = new ArrayList<>();
+    for (Account.OldToken token : account.oldTokens()) {
+      old.add(new Account.OldToken(token.hash(), Math.min(token.expiresAtMillis(), latest)));
+    }
+    if (replaces && !account.tokenHash().isEmpty()) {
+      old.add(new Account.OldToken(account.tokenHash(), latest));
+    }
+    Account changed = account.withTokens(next, unexpired(old));
+    if (changed.oldTokens().size() > MAX_OLD_TOKENS) {
+      return Decision.reject(
+          Outcome.Code.LIMIT,
+          "",
+          "the limit of "
+              + MAX_OLD_TOKENS
+              + " old tokens is reached; end them with: baton access token "
+              + account.name()
+              + " --end-old");
+    }
+    return tokensChanged(account, changed, ChangeCause.REQUESTED);
+  }
+
+  @Override
+  public Decision expireTokens(AccessCommand.ExpireTokens command) {
+    Account account = state.access().accounts().get(command.name());
+    return account == null
+        ? Decision.noChange()
+        : tokensChanged(
+            account,
+            account.withTokens(account.tokenHash(), unexpired(account.oldTokens())),
+            ChangeCause.DEADLINE_PASSED);
+  }
+
+  private List<Account.OldToken> unexpired(List<Account.OldToken> tokens) {
+    return tokens.stream()
+        .filter(old -> old.expiresAtMillis() > roundAtMillis.getAsLong())
+        .toList();
+  }
+
+  private static Decision tokensChanged(Account before, Account after, ChangeCause cause) {
+    return after.equals(before)
+        ? Decision.noChange()
+        : Decision.accept(new ClusterEvent.TokensChanged(after, cause));
   }
 }

@@ -46,17 +46,19 @@ public record AccessControl(boolean enforced, SortedMap<String, Account> account
                     .max(Comparator.comparingInt(account -> account.name().length())));
   }
 
-  /** Returns the account whose token has the given hash. */
+  /** Returns the account that accepts the token with the given hash. */
   public Optional<Account> ofToken(String hash) {
-    return accounts.values().stream()
-        .filter(account -> account.tokenHash().equals(hash))
-        .findFirst();
+    return accounts.values().stream().filter(account -> account.acceptsToken(hash)).findFirst();
   }
 
   public AccessControl with(Account account) {
     SortedMap<String, Account> next = new TreeMap<>(accounts);
     next.put(account.name(), account);
     return new AccessControl(enforced, next);
+  }
+
+  public AccessControl withEnforced(boolean next) {
+    return new AccessControl(next, accounts);
   }
 
   public AccessControl without(String name) {

@@ -3,6 +3,7 @@ package io.baton.coordinator.state.model;
 import io.baton.coordinator.state.spec.NamePattern;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * The permissions of the callers that authenticate under a name.
@@ -15,6 +16,7 @@ import java.util.Locale;
  * @param tokenHash the hash of the token that authenticates the name, or empty if only a
  *     certificate is accepted
  * @param createGroups for an agent, whether it may create a missing group when it joins
+ * @param oldTokens the replaced tokens that still authenticate the name, oldest first
  */
 public record Account(
     String name,
@@ -22,15 +24,36 @@ public record Account(
     List<String> groups,
     String members,
     String tokenHash,
-    boolean createGroups) {
+    boolean createGroups,
+    List<OldToken> oldTokens) {
   public Account {
     groups = List.copyOf(groups);
+    oldTokens = List.copyOf(oldTokens);
+  }
+
+  /** Creates an account without old tokens. */
+  public Account(
+      String name,
+      Role role,
+      List<String> groups,
+      String members,
+      String tokenHash,
+      boolean createGroups) {
+    this(name, role, groups, members, tokenHash, createGroups, List.of());
   }
 
   /** Creates an account that may not create groups on join. */
   public Account(String name, Role role, List<String> groups, String members, String tokenHash) {
     this(name, role, groups, members, tokenHash, false);
   }
+
+  /**
+   * A replaced token. It is valid for as long as it is in the state: only a replicated command ends
+   * it, so all coordinators agree, whatever their clocks show.
+   *
+   * @param expiresAtMillis the leader's wall-clock time at which it proposes that command
+   */
+  public record OldToken(String hash, long expiresAtMillis) {}
 
   /**
    * The role of an account. {@code VIEWER}, {@code OPERATOR} and {@code ADMIN} are for people and
@@ -78,7 +101,17 @@ public record Account(
         && createGroups == other.createGroups;
   }
 
-  public Account withToken(String hash) {
-    return new Account(name, role, groups, members, hash, createGroups);
+  /** Returns whether the hash is that of the current token or of an old one. */
+  public boolean acceptsToken(String hash) {
+    return tokenHash.equals(hash) || oldToken(hash).isPresent();
+  }
+
+  /** Returns the old token with the given hash. */
+  public Optional<OldToken> oldToken(String hash) {
+    return oldTokens.stream().filter(old -> old.hash().equals(hash)).findFirst();
+  }
+
+  public Account withTokens(String hash, List<OldToken> old) {
+    return new Account(name, role, groups, members, hash, createGroups, old);
   }
 }

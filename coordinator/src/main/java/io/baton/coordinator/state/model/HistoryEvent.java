@@ -228,6 +228,11 @@ public record HistoryEvent(
     ACCESS_GRANTED("Account {account} was granted the role {role}."),
     /** An account was removed. */
     ACCESS_REVOKED("Account {account} was removed."),
+    /** An account got a new token. */
+    TOKEN_ISSUED("Account {account} got a new token; old tokens that stay valid: {old_tokens}."),
+    /** Old tokens of an account expired, were ended, or had their time shortened. */
+    OLD_TOKENS_CHANGED(
+        "Old tokens of account {account} have ended or will end sooner; still valid: {old_tokens}."),
     /** Access control was enabled or disabled. */
     ACCESS_SWITCHED("Access control was switched {to}."),
     /** A holder was asked to finish its work and release its lease for a planned handover. */

@@ -117,12 +117,25 @@ final class LikelyCommand {
         new ClusterCommand.RegisterCoordinator(coordinator),
         new ClusterCommand.RegisterCoordinator(coordinator),
         new ClusterCommand.RetireCoordinator(id),
-        dice.pick(
-            new AccessCommand.GrantAccess(new Account("a", Account.Role.VIEWER, List.of(), "", id)),
-            new AccessCommand.RevokeAccess("a"),
-            new AccessCommand.EnforceAccess(!state.access().enforced())),
+        accessCommand(id),
         new ClusterCommand.RaiseLevel(1 + dice.below(FeatureLevel.LATEST), "0.2.0"),
         new LeaderCommand.SuspectSelf(id, state.cluster().suspectedTerm() + dice.below(2), 12, 20));
+  }
+
+  private Command accessCommand(String token) {
+    Account account = state.access().accounts().get("a");
+    if (account != null && state.cluster().featureLevel() >= FeatureLevel.FOURTH) {
+      return dice.pick(
+          account.oldTokens().isEmpty()
+              ? new AccessCommand.ChangeToken("a", token + state.revision(), 1)
+              : new AccessCommand.ChangeToken("a", "", 0),
+          new AccessCommand.ExpireTokens("a"),
+          new AccessCommand.RevokeAccess("a"));
+    }
+    return dice.pick(
+        new AccessCommand.GrantAccess(new Account("a", Account.Role.VIEWER, List.of(), "", token)),
+        new AccessCommand.RevokeAccess("a"),
+        new AccessCommand.EnforceAccess(!state.access().enforced()));
   }
 
   private Command groupCommand() {

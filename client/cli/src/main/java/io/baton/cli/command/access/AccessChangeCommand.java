@@ -2,11 +2,15 @@ package io.baton.cli.command.access;
 
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.DryRunOption;
+import io.baton.cli.text.Display;
+import io.baton.cli.text.ImpactText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.proto.v1.ChangeAccessRequest;
 import io.baton.proto.v1.ChangeAccessResponse;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -14,6 +18,8 @@ import picocli.CommandLine.Parameters;
 public abstract class AccessChangeCommand extends ClusterSubcommand {
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
+
+  @Mixin DryRunOption dryRun = new DryRunOption();
 
   AccessChangeCommand(CliContext context) {
     super(context);
@@ -26,8 +32,29 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
         .change(request.setActor(context.actor(reason)).build());
   }
 
+  /** Makes the change and prints the text, or only previews the change in a dry run. */
+  final ExitCode execute(ClusterClient cluster, ChangeAccessRequest.Builder request, String text) {
+    return dryRun.isEnabled()
+        ? preview(cluster, request)
+        : printResult(change(cluster, request), text);
+  }
+
+  final ExitCode preview(ClusterClient cluster, ChangeAccessRequest.Builder request) {
+    return DryRunOption.print(context, context.operator(cluster).access().preview(request.build()));
+  }
+
+  /** Prints the text, followed by the connected clients that the change affects. */
   final ExitCode printResult(ChangeAccessResponse response, String text) {
-    context.print(response, () -> text);
+    context.print(response, display -> ImpactText.of(text, response.getImpact(), display));
+    return ExitCode.OK;
+  }
+
+  /** Like {@link #printResult}, but on standard error, because standard output has a token. */
+  final ExitCode printNotice(ChangeAccessResponse response, String text) {
+    ImpactText.of(text, response.getImpact(), Display.PLAIN)
+        .lines()
+        .filter(line -> !line.isEmpty())
+        .forEach(context::notice);
     return ExitCode.OK;
   }
 
@@ -44,8 +71,9 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
 
     @Override
     public ExitCode run(ClusterClient cluster) {
-      return printResult(
-          change(cluster, ChangeAccessRequest.newBuilder().setRevoke(name)),
+      return execute(
+          cluster,
+          ChangeAccessRequest.newBuilder().setRevoke(name),
           "The account " + name + " was removed.");
     }
   }
@@ -62,9 +90,8 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
 
     @Override
     public ExitCode run(ClusterClient cluster) {
-      return printResult(
-          change(cluster, ChangeAccessRequest.newBuilder().setEnforce(true)),
-          "Access control is on.");
+      return execute(
+          cluster, ChangeAccessRequest.newBuilder().setEnforce(true), "Access control is on.");
     }
   }
 
@@ -79,9 +106,8 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
 
     @Override
     public ExitCode run(ClusterClient cluster) {
-      return printResult(
-          change(cluster, ChangeAccessRequest.newBuilder().setEnforce(false)),
-          "Access control is off.");
+      return execute(
+          cluster, ChangeAccessRequest.newBuilder().setEnforce(false), "Access control is off.");
     }
   }
 }

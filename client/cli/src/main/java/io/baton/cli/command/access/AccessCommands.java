@@ -15,6 +15,6 @@ public final class AccessCommands implements Runnable {
   @Override
   public void run() {
     throw new CommandLine.ParameterException(
-        spec.commandLine(), "missing subcommand: list, grant, revoke, enable or disable");
+        spec.commandLine(), "missing subcommand: list, grant, token, revoke, enable or disable");
   }
 }

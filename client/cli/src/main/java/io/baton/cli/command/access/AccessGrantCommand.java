@@ -109,6 +109,10 @@ public final class AccessGrantCommand extends AccessChangeCommand {
     if (groups.isEmpty() && !allGroups && canBeLimited(account.getRole())) {
       requireNoExistingLimit(cluster);
     }
+    if (dryRun.isEnabled()) {
+      account.setTokenHash(token == null ? "" : Tokens.hash(Tokens.create()));
+      return preview(cluster, ChangeAccessRequest.newBuilder().setGrant(account));
+    }
     String limit =
         groups.isEmpty() || account.getRole() == AccessRole.ACCESS_ROLE_AGENT
             ? ""

@@ -1,0 +1,66 @@
+package io.baton.coordinator.rpc.auth;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.proto.v1.WatchGroupRequest;
+import io.baton.proto.v1.WatchRequest;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The registry of who is connected to this coordinator: the caller behind each session, and the
+ * open watches. It is not replicated. Only the leader serves sessions, so a new leader does not
+ * know a session's caller until its agent has reconnected. Any coordinator serves watches.
+ *
+ * <p>The methods for sessions must be called on the core thread. Those for watches are thread-safe.
+ */
+public final class ConnectedClients {
+  private static final int SPARE_SESSIONS = 64;
+
+  private final Map<Long, Caller> sessions = new HashMap<>();
+  private final Map<Object, Watcher> watches = new ConcurrentHashMap<>();
+
+  /**
+   * A client with an open watch, such as a proxy or a status page.
+   *
+   * @param events whether it watches events rather than a group's view
+   * @param group the watched group, or an empty string for the events of all groups
+   */
+  public record Watcher(Caller caller, boolean events, String group) {}
+
+  /**
+   * Returns the caller that last opened a stream for the session at this coordinator. The stream
+   * may have been closed since.
+   */
+  public Optional<Caller> ofSession(long session) {
+    return Optional.ofNullable(sessions.get(session));
+  }
+
+  /** Returns the distinct clients that have an open watch, in no particular order. */
+  public List<Watcher> watchers() {
+    return watches.values().stream().distinct().toList();
+  }
+
+  /** Records a session's caller, and from time to time forgets the sessions that have ended. */
+  void sessionOpened(long session, Caller caller, ClusterState state) {
+    if (sessions.size() >= 2 * state.sessions().size() + SPARE_SESSIONS) {
+      sessions.keySet().removeIf(id -> state.session(id) == null);
+    }
+    sessions.put(session, caller);
+  }
+
+  /** Records an authorized call if it is a watch. */
+  void callStarted(Object call, Caller caller, Object request) {
+    if (request instanceof WatchGroupRequest watch) {
+      watches.put(call, new Watcher(caller, false, watch.getGroup()));
+    } else if (request instanceof WatchRequest watch) {
+      watches.put(call, new Watcher(caller, true, watch.getGroup()));
+    }
+  }
+
+  void callEnded(Object call) {
+    watches.remove(call);
+  }
+}
