@@ -34,6 +34,7 @@ import io.baton.coordinator.rpc.LoggingEndpoint;
 import io.baton.coordinator.rpc.auth.AuthInterceptor;
 import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.EventText;
+import io.baton.coordinator.rpc.query.FailureTracker;
 import io.baton.coordinator.security.AuditLog;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.service.CoordinatorCore;
@@ -47,6 +48,7 @@ import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.storage.RocksStore;
+import io.baton.coordinator.ui.ProblemMonitor;
 import io.baton.coordinator.ui.StatusPage;
 import io.baton.http.PageAuthorizer;
 import io.baton.metrics.MetricsPage;
@@ -147,6 +149,7 @@ final class CoordinatorServer {
             new FailoverHooks(
                 config.cluster(), config.hooks(), () -> isLeader(log), EventText::of));
     MetricsWiring metrics = new MetricsWiring(config, log, ticker);
+    FailureTracker failures = new FailureTracker();
     CoordinatorCore.Ports ports =
         new CoordinatorCore.Ports(
             UUID.randomUUID(),
@@ -158,6 +161,7 @@ final class CoordinatorServer {
             () -> disk.level() != DiskSpaceGuard.Level.OK,
             new EventLogger(ticker, config.log().eventsPerSecond())
                 .withListener(hooks::onEvent)
+                .withListener(failures::onEvent)
                 .withListener(metrics::onEvent));
     CoordinatorCore node =
         callOnCore(core, () -> new CoordinatorCore(settings, ports, store.reload()));
@@ -224,6 +228,11 @@ final class CoordinatorServer {
                         List.of(
                             peerService, doctor, new LoggingEndpoint(own.id(), auth, levels)))));
 
+    ProblemMonitor problems =
+        resources.add(new ProblemMonitor(api.inProcess(), () -> isLeader(log)));
+    api.publish(failures);
+    api.publish(problems);
+    metrics.problems(problems::read);
     if (config.node().grpcHealth() == GrpcHealth.READINESS) {
       api.reportAlive();
     }

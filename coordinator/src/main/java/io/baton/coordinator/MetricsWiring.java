@@ -15,6 +15,7 @@ import io.baton.coordinator.service.Ticker;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.storage.RocksStats;
 import io.baton.coordinator.storage.RocksStore;
+import io.baton.health.problem.Problem;
 import io.baton.metrics.CertificateExpiryGauge;
 import io.baton.metrics.MeterGroup;
 import io.baton.metrics.MetricsPage;
@@ -22,6 +23,9 @@ import io.baton.tls.Credentials;
 import java.io.File;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +40,7 @@ final class MetricsWiring {
   private final RatisLog log;
   private final RaftLogCounters logCounters;
   private final HandoverCounters handovers;
+  private volatile Supplier<Optional<List<Problem>>> problems = Optional::empty;
   private volatile Instant backedUp = Instant.EPOCH;
 
   /** Creates the counters. Must be called before the Raft log is started. */
@@ -65,6 +70,11 @@ final class MetricsWiring {
     backedUp = at;
   }
 
+  /** Sets the source of the problems, which exists only once the API does. */
+  void problems(Supplier<Optional<List<Problem>>> source) {
+    problems = source;
+  }
+
   MetricsPage page(CoordinatorApi node, CoreQueue core, RocksStore store, Credentials credentials) {
     return new MetricsPage(
         new CoordinatorMeters(
@@ -75,6 +85,7 @@ final class MetricsWiring {
                 log::status,
                 () -> RocksStats.of(store),
                 System::currentTimeMillis,
+                () -> problems.get(),
                 meters -> describe(meters, credentials))),
         failure -> LOG.warn("failed to collect metrics", failure));
   }

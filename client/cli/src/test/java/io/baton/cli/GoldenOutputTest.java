@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import io.baton.cli.text.ClusterStatusText;
 import io.baton.cli.text.Display;
 import io.baton.cli.text.GroupText;
+import io.baton.cli.text.StatusDiagnosis;
 import io.baton.cli.text.TopText;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.Agreement;
@@ -49,19 +50,27 @@ class GoldenOutputTest {
   void status() throws IOException {
     GetStatusResponse status = Samples.status("n1:7000", "n3:7000");
     assertGolden(
-        "status.txt", ClusterStatusText.render(status, Set.of("n1:7000"), 0, Display.PLAIN));
+        "status.txt",
+        ClusterStatusText.render(
+            StatusDiagnosis.of(status, List.of(), Set.of("n1:7000")), 0, Display.PLAIN));
   }
 
   @Test
   void statusOfATroubledCluster() throws IOException {
     assertGolden(
         "status-troubled.txt",
-        ClusterStatusText.render(Samples.troubled(), Set.of("n1:7000"), 0, Display.PLAIN));
+        ClusterStatusText.render(
+            StatusDiagnosis.of(Samples.troubled(), List.of(), Set.of("n1:7000")),
+            0,
+            Display.PLAIN));
   }
 
   @Test
   void top() throws IOException {
-    assertGolden("top.txt", TopText.render(Samples.troubled(), Set.of("n1:7000"), Display.PLAIN));
+    assertGolden(
+        "top.txt",
+        TopText.render(
+            StatusDiagnosis.of(Samples.troubled(), List.of(), Set.of("n1:7000")), Display.PLAIN));
   }
 
   @Test
@@ -91,7 +100,8 @@ class GoldenOutputTest {
   void topOfAnEmptyCluster() {
     GetStatusResponse status = GetStatusResponse.newBuilder().setClusterName("dev").build();
 
-    assertThat(TopText.render(status, Set.of(), Display.PLAIN)).contains("\n\nNo groups.\n\n");
+    assertThat(TopText.render(StatusDiagnosis.of(status, List.of(), Set.of()), Display.PLAIN))
+        .contains("\n\nNo groups.\n\n");
   }
 
   @Test

@@ -1,8 +1,10 @@
 package io.baton.health;
 
 import io.baton.proto.v1.Group;
+import io.baton.proto.v1.HeldBack;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
+import io.baton.proto.v1.MemberPreference;
 import io.baton.proto.v1.Mode;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Readiness;
@@ -10,13 +12,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rules by which the CLI, the status page and the metrics assess a group. Each caller chooses
- * which of the detected problems to report, and in which order.
+ * What can be said about a group from its leases and members. The {@linkplain
+ * io.baton.health.problem.Problems problems} and the tables of the CLI and the status page build on
+ * these.
  *
  * <p>The rules read a group as the gRPC API reports it, so that the CLI can also apply them to the
  * response of an older coordinator.
  */
 public final class GroupHealth {
+  /** The maximum number of members to list by name. */
+  public static final int MAX_NAMES = 3;
+
   private GroupHealth() {}
 
   /**
@@ -128,13 +134,51 @@ public final class GroupHealth {
 
   /** Returns whether a slot stays free until an operator fails it over. */
   public static boolean waitsForOperator(Group group) {
-    return group.getHeldBackList().stream()
-        .anyMatch(slot -> slot.getRule().equals("MANUAL") || slot.getRule().equals("OBSERVE"));
+    return group.getHeldBackList().stream().anyMatch(GroupHealth::waitsForOperator);
+  }
+
+  /** Returns whether this slot stays free until an operator fails it over. */
+  public static boolean waitsForOperator(HeldBack slot) {
+    return slot.getRule().equals("MANUAL") || slot.getRule().equals("OBSERVE");
   }
 
   /** Returns whether a member reports that it is unhealthy and is not gone. */
   public static boolean isUnhealthy(Member member) {
     return member.getPresence() != Presence.PRESENCE_GONE
         && member.getReadiness() == Readiness.READINESS_UNHEALTHY;
+  }
+
+  /** Returns the ids of the members that hold a lease but have not started yet, sorted. */
+  public static List<String> startingMembers(Group group) {
+    return startingLeases(group).stream().map(Lease::getMember).distinct().sorted().toList();
+  }
+
+  /** Lists a few members by name, and more by their number. */
+  public static String names(List<String> members) {
+    return members.size() <= MAX_NAMES ? String.join(", ", members) : members.size() + " members";
+  }
+
+  /**
+   * Returns the same as {@link #desiredSlots}, also for a coordinator that does not report the
+   * number of candidates.
+   */
+  public static int expectedHolders(Group group, List<Member> members) {
+    if (group.hasCandidates() || group.getSpec().getMode() != Mode.MODE_ALL_ACTIVE) {
+      return desiredSlots(group);
+    }
+    long eligible =
+        members.stream()
+            .filter(m -> m.getReadiness() == Readiness.READINESS_READY && !m.getDrained())
+            .filter(m -> priority(group, m) >= 0 && m.getExcludedBy().isEmpty())
+            .count();
+    return Math.max(group.getLeasesCount(), (int) eligible);
+  }
+
+  private static int priority(Group group, Member member) {
+    return group
+        .getSpec()
+        .getPreference()
+        .getMembersOrDefault(member.getId(), MemberPreference.getDefaultInstance())
+        .getPriority();
   }
 }

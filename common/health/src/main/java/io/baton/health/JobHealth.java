@@ -53,19 +53,20 @@ public final class JobHealth {
 
   /** Describes the jobs' problems, in one line for each kind that occurs. */
   public static List<String> problems(List<JobRecord> jobs) {
-    List<String> problems = new ArrayList<>();
-    LABELS.forEach(
-        (problem, label) -> {
-          List<String> names =
-              jobs.stream()
-                  .filter(job -> problemsOf(job).contains(problem))
-                  .map(JobRecord::getName)
-                  .toList();
-          if (!names.isEmpty()) {
-            problems.add(describe(label, names));
-          }
-        });
-    return problems;
+    return byProblem(jobs).entrySet().stream()
+        .map(each -> describe(each.getKey(), each.getValue()))
+        .toList();
+  }
+
+  /** Returns the jobs that have each kind of problem. Kinds of later releases are left out. */
+  public static Map<JobProblem, List<JobRecord>> byProblem(List<JobRecord> jobs) {
+    Map<JobProblem, List<JobRecord>> affected = new EnumMap<>(JobProblem.class);
+    for (JobRecord job : jobs) {
+      problemsOf(job).stream()
+          .filter(LABELS::containsKey)
+          .forEach(kind -> affected.computeIfAbsent(kind, first -> new ArrayList<>()).add(job));
+    }
+    return affected;
   }
 
   /** Returns the job's latest run, scheduled or requested, which may still be running. */
@@ -95,9 +96,12 @@ public final class JobHealth {
     return "baton jobs --problems " + (group.equals("delete") ? "-- " : "") + group;
   }
 
-  private static String describe(String label, List<String> names) {
-    return names.size() == 1
-        ? label + " job: " + names.get(0)
-        : label + " jobs: " + names.get(0) + " and " + (names.size() - 1) + " more";
+  /** Describes a problem of one or more jobs, such as {@code failed job: report}. */
+  public static String describe(JobProblem problem, List<JobRecord> jobs) {
+    String label = LABELS.getOrDefault(problem, "affected");
+    String first = jobs.get(0).getName();
+    return jobs.size() == 1
+        ? label + " job: " + first
+        : label + " jobs: " + first + " and " + (jobs.size() - 1) + " more";
   }
 }

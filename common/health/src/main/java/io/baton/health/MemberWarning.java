@@ -1,5 +1,6 @@
 package io.baton.health;
 
+import io.baton.health.problem.ProblemCode;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Presence;
 
@@ -10,36 +11,47 @@ import io.baton.proto.v1.Presence;
 public enum MemberWarning {
   WORK_DELEGATED(
       ReadinessCode.WORK_DELEGATED,
+      ProblemCode.WORK_DELEGATED,
       "handing work to a daemon, which keeps it running without a lease",
       "baton run --unit for a systemd unit, or baton run inside the container"),
 
   COMMAND_STOPPED(
       ReadinessCode.COMMAND_STOPPED,
+      ProblemCode.COMMAND_STOPPED,
       "standing by with the warm command stopped",
       "make --on-passive succeed, and leave the command running, if it is already passive;"
           + " or add --starts-passive to baton run"),
 
   ROLE_UNCERTAIN(
       ReadinessCode.ROLE_UNCERTAIN,
+      ProblemCode.ROLE_UNCERTAIN,
       "running worker processes that a --warm hook may not have reached",
       "baton run --api, with which each process asks for the role"),
 
   ROLE_UNUSED(
       ReadinessCode.ROLE_UNUSED,
+      ProblemCode.ROLE_UNUSED,
       "active, but no process of the command has asked for the role",
       "check the command's log; or add --role-optional to baton run if it needs no role");
 
   private final ReadinessCode code;
+  private final ProblemCode problem;
   private final String condition;
   private final String remedy;
 
-  MemberWarning(ReadinessCode code, String condition, String remedy) {
+  MemberWarning(ReadinessCode code, ProblemCode problem, String condition, String remedy) {
     this.code = code;
+    this.problem = problem;
     this.condition = condition;
     this.remedy = remedy;
   }
 
-  /** Returns the words that follow "the member is" or "the members are". */
+  /** Returns the code under which the problem is listed. */
+  public ProblemCode problem() {
+    return problem;
+  }
+
+  /** Returns the words that follow "the member is". */
   public String condition() {
     return condition;
   }

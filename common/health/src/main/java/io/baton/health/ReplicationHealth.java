@@ -1,5 +1,8 @@
 package io.baton.health;
 
+import io.baton.health.problem.Problem;
+import io.baton.health.problem.ProblemCode;
+import io.baton.health.problem.ReplicationRules;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupReplication;
 import io.baton.proto.v1.Replica;
@@ -12,6 +15,11 @@ import java.util.Optional;
  * data. They find nothing in a group without replication.
  */
 public final class ReplicationHealth {
+  /** The warning about a replicated group in a cluster below feature level 4. */
+  public static final String LEVEL_WARNING =
+      "below feature level 4, a failed handover or promotion can promote a stale copy over a"
+          + " complete one; upgrade all coordinators, and run baton cluster raise-level";
+
   private ReplicationHealth() {}
 
   /** Returns whether the group maintains an in-sync set. */
@@ -87,13 +95,14 @@ public final class ReplicationHealth {
             + (positions.isEmpty() ? "" : " (" + String.join(", ", positions) + ")"));
   }
 
-  /** Returns the descriptions of a group's {@linkplain ReplicationProblem#of problems}. */
+  /** Returns the descriptions of a group's {@linkplain ReplicationRules#of problems}. */
   public static List<String> problems(Group group) {
-    return ReplicationProblem.of(group).stream().map(ReplicationProblem::text).toList();
+    return ReplicationRules.of(group).stream().map(Problem::text).toList();
   }
 
   /** Returns whether the group has a primary whose writes wait because of {@code min-in-sync}. */
   public static boolean blocksWrites(Group group) {
-    return ReplicationProblem.of(group).stream().anyMatch(ReplicationProblem::isDown);
+    return ReplicationRules.of(group).stream()
+        .anyMatch(problem -> problem.code() == ProblemCode.WRITES_BLOCKED);
   }
 }

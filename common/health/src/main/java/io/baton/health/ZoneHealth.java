@@ -1,5 +1,6 @@
 package io.baton.health;
 
+import io.baton.health.problem.Remedy;
 import io.baton.proto.v1.CrossZoneWait;
 import io.baton.proto.v1.Group;
 import java.util.List;
@@ -58,6 +59,6 @@ public final class ZoneHealth {
    * Members report their own zones.
    */
   public static String argument(String zone) {
-    return zone.matches("\\w[\\w.:/-]*") ? zone : "ZONE";
+    return Remedy.argument(zone, "ZONE");
   }
 }

@@ -2,8 +2,10 @@ package io.baton.coordinator.metrics;
 
 import io.baton.coordinator.service.LogStatus;
 import io.baton.coordinator.service.StoreStats;
+import io.baton.health.problem.Problem;
 import io.baton.metrics.MeterGroup;
 import io.baton.metrics.MetricsPage;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -19,6 +21,7 @@ public final class CoordinatorMeters implements MetricsPage.Source {
    *
    * @param status the Raft status; may be called on any thread
    * @param store the storage statistics; called on the core thread
+   * @param problems derives the problems, or returns empty if this coordinator is not the leader
    * @param environmentMeters registers the metrics for the disk, the backups and the certificate
    */
   public record Sources(
@@ -28,6 +31,7 @@ public final class CoordinatorMeters implements MetricsPage.Source {
       Supplier<LogStatus> status,
       Supplier<StoreStats> store,
       LongSupplier wallMillis,
+      Supplier<Optional<List<Problem>>> problems,
       Consumer<MeterGroup> environmentMeters) {}
 
   private final Sources sources;
@@ -46,7 +50,8 @@ public final class CoordinatorMeters implements MetricsPage.Source {
     ReplicaMeters node = new ReplicaMeters(meters);
     GroupMeters groups = new GroupMeters(meters);
     JobMeters jobs = new JobMeters(meters);
-    refresh = () -> update(node, groups, jobs);
+    ProblemMeters problems = new ProblemMeters(meters);
+    refresh = () -> update(node, groups, jobs, problems);
   }
 
   @Override
@@ -54,7 +59,8 @@ public final class CoordinatorMeters implements MetricsPage.Source {
     refresh.run();
   }
 
-  private void update(ReplicaMeters node, GroupMeters groups, JobMeters jobs) {
+  private void update(
+      ReplicaMeters node, GroupMeters groups, JobMeters jobs, ProblemMeters problems) {
     Optional<CoordinatorStats> stats =
         sources
             .core()
@@ -67,6 +73,7 @@ public final class CoordinatorMeters implements MetricsPage.Source {
     long nowMillis = sources.wallMillis().getAsLong();
     groups.update(groupStats, nowMillis);
     jobs.update(groupStats.map(GroupStatsCollector::jobs), nowMillis);
+    problems.update(groupStats.flatMap(responsive -> sources.problems().get()));
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.baton.coordinator.metrics;
 
-import io.baton.health.ReplicationProblem;
 import io.baton.metrics.MeterGroup;
 import java.util.List;
 import java.util.Optional;
@@ -145,13 +144,5 @@ final class GroupMeters {
         "baton_group_max_retained_lag",
         "Highest known lag of an absent member for which the primary retains its log, or 0.",
         () -> stats.get().maxRetainedLag());
-    for (ReplicationProblem.Kind kind : ReplicationProblem.Kind.values()) {
-      meters.gauge(
-          "baton_group_replication_problems",
-          "Problems of the replicated data that baton status reports, by kind.",
-          () -> stats.get().count(kind),
-          "kind",
-          kind.label());
-    }
   }
 }

@@ -3,7 +3,6 @@ package io.baton.coordinator.metrics;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.JobTable;
-import io.baton.health.ReplicationProblem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -105,10 +104,7 @@ final class GroupStatsCollector {
     if (group.lacksActive() && !group.paused()) {
       return Urgency.WITHOUT_ACTIVE;
     }
-    boolean blocked =
-        group.replication().stream()
-            .anyMatch(stats -> stats.count(ReplicationProblem.Kind.WRITES_BLOCKED) > 0);
-    if (blocked || group.flapping() || group.crossZoneWaits() > 0) {
+    if (group.flapping() || group.crossZoneWaits() > 0) {
       return Urgency.NEEDS_OPERATOR;
     }
     if (group.active() < group.slots() && !group.paused()) {
@@ -124,7 +120,7 @@ final class GroupStatsCollector {
     if (group.standbys() == 0 && group.active() > 0) {
       return Urgency.WITHOUT_STANDBY;
     }
-    if (group.replication().filter(stats -> !stats.problems().isEmpty()).isPresent()) {
+    if (group.replication().filter(ReplicationStats::isDegraded).isPresent()) {
       return Urgency.REPLICATION_PROBLEM;
     }
     return group.paused() ? Urgency.PAUSED : Urgency.HEALTHY;

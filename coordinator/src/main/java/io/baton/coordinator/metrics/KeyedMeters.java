@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -29,11 +30,11 @@ final class KeyedMeters<T> {
     }
   }
 
-  private final Function<String, MeterGroup> groupFactory;
+  private final BiFunction<String, T, MeterGroup> groupFactory;
   private final Registrar<T> registrar;
   private final Map<String, Row<T>> rows = new HashMap<>();
 
-  private KeyedMeters(Function<String, MeterGroup> groupFactory, Registrar<T> registrar) {
+  private KeyedMeters(BiFunction<String, T, MeterGroup> groupFactory, Registrar<T> registrar) {
     this.groupFactory = groupFactory;
     this.registrar = registrar;
   }
@@ -43,12 +44,17 @@ final class KeyedMeters<T> {
    * name.
    */
   static <T> KeyedMeters<T> byLabel(String label, MeterGroup meters, Registrar<T> registrar) {
-    return new KeyedMeters<>(name -> meters.detachedChild(label, name), registrar);
+    return new KeyedMeters<>((name, item) -> meters.detachedChild(label, name), registrar);
+  }
+
+  /** Creates meters for items whose names stand for several labels. */
+  static <T> KeyedMeters<T> byLabels(Function<T, MeterGroup> labelled, Registrar<T> registrar) {
+    return new KeyedMeters<>((name, item) -> labelled.apply(item), registrar);
   }
 
   /** Creates meters for a single item that may be absent. */
   static <T> KeyedMeters<T> single(MeterGroup meters, Registrar<T> registrar) {
-    return new KeyedMeters<>(name -> meters.detachedChild(), registrar);
+    return new KeyedMeters<>((name, item) -> meters.detachedChild(), registrar);
   }
 
   /** Replaces the reported items with the given ones, which are keyed by name. */
@@ -71,7 +77,7 @@ final class KeyedMeters<T> {
   }
 
   private Row<T> add(String name, T stats) {
-    Row<T> row = new Row<>(groupFactory.apply(name), stats);
+    Row<T> row = new Row<>(groupFactory.apply(name, stats), stats);
     registrar.register(row.meters, () -> row.stats);
     return row;
   }

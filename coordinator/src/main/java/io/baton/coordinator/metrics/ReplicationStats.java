@@ -8,19 +8,24 @@ import io.baton.coordinator.state.model.ReplicaRecord;
 import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.policy.AbsentCopies;
-import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.ReplicationMode;
-import io.baton.health.ReplicationFacts;
-import io.baton.health.ReplicationFacts.Copy;
-import io.baton.health.ReplicationProblem;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 
-/** A snapshot of a group's replicated data, and of its problems. */
-record ReplicationStats(ReplicationFacts facts, List<ReplicationProblem> problems) {
+/**
+ * A snapshot of a group's replicated data.
+ *
+ * @param standbys the copies of the present members other than the latest primary
+ * @param retained the copies of the absent members for which the primary still retains its log
+ */
+record ReplicationStats(boolean synchronous, List<Copy> standbys, List<Copy> retained) {
+
+  /** One member's copy of the data. */
+  record Copy(boolean inSync, boolean following, OptionalLong lag, OptionalLong appliedLag) {}
 
   /** Returns the statistics, or empty if the group has no replication. */
   static Optional<ReplicationStats> of(ClusterState state, Group group) {
@@ -28,73 +33,61 @@ record ReplicationStats(ReplicationFacts facts, List<ReplicationProblem> problem
     if (data == null) {
       return Optional.empty();
     }
-    ReplicationFacts facts =
-        new ReplicationFacts(
-            group.info().name(),
-            group.leases().anyMatch(Lease::started),
-            ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS,
-            (int) group.info().spec().setting(GroupSetting.MIN_IN_SYNC),
-            data.lineages().latest().primary(),
-            data.replicas().values().stream()
-                .filter(ReplicaRecord::hasData)
-                .map(replica -> copy(state, group, data, replica))
-                .toList());
-    return Optional.of(new ReplicationStats(facts, ReplicationProblem.of(facts)));
+    List<Copy> standbys = new ArrayList<>();
+    List<Copy> retained = new ArrayList<>();
+    for (ReplicaRecord replica : data.replicas().values()) {
+      if (!replica.hasData() || replica.member().equals(data.lineages().latest().primary())) {
+        continue;
+      }
+      if (group.member(replica.member()) != null) {
+        standbys.add(copy(group, data, replica));
+      } else if (!AbsentCopies.isExpired(state, group, replica)) {
+        retained.add(copy(group, data, replica));
+      }
+    }
+    boolean synchronous = ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS;
+    return Optional.of(new ReplicationStats(synchronous, standbys, retained));
   }
 
-  private static Copy copy(
-      ClusterState state, Group group, ReplicatedData data, ReplicaRecord replica) {
+  private static Copy copy(Group group, ReplicatedData data, ReplicaRecord replica) {
     Member member = group.member(replica.member());
     Lease lease = group.lease(0);
     ReplicaReport report = member == null ? ReplicaReport.NONE : replica.reportOf(member);
     OptionalLong lag = data.lag(replica);
     return new Copy(
-        replica.member(),
-        member != null,
-        AbsentCopies.isExpired(state, group, replica),
         data.inSync().contains(replica.member()),
         lease != null && report.following() && report.sourceEpoch() == lease.epoch(),
         lag,
-        lag.stream().map(kept -> kept + report.offset() - report.appliedOffset()).findAny(),
-        report.details().replayProblem(),
-        report.details().warning(),
-        report.details().restartReason());
+        lag.stream().map(kept -> kept + report.offset() - report.appliedOffset()).findAny());
   }
 
-  boolean synchronous() {
-    return facts.synchronous();
+  boolean isDegraded() {
+    return notFollowing() > 0 || (synchronous && inSync() == 0);
   }
 
   long inSync() {
-    return facts.standbys().stream().filter(Copy::inSync).count();
+    return standbys.stream().filter(Copy::inSync).count();
   }
 
   long notFollowing() {
-    return facts.standbys().stream().filter(standby -> !standby.following()).count();
+    return standbys.stream().filter(standby -> !standby.following()).count();
   }
 
   /** Returns the lowest known lag of a standby, or infinity if there is none. */
   double minLag() {
-    return known(facts.standbys(), Copy::lag)
-        .asDoubleStream()
-        .min()
-        .orElse(Double.POSITIVE_INFINITY);
+    return known(standbys, Copy::lag).asDoubleStream().min().orElse(Double.POSITIVE_INFINITY);
   }
 
   long maxLag() {
-    return known(facts.standbys(), Copy::lag).max().orElse(0);
+    return known(standbys, Copy::lag).max().orElse(0);
   }
 
   long maxAppliedLag() {
-    return known(facts.standbys(), Copy::appliedLag).max().orElse(0);
+    return known(standbys, Copy::appliedLag).max().orElse(0);
   }
 
   long maxRetainedLag() {
-    return known(facts.retained(), Copy::lag).max().orElse(0);
-  }
-
-  long count(ReplicationProblem.Kind kind) {
-    return problems.stream().filter(problem -> problem.kind() == kind).count();
+    return known(retained, Copy::lag).max().orElse(0);
   }
 
   private static LongStream known(List<Copy> copies, Function<Copy, OptionalLong> lag) {

@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc;
 
 import io.baton.coordinator.rpc.auth.AuthInterceptor;
 import io.baton.coordinator.rpc.query.ClusterQueries;
+import io.baton.coordinator.rpc.query.StatusFacts;
 import io.baton.coordinator.service.BackupSource;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.VoterChanges;
@@ -50,6 +51,7 @@ public final class ApiServer implements AutoCloseable {
   private final ExecutorService threads;
   private final StartupInterceptor startup;
   private final AuthInterceptor auth;
+  private final ClusterQueries cluster;
   private final HealthStatusManager health = new HealthStatusManager();
   private volatile boolean ignoresReadiness;
   private final Server server;
@@ -58,7 +60,9 @@ public final class ApiServer implements AutoCloseable {
       ExecutorService threads,
       StartupInterceptor startup,
       AuthInterceptor auth,
+      ClusterQueries cluster,
       NettyServerBuilder builder) {
+    this.cluster = cluster;
     this.auth = auth;
     this.threads = threads;
     this.startup = startup;
@@ -115,7 +119,7 @@ public final class ApiServer implements AutoCloseable {
             .addService(startup.guard(new BackupEndpoint(api, core, auth, backups)))
             .addService(ProtoReflectionServiceV1.newInstance());
     startupServices.forEach(builder::addService);
-    ApiServer server = new ApiServer(threads, startup, auth, builder);
+    ApiServer server = new ApiServer(threads, startup, auth, cluster, builder);
     server.health.setStatus(
         HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
     server.ready(false);
@@ -167,6 +171,11 @@ public final class ApiServer implements AutoCloseable {
   /** Returns a client for calling the same services from within this process. */
   public InProcessApi inProcess() {
     return new InProcessApi(auth, server.getServices());
+  }
+
+  /** Adds a source of facts to all later status responses. */
+  public void publish(StatusFacts facts) {
+    cluster.publish(facts);
   }
 
   /** Starts accepting requests. */

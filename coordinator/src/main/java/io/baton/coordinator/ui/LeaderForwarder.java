@@ -2,13 +2,14 @@ package io.baton.coordinator.ui;
 
 import io.baton.coordinator.rpc.InProcessApi;
 import io.baton.coordinator.rpc.InProcessApi.Client;
+import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.proto.v1.GetStatusRequest;
+import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.HelloResponse;
 import io.baton.proto.v1.LeaderAddress;
-import io.baton.proto.v1.ListCoordinatorsRequest;
-import io.baton.proto.v1.ListCoordinatorsResponse;
 import io.baton.tls.Dialer;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -22,6 +23,7 @@ import io.grpc.stub.MetadataUtils;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /**
  * Forwards the requests that only the leader can serve, so that the status page works on any
@@ -89,18 +91,26 @@ final class LeaderForwarder {
   }
 
   /**
-   * Lists the coordinators as the leader sees them, because only the leader is in contact with all
-   * of them. Falls back to the local view if the leader does not respond.
+   * Returns the leader's status without the groups, because only the leader is in contact with all
+   * coordinators and members. Falls back to the local view if the leader does not respond.
    */
-  ListCoordinatorsResponse coordinators(HelloResponse local) {
-    var method = AdminServiceGrpc.getListCoordinatorsMethod();
-    ListCoordinatorsRequest request = ListCoordinatorsRequest.newBuilder().setLocal(true).build();
+  GetStatusResponse status(HelloResponse local, GroupScope scope) {
+    var method = AdminServiceGrpc.getGetStatusMethod();
+    GetStatusRequest request =
+        GetStatusRequest.newBuilder()
+            .setLocal(true)
+            .setWithoutGroups(true)
+            .addAllLimitToGroups(scope.patterns())
+            .build();
+    Supplier<GetStatusResponse> own =
+        () -> ApiTimeouts.await(api.callAsCoordinator(scope, method, request));
     try {
       return remoteLeader(local)
+          .filter(leader -> !scope.equals(GroupScope.NONE))
           .map(leader -> call(leader, method, request, LIST_TIMEOUT_MILLIS))
-          .orElseGet(() -> ApiTimeouts.await(api.callAsCoordinator(method, request)));
+          .orElseGet(own);
     } catch (StatusRuntimeException unreachable) {
-      return ApiTimeouts.await(api.callAsCoordinator(method, request));
+      return own.get();
     }
   }
 

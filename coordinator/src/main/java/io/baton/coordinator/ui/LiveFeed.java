@@ -7,7 +7,6 @@ import io.baton.coordinator.security.TrustSettings;
 import io.baton.http.ResponseStream;
 import io.baton.http.RouteResponse;
 import io.baton.proto.v1.HelloResponse;
-import io.baton.proto.v1.ListCoordinatorsResponse;
 import io.grpc.StatusRuntimeException;
 import java.util.HashMap;
 import java.util.List;
@@ -100,14 +99,13 @@ final class LiveFeed implements AutoCloseable {
           subscribers.stream().collect(Collectors.groupingBy(SseSubscriber::scope));
       readers.keySet().retainAll(byScope.keySet());
       HelloResponse own = leader.hello();
-      ListCoordinatorsResponse coordinators = leader.coordinators(own);
       byScope.forEach(
           (scope, pages) -> {
             PageState state =
                 readers
                     .computeIfAbsent(
                         scope, first -> new PageStateReader(api, scope, own.getRevision()))
-                    .next(own, coordinators);
+                    .next(own, leader.status(own, scope));
             // An account may have changed during the read.
             pages.stream()
                 .filter(page -> page.scope().equals(scope))

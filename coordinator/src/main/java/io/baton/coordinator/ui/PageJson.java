@@ -3,19 +3,18 @@ package io.baton.coordinator.ui;
 import com.google.gson.Gson;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.health.GroupHealth;
-import io.baton.health.JobHealth;
+import io.baton.health.problem.GroupFacts;
+import io.baton.health.problem.Problem;
+import io.baton.health.problem.Severity;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.HelloResponse;
-import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.Lease;
-import io.baton.proto.v1.ListCoordinatorsResponse;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.StopKind;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -49,12 +48,9 @@ final class PageJson {
    * Serializes a group's row. It contains no elapsed times, so that it stays identical while
    * nothing changes.
    */
-  static String row(Group group, List<Member> members, List<JobRecord> problemJobs, long atMillis) {
-    List<Problem> problems = new ArrayList<>(GroupProblems.of(group, members, atMillis));
-    if (!group.getDeleting()) {
-      String command = JobHealth.listCommand(group.getName());
-      JobHealth.problems(problemJobs).forEach(text -> problems.add(Problem.warning(text, command)));
-    }
+  static String row(GroupFacts facts, List<Problem> problems) {
+    Group group = facts.group();
+    List<Member> members = facts.members();
     Map<String, List<Lease>> leases =
         group.getLeasesList().stream().collect(Collectors.groupingBy(Lease::getMember));
     List<Map<String, Object>> listed =
@@ -77,10 +73,10 @@ final class PageJson {
                 "present", group.getMembersPresent(),
                 "members", listed,
                 "more", members.size() - listed.size(),
-                "concerns", problems));
+                "concerns", concerns(problems)));
     row.put("releasing", group.getLeasesList().stream().filter(Lease::hasRelease).count());
     row.put("replicated", group.hasReplication());
-    row.put("problemJobs", problemJobs.size());
+    row.put("problemJobs", facts.problemJobs().size());
     return GSON.toJson(row);
   }
 
@@ -138,10 +134,7 @@ final class PageJson {
   }
 
   static String cluster(
-      HelloResponse local,
-      GetStatusResponse status,
-      ListCoordinatorsResponse coordinators,
-      long atMillis) {
+      HelloResponse local, GetStatusResponse status, List<Problem> problems, long atMillis) {
     return GSON.toJson(
         Map.ofEntries(
             Map.entry("name", local.getClusterName()),
@@ -149,13 +142,13 @@ final class PageJson {
             Map.entry("version", local.getVersion()),
             Map.entry("revision", local.getRevision()),
             Map.entry("atMillis", atMillis),
-            Map.entry("leader", coordinators.getLeaderId()),
-            Map.entry("term", coordinators.getTerm()),
+            Map.entry("leader", status.getLeaderId()),
+            Map.entry("term", status.getTerm()),
             Map.entry("drainedHosts", List.copyOf(status.getDrainedHostsList())),
             Map.entry("drainedZones", List.copyOf(status.getDrainedZonesList())),
             Map.entry(
                 "coordinators",
-                coordinators.getCoordinatorsList().stream()
+                status.getCoordinatorsList().stream()
                     .map(
                         item ->
                             Map.of(
@@ -163,7 +156,23 @@ final class PageJson {
                                 "role", item.getRaftRole().toLowerCase(Locale.ROOT),
                                 "http", item.getHttpAddress()))
                     .toList()),
-            Map.entry("concerns", ClusterProblems.of(status, coordinators))));
+            Map.entry("concerns", concerns(problems))));
+  }
+
+  private static List<Map<String, Object>> concerns(List<Problem> problems) {
+    return problems.stream()
+        .<Map<String, Object>>map(
+            problem ->
+                new TreeMap<>(
+                    Map.of(
+                        "code", problem.code().id(),
+                        "severity", problem.severity().name(),
+                        "down", problem.severity() == Severity.DOWN,
+                        "sinceMillis", problem.sinceMillis(),
+                        "text", problem.text(),
+                        "advice", problem.remedy().advice(),
+                        "command", problem.remedy().command())))
+        .toList();
   }
 
   static String of(Object object) {

@@ -2,11 +2,14 @@ package io.baton.coordinator.ui;
 
 import io.baton.coordinator.rpc.InProcessApi;
 import io.baton.coordinator.rpc.auth.GroupScope;
+import io.baton.health.problem.GroupFacts;
+import io.baton.health.problem.Problem;
+import io.baton.health.problem.ProblemFacts;
+import io.baton.health.problem.Problems;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.HelloResponse;
 import io.baton.proto.v1.JobRecord;
-import io.baton.proto.v1.ListCoordinatorsResponse;
 import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.Member;
 import io.grpc.Status;
@@ -37,12 +40,18 @@ final class PageStateReader {
 
   private static final long MAX_FULL_READ_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+  /** A serialized row, and what it was made from. */
+  private record Row(GroupFacts facts, List<Problem> problems, String json) {}
+
   private final LocalStateReader reader;
 
   private final RecentHandovers handovers;
   private final Set<String> changed = new HashSet<>();
-  private SortedMap<String, String> rows = new TreeMap<>();
-  private GetStatusResponse status = GetStatusResponse.getDefaultInstance();
+
+  /** The facts of each group. Their members include those that are gone. */
+  private final SortedMap<String, GroupFacts> groups = new TreeMap<>();
+
+  private Map<String, Row> rows = Map.of();
   private long processedRevision;
   private long fullReadDueNanos = System.nanoTime();
 
@@ -53,20 +62,53 @@ final class PageStateReader {
     this.handovers = new RecentHandovers(processedRevision);
   }
 
-  /** Returns the current state. If a call fails, the next one catches up. */
-  PageState next(HelloResponse own, ListCoordinatorsResponse coordinators) {
+  /**
+   * Returns the current state. If a call fails, the next one catches up.
+   *
+   * @param status the leader's status, without the groups
+   */
+  PageState next(HelloResponse own, GetStatusResponse status) {
     processEventsUpTo(own.getRevision());
     if (changed.size() > MAX_INCREMENTAL_GROUPS || System.nanoTime() - fullReadDueNanos >= 0) {
       readAll();
-    } else if (!changed.isEmpty()) {
-      rows = new TreeMap<>(rows);
+    } else {
       changed.forEach(this::readGroup);
     }
     changed.clear();
     handovers.readOlder(reader);
-    String cluster = PageJson.cluster(own, status, coordinators, System.currentTimeMillis());
+    Problems problems = problems(status);
+    String cluster =
+        PageJson.cluster(own, status, problems.ofCluster(), System.currentTimeMillis());
     return new PageState(
-        cluster, rows, handovers.copy(), silentMillis(), handovers.isFullyLoaded());
+        cluster, rows(problems), handovers.copy(), silentMillis(), handovers.isFullyLoaded());
+  }
+
+  private Problems problems(GetStatusResponse status) {
+    GetStatusResponse.Builder complete = status.toBuilder();
+    List<JobRecord> jobs = new ArrayList<>();
+    for (GroupFacts group : groups.values()) {
+      complete.addGroups(group.group()).addAllMembers(group.members());
+      jobs.addAll(group.problemJobs());
+    }
+    return Problems.of(ProblemFacts.of(complete.build(), jobs));
+  }
+
+  /** Serializes the rows whose facts or problems have changed, and reuses the others. */
+  private SortedMap<String, String> rows(Problems problems) {
+    Map<String, Row> next = new HashMap<>();
+    SortedMap<String, String> json = new TreeMap<>();
+    groups.forEach(
+        (name, facts) -> {
+          List<Problem> own = problems.ofGroup(name);
+          Row row = rows.get(name);
+          if (row == null || !row.facts().equals(facts) || !row.problems().equals(own)) {
+            row = new Row(facts, own, PageJson.row(facts, own));
+          }
+          next.put(name, row);
+          json.put(name, row.json());
+        });
+    rows = next;
+    return json;
   }
 
   private void processEventsUpTo(long revision) {
@@ -92,7 +134,6 @@ final class PageStateReader {
 
   private void readAll() {
     long startNanos = System.nanoTime();
-    status = reader.status();
     Map<String, List<Member>> members = new HashMap<>();
     reader.members(
         "",
@@ -100,14 +141,15 @@ final class PageStateReader {
             members.computeIfAbsent(member.getGroup(), none -> new ArrayList<>()).add(member));
     Map<String, List<JobRecord>> jobs =
         reader.problemJobs("").stream().collect(Collectors.groupingBy(JobRecord::getGroup));
-    SortedMap<String, String> all = new TreeMap<>();
+    SortedMap<String, GroupFacts> all = new TreeMap<>();
     reader.groups(
         group -> {
           List<Member> own = members.getOrDefault(group.getName(), List.of());
           List<JobRecord> ownJobs = jobs.getOrDefault(group.getName(), List.of());
-          all.put(group.getName(), PageJson.row(group, own, ownJobs, System.currentTimeMillis()));
+          all.put(group.getName(), new GroupFacts(group, own, ownJobs));
         });
-    rows = all;
+    groups.clear();
+    groups.putAll(all);
     long now = System.nanoTime();
     fullReadDueNanos =
         now
@@ -120,19 +162,19 @@ final class PageStateReader {
       List<Member> members = new ArrayList<>();
       reader.members(name, members::add);
       List<JobRecord> jobs = reader.problemJobs(name);
-      rows.put(name, PageJson.row(reader.group(name), members, jobs, System.currentTimeMillis()));
+      groups.put(name, new GroupFacts(reader.group(name), members, jobs));
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
         throw e;
       }
-      rows.remove(name);
+      groups.remove(name);
     }
   }
 
   private String silentMillis() {
     Map<String, Long> oldest = new HashMap<>();
     reader.leases(lease -> oldest.merge(lease.getGroup(), lease.getRenewedMillisAgo(), Math::max));
-    return rows.keySet().stream()
+    return groups.keySet().stream()
         .map(name -> oldest.getOrDefault(name, -1L).toString())
         .collect(Collectors.joining(",", "[", "]"));
   }

@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -89,6 +90,7 @@ final class MeasuredNode implements ReplicatedLog {
                 this::status,
                 () -> RocksStats.of(store),
                 () -> millis,
+                Optional::empty,
                 unused -> {}));
     source.register(meters);
   }

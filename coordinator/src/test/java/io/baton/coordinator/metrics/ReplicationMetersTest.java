@@ -69,9 +69,7 @@ final class ReplicationMetersTest {
         .containsEntry("baton_group_min_lag{group=db}", 10.0)
         .containsEntry("baton_group_max_lag{group=db}", 300.0)
         .containsEntry("baton_group_max_applied_lag{group=db}", 300.0)
-        .containsEntry("baton_group_max_retained_lag{group=db}", 0.0)
-        .containsEntry("baton_group_replication_problems{group=db,kind=not_following}", 1.0)
-        .containsEntry("baton_group_replication_problems{group=db,kind=writes_blocked}", 0.0);
+        .containsEntry("baton_group_max_retained_lag{group=db}", 0.0);
 
     node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FOURTH, "0.4.0"));
     var stalled =
@@ -79,8 +77,7 @@ final class ReplicationMetersTest {
     report("b", 900, lease.epoch(), true, stalled);
     assertThat(node.scrape())
         .containsEntry("baton_group_min_lag{group=db}", 0.0)
-        .containsEntry("baton_group_max_applied_lag{group=db}", 800.0)
-        .containsEntry("baton_group_replication_problems{group=db,kind=replay_stopped}", 1.0);
+        .containsEntry("baton_group_max_applied_lag{group=db}", 800.0);
   }
 
   private void report(String id, long offset, long sourceEpoch, boolean following) {

@@ -3,7 +3,11 @@ package io.baton.coordinator.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
+import io.baton.health.problem.GroupFacts;
+import io.baton.health.problem.ProblemFacts;
+import io.baton.health.problem.Problems;
 import io.baton.proto.v1.Event;
+import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.JobOutcome;
@@ -44,9 +48,8 @@ final class PageJsonTest {
             .setRelease(PendingRelease.getDefaultInstance());
     List<Member> members = List.of(Member.newBuilder().setId("a").build());
 
-    assertThat(PageJson.row(Group.newBuilder().addLeases(lease).build(), members, List.of(), 0))
-        .contains(
-            "\"state\":\"stopping\"", "\"releasing\":1", "a is finishing work for a handover");
+    assertThat(row(Group.newBuilder().setName("g").addLeases(lease).build(), members, List.of()))
+        .contains("\"state\":\"stopping\"", "\"releasing\":1", "a of g is finishing its work");
   }
 
   @Test
@@ -58,18 +61,18 @@ final class PageJsonTest {
             job("c", JobOutcome.JOB_OUTCOME_INTERRUPTED, 0));
     Group.Builder group = Group.newBuilder().setName("g");
 
-    assertThat(PageJson.row(group.build(), List.of(), jobs, 0))
+    assertThat(row(group.build(), List.of(), jobs))
         .contains(
             "overdue job: b",
             "failed jobs: a and 1 more",
             "interrupted job: c",
             "baton jobs --problems g");
-    assertThat(PageJson.row(group.setDeleting(true).build(), List.of(), jobs, 0))
-        .doesNotContain("baton jobs");
+    assertThat(row(group.setDeleting(true).build(), List.of(), jobs)).doesNotContain("baton jobs");
   }
 
   private static JobRecord job(String name, JobOutcome outcome, long missedDueMillis) {
     return JobRecord.newBuilder()
+        .setGroup("g")
         .setName(name)
         .setOutcome(outcome)
         .setDueMillis(10)
@@ -85,5 +88,12 @@ final class PageJsonTest {
             .setSilentMillis(silentMillis);
     String json = PageJson.handover(Event.newBuilder().setHandover(handover).build());
     return JsonParser.parseString(json).getAsJsonObject().get("beganMillis").getAsLong();
+  }
+
+  private static String row(Group group, List<Member> members, List<JobRecord> jobs) {
+    GetStatusResponse status =
+        GetStatusResponse.newBuilder().addGroups(group).addAllMembers(members).build();
+    return PageJson.row(
+        new GroupFacts(group, members, jobs), Problems.of(ProblemFacts.of(status, jobs)).all());
   }
 }

@@ -1,10 +1,12 @@
 package io.baton.cli.doctor;
 
 import io.baton.cli.text.HealthStatus;
+import io.baton.health.problem.Problem;
+import io.baton.health.problem.Problems;
+import io.baton.health.problem.Severity;
 import io.baton.operator.ExitCode;
 import io.baton.proto.v1.GetStatusResponse;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
@@ -28,7 +30,7 @@ public record Assessment(String cluster, Instant at, List<CheckReport> subjects,
           ClockCheck::of,
           StorageCheck::of,
           TimingCheck::of,
-          ServiceCheck::of);
+          PublishedProblems::groups);
 
   public Assessment {
     subjects = List.copyOf(subjects);
@@ -36,7 +38,9 @@ public record Assessment(String cluster, Instant at, List<CheckReport> subjects,
 
   /** Runs every check on the facts. */
   public static Assessment of(ClusterFacts facts) {
-    List<CheckReport> subjects = CHECKS.stream().map(check -> check.apply(facts)).toList();
+    List<Problem> published = PublishedProblems.of(facts);
+    List<CheckReport> subjects =
+        CHECKS.stream().map(check -> check.apply(facts).with(published)).toList();
     return new Assessment(
         facts.roster().status().map(GetStatusResponse::getClusterName).orElse(""),
         facts.now(),
@@ -46,14 +50,17 @@ public record Assessment(String cluster, Instant at, List<CheckReport> subjects,
             : exitCodeWithoutLeader(facts.roster()));
   }
 
+  /** Returns the problems of all subjects. */
+  public List<Problem> findings() {
+    return findings(subjects);
+  }
+
+  private static List<Problem> findings(List<CheckReport> subjects) {
+    return subjects.stream().flatMap(subject -> subject.findings().stream()).toList();
+  }
+
   private static ExitCode exitCodeBySeverity(List<CheckReport> subjects) {
-    Finding.Severity worst =
-        subjects.stream()
-            .flatMap(subject -> subject.findings().stream())
-            .map(Finding::severity)
-            .max(Comparator.naturalOrder())
-            .orElse(Finding.Severity.NOTE);
-    return switch (worst) {
+    return switch (Problems.worst(findings(subjects)).orElse(Severity.NOTE)) {
       case NOTE -> ExitCode.OK;
       case WARNING -> ExitCode.WARNING;
       case DOWN -> ExitCode.DOWN;

@@ -2,23 +2,29 @@ package io.baton.cli.doctor;
 
 import io.baton.cli.text.Display;
 import io.baton.cli.text.Table;
+import io.baton.health.TimeText;
+import io.baton.health.problem.Problem;
 import io.baton.operator.internal.EnumNames;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Formats an assessment as text: the measurements, followed by the findings with the most severe
  * first.
  */
 public final class AssessmentText {
+  /** One cause can affect thousands of groups. */
+  private static final int MAX_PER_CODE = 5;
+
   private AssessmentText() {}
 
   /** Returns the report. Its first line is a summary. */
   public static String render(Assessment assessment, Display display) {
-    List<Finding> findings =
-        assessment.subjects().stream()
-            .flatMap(subject -> subject.findings().stream())
-            .sorted(Comparator.comparing(Finding::severity).reversed())
+    List<Problem> findings =
+        assessment.findings().stream()
+            .sorted(Comparator.comparing(Problem::severity).reversed())
             .toList();
     StringBuilder text = new StringBuilder(display.paint(assessment.health().name())).append(": ");
     if (!assessment.cluster().isEmpty()) {
@@ -33,11 +39,27 @@ public final class AssessmentText {
                 .text("RESULT", CheckReport::result)
                 .message("MEASURED", CheckReport::measured)
                 .render(assessment.subjects(), display));
-    for (Finding finding : findings) {
+    findings.stream()
+        .collect(Collectors.groupingBy(Problem::code, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .forEach(sameCode -> append(sameCode, text, display));
+    return text.toString();
+  }
+
+  private static void append(List<Problem> sameCode, StringBuilder text, Display display) {
+    for (Problem finding : sameCode.subList(0, Math.min(MAX_PER_CODE, sameCode.size()))) {
       text.append("\n\n").append(display.paint(finding.severity().name())).append(": ");
       text.append(EnumNames.printable(finding.text()));
-      text.append("\n  Try: ").append(EnumNames.printable(finding.advice()));
+      text.append("\n  Try: ").append(EnumNames.printable(finding.remedy().text()));
+      text.append("\n  Code: ").append(finding.code().id());
+      if (finding.sinceMillis() != 0) {
+        text.append(", since ").append(TimeText.instant(finding.sinceMillis()));
+      }
     }
-    return text.toString();
+    if (sameCode.size() > MAX_PER_CODE) {
+      text.append("\n\n")
+          .append(MeasurementFormat.count(sameCode.size() - MAX_PER_CODE, "more finding"))
+          .append(" with this code; -o yaml lists all.");
+    }
   }
 }

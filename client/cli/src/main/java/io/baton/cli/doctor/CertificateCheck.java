@@ -1,5 +1,9 @@
 package io.baton.cli.doctor;
 
+import io.baton.health.problem.Area;
+import io.baton.health.problem.Problem;
+import io.baton.health.problem.ProblemCode;
+import io.baton.health.problem.Remedy;
 import io.baton.operator.internal.TimeFormats;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +32,7 @@ final class CertificateCheck {
 
   static CheckReport of(ClusterFacts facts) {
     Map<CertificateFacts, Set<String>> holders = holders(facts);
-    List<Finding> findings = new ArrayList<>();
+    List<Problem> findings = new ArrayList<>();
     holders.forEach(
         (each, users) -> checkValidity(each, users, facts.now()).ifPresent(findings::add));
     String measured =
@@ -39,7 +43,7 @@ final class CertificateCheck {
                     "%d checked; %s expires first, at %s"
                         .formatted(holders.size(), first.name(), toSeconds(first.until())))
             .orElse("");
-    return new CheckReport("certificates", measured, findings);
+    return new CheckReport(Area.CERTIFICATES, measured, findings);
   }
 
   /**
@@ -65,7 +69,7 @@ final class CertificateCheck {
     return !now.isBefore(certificate.from()) && !now.isAfter(certificate.until());
   }
 
-  private static Optional<Finding> checkValidity(
+  private static Optional<Problem> checkValidity(
       CertificateFacts certificate, Set<String> holders, Instant now) {
     String name = certificate.name();
     String subject =
@@ -77,33 +81,34 @@ final class CertificateCheck {
     Duration remaining = Duration.between(now, certificate.until());
     if (now.isBefore(certificate.from())) {
       return Optional.of(
-          Finding.warning(
-              "certificate-early",
+          Problem.of(
+              ProblemCode.CERTIFICATE_EARLY,
               name,
               subject + " is not valid before " + toSeconds(certificate.from()),
-              "run NTP on this machine and on the machine that issued the certificate"));
+              Remedy.advice(
+                  "run NTP on this machine and on the machine that issued the certificate")));
     }
     if (remaining.isNegative()) {
       return Optional.of(
-          Finding.warning(
-              "certificate-expired",
+          Problem.of(
+              ProblemCode.CERTIFICATE_EXPIRED,
               name,
               subject + " expired at " + toSeconds(certificate.until()) + ": new connections fail",
-              renewalAdvice(certificate)));
+              Remedy.advice(renewalAdvice(certificate))));
     }
     Duration warningWindow =
         Duration.between(certificate.from(), certificate.until()).dividedBy(LIFETIME_DIVISOR);
     if (remaining.compareTo(EXPIRY_WARNING_PERIOD) < 0 && remaining.compareTo(warningWindow) < 0) {
       return Optional.of(
-          Finding.warning(
-              "certificate-ending",
+          Problem.of(
+              ProblemCode.CERTIFICATE_ENDING,
               name,
               "%s expires in %s, at %s"
                   .formatted(
                       subject,
                       TimeFormats.span(remaining.toMillis()),
                       toSeconds(certificate.until())),
-              renewalAdvice(certificate)));
+              Remedy.advice(renewalAdvice(certificate))));
     }
     return Optional.empty();
   }

@@ -1,5 +1,10 @@
 package io.baton.cli.doctor;
 
+import io.baton.health.problem.Area;
+import io.baton.health.problem.Problem;
+import io.baton.health.problem.ProblemCode;
+import io.baton.health.problem.Remedy;
+import io.baton.health.problem.Severity;
 import io.baton.operator.internal.TimeFormats;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,8 +48,8 @@ final class ClockCheck {
   static CheckReport of(ClusterFacts facts) {
     Map<String, Range> offsets = ranges(facts, ClockCheck::offsetMillis);
     Map<String, Range> rates = ranges(facts, ClockCheck::fasterPercent);
-    List<Finding> rateFindings = findOutliers(rates, MAX_RATE_PERCENT, ClockCheck::rateFinding);
-    List<Finding> findings =
+    List<Problem> rateFindings = findOutliers(rates, MAX_RATE_PERCENT, ClockCheck::rateFinding);
+    List<Problem> findings =
         new ArrayList<>(findOutliers(offsets, MAX_OFFSET_MILLIS, ClockCheck::offsetFinding));
     findings.addAll(rateFindings);
     String measured =
@@ -60,7 +65,7 @@ final class ClockCheck {
                   .formatted(percent(spread(rates)))
               : ", rates within " + percent(spread(rates));
     }
-    return new CheckReport("clocks", measured, findings);
+    return new CheckReport(Area.CLOCKS, measured, findings);
   }
 
   /** Returns each clock's range relative to this machine, which is the first entry. */
@@ -99,14 +104,14 @@ final class ClockCheck {
   }
 
   private interface FindingFactory {
-    Finding of(String machine, double ahead, String reference);
+    Problem of(String machine, double ahead, String reference);
   }
 
   /**
    * Returns a finding for each clock that deviates from the reference clock. The reference is the
    * clock that agrees with the most others, or the first such clock in a tie.
    */
-  private static List<Finding> findOutliers(
+  private static List<Problem> findOutliers(
       Map<String, Range> ranges, double tolerance, FindingFactory factory) {
     ToLongFunction<Range> agreeing =
         one -> ranges.values().stream().filter(other -> one.isWithin(tolerance, other)).count();
@@ -132,25 +137,26 @@ final class ClockCheck {
         - ranges.values().stream().mapToDouble(Range::low).min().orElseThrow();
   }
 
-  private static Finding offsetFinding(String machine, double aheadMillis, String reference) {
-    return new Finding(
-        "clock-offset",
-        machine.equals(THIS_MACHINE) ? Finding.Severity.NOTE : Finding.Severity.WARNING,
-        machine,
-        "the wall clock of %s is %s %s that of %s"
-            .formatted(
-                machine,
-                TimeFormats.span(Math.round(Math.abs(aheadMillis))),
-                aheadMillis > 0 ? "ahead of" : "behind",
-                reference),
-        "run NTP on "
-            + machine
-            + "; certificates and history timestamps depend on the wall clock, but leases do not");
+  private static Problem offsetFinding(String machine, double aheadMillis, String reference) {
+    return Problem.of(
+            ProblemCode.CLOCK_OFFSET,
+            machine,
+            "the wall clock of %s is %s %s that of %s"
+                .formatted(
+                    machine,
+                    TimeFormats.span(Math.round(Math.abs(aheadMillis))),
+                    aheadMillis > 0 ? "ahead of" : "behind",
+                    reference),
+            Remedy.advice(
+                "run NTP on "
+                    + machine
+                    + "; certificates and history timestamps depend on the wall clock, but leases do not"))
+        .withSeverity(machine.equals(THIS_MACHINE) ? Severity.NOTE : Severity.WARNING);
   }
 
-  private static Finding rateFinding(String machine, double fasterPercent, String reference) {
-    return Finding.warning(
-        "clock-rate",
+  private static Problem rateFinding(String machine, double fasterPercent, String reference) {
+    return Problem.of(
+        ProblemCode.CLOCK_RATE,
         machine,
         "the monotonic clock of %s runs %s %s than that of %s; at 1 %% or more, two members may be active at once"
             .formatted(
@@ -158,9 +164,10 @@ final class ClockCheck {
                 percent(Math.abs(fasterPercent)),
                 fasterPercent > 0 ? "faster" : "slower",
                 reference),
-        "limit the slew rate of the time service on "
-            + machine
-            + " (chrony: maxslewrate 1000), and check its clock source");
+        Remedy.advice(
+            "limit the slew rate of the time service on "
+                + machine
+                + " (chrony: maxslewrate 1000), and check its clock source"));
   }
 
   private static String percent(double percent) {

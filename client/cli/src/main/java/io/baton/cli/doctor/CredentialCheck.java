@@ -1,5 +1,9 @@
 package io.baton.cli.doctor;
 
+import io.baton.health.problem.Area;
+import io.baton.health.problem.Problem;
+import io.baton.health.problem.ProblemCode;
+import io.baton.health.problem.Remedy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -18,7 +22,7 @@ final class CredentialCheck {
   static CheckReport of(ClusterFacts facts) {
     ClusterRoster roster = facts.roster();
     Map<ContactFailure, List<ContactResult>> refusals = new LinkedHashMap<>();
-    List<Finding> findings = new ArrayList<>();
+    List<Problem> findings = new ArrayList<>();
     for (ContactResult contact : roster.contacts()) {
       if (contact.failedWith(ContactFailure.Kind.DISTRUSTED)) {
         certificateFinding(facts, contact).ifPresent(findings::add);
@@ -35,7 +39,7 @@ final class CredentialCheck {
         facts.client().certificates().isEmpty()
             ? "none presented, none required"
             : "accepted at " + accepted + " of " + roster.contacts().size() + " addresses";
-    return new CheckReport("credentials", accepted == 0 ? "" : measured, findings);
+    return new CheckReport(Area.CREDENTIALS, accepted == 0 ? "" : measured, findings);
   }
 
   static boolean isRefusal(ContactResult contact) {
@@ -43,46 +47,51 @@ final class CredentialCheck {
         || contact.failedWith(ContactFailure.Kind.DENIED);
   }
 
-  private static Finding rejectionFinding(
+  private static Problem rejectionFinding(
       ClusterFacts facts, ContactFailure failure, List<ContactResult> contacts) {
     String target =
         contacts.stream().map(facts.roster()::describe).collect(Collectors.joining(", "));
     String about = contacts.size() == 1 ? facts.roster().subjectOf(contacts.get(0)) : "";
     if (failure.kind() == ContactFailure.Kind.PLAINTEXT) {
-      return Finding.warning(
-          "tls-missing",
+      return Problem.of(
+          ProblemCode.TLS_MISSING,
           about,
           "this CLI uses TLS, but got a plaintext response from " + target,
-          "set tls.ca, tls.cert and tls.key on the coordinator; for a cluster without TLS, unset"
-              + " BATON_CREDENTIALS");
+          Remedy.advice(
+              "set tls.ca, tls.cert and tls.key on the coordinator; for a cluster without TLS, unset"
+                  + " BATON_CREDENTIALS"));
     }
     String text = "this CLI was rejected by " + target + ": " + failure.text();
     if (failure.kind() == ContactFailure.Kind.DENIED) {
-      return Finding.warning(
-          "role-missing", about, text, "ask an admin to run: baton access grant NAME viewer");
+      return Problem.of(
+          ProblemCode.ROLE_MISSING,
+          about,
+          text,
+          Remedy.advice("ask an admin to run: baton access grant NAME viewer"));
     }
-    return Finding.warning(
-        "credentials-refused",
+    return Problem.of(
+        ProblemCode.CREDENTIALS_REFUSED,
         about,
         text,
-        "set BATON_CREDENTIALS to a directory with a token, or with a valid certificate from the"
-            + " cluster's CA (baton certs issue NAME)");
+        Remedy.advice(
+            "set BATON_CREDENTIALS to a directory with a token, or with a valid certificate from the"
+                + " cluster's CA (baton certs issue NAME)"));
   }
 
   /**
    * Explains why the CLI rejected a server certificate. Returns empty if the certificate is expired
    * or not yet valid, which {@link CertificateCheck} reports.
    */
-  private static Optional<Finding> certificateFinding(ClusterFacts facts, ContactResult contact) {
+  private static Optional<Problem> certificateFinding(ClusterFacts facts, ContactResult contact) {
     String target = facts.roster().describe(contact);
     String about = facts.roster().subjectOf(contact);
     if (contact.presentedCertificate().isEmpty()) {
       return Optional.of(
-          Finding.warning(
-              "tls-failed",
+          Problem.of(
+              ProblemCode.TLS_FAILED,
               about,
               "the TLS handshake with " + target + " failed: " + contact.errorText(),
-              "check that this is the coordinator's API port, and check its log"));
+              Remedy.advice("check that this is the coordinator's API port, and check its log")));
     }
     CertificateFacts certificate = contact.presentedCertificate().get().certificate();
     if (!CertificateCheck.isValid(certificate, facts.now())) {
@@ -90,20 +99,21 @@ final class CredentialCheck {
     }
     if (!contact.presentedCertificate().get().trusted()) {
       return Optional.of(
-          Finding.warning(
-              "certificate-untrusted",
+          Problem.of(
+              ProblemCode.CERTIFICATE_UNTRUSTED,
               about,
               "%s presents a certificate from %s, a CA that this CLI does not trust"
                   .formatted(target, certificate.issuer()),
-              "copy the cluster's ca.crt into the BATON_CREDENTIALS directory, or issue the"
-                  + " coordinator's certificate from the cluster's CA"));
+              Remedy.advice(
+                  "copy the cluster's ca.crt into the BATON_CREDENTIALS directory, or issue the"
+                      + " coordinator's certificate from the cluster's CA")));
     }
     String host = contact.address().replaceAll("^\\[|]?:[0-9]+$", "");
     Set<String> hosts = new LinkedHashSet<>(certificate.hosts());
     hosts.add(host);
     return Optional.of(
-        Finding.warning(
-            "certificate-host",
+        Problem.of(
+            ProblemCode.CERTIFICATE_HOST,
             about,
             "%s presents a certificate for %s, not for %s"
                 .formatted(
@@ -112,7 +122,8 @@ final class CredentialCheck {
                         ? "no host"
                         : String.join(", ", certificate.hosts()),
                     host),
-            "connect to a host that the certificate lists, or run: baton certs issue %s --host %s"
-                .formatted(certificate.name(), String.join(",", hosts))));
+            Remedy.advice(
+                "connect to a host that the certificate lists, or run: baton certs issue %s --host %s"
+                    .formatted(certificate.name(), String.join(",", hosts)))));
   }
 }

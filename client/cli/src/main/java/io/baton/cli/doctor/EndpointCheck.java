@@ -1,5 +1,9 @@
 package io.baton.cli.doctor;
 
+import io.baton.health.problem.Area;
+import io.baton.health.problem.Problem;
+import io.baton.health.problem.ProblemCode;
+import io.baton.health.problem.Remedy;
 import io.baton.proto.v1.Coordinator;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +18,7 @@ final class EndpointCheck {
     ClusterRoster roster = facts.roster();
     List<ContactResult> given =
         facts.client().endpoints().stream().flatMap(each -> roster.contact(each).stream()).toList();
-    List<Finding> findings = new ArrayList<>();
+    List<Problem> findings = new ArrayList<>();
     if (roster.status().isPresent()) {
       given.stream()
           .filter(contact -> roster.coordinatorAt(contact.address()).isEmpty())
@@ -24,28 +28,29 @@ final class EndpointCheck {
       }
     } else if (roster.contacts().stream().allMatch(ContactResult::isAbsent)) {
       findings.add(
-          Finding.down(
-              "nobody-answers",
+          Problem.of(
+              ProblemCode.NOBODY_ANSWERS,
               "",
               "no coordinator responds at " + String.join(", ", facts.client().endpoints()),
-              "start a coordinator (baton server), or specify other endpoints with -e or"
-                  + " BATON_ENDPOINTS"));
+              Remedy.advice(
+                  "start a coordinator (baton server), or specify other endpoints with -e or"
+                      + " BATON_ENDPOINTS")));
     }
     if (roster.status().isEmpty() && findings.isEmpty()) {
       // Another check reports why the coordinators returned no status.
-      return new CheckReport("endpoints", "", findings);
+      return new CheckReport(Area.ENDPOINTS, "", findings);
     }
     long inCluster = given.stream().filter(roster::isInCluster).count();
     return new CheckReport(
-        "endpoints", inCluster + " of " + given.size() + " reach the cluster", findings);
+        Area.ENDPOINTS, inCluster + " of " + given.size() + " reach the cluster", findings);
   }
 
-  private static Optional<Finding> findStale(ClusterRoster roster, ContactResult contact) {
+  private static Optional<Problem> findStale(ClusterRoster roster, ContactResult contact) {
     String address = contact.address();
     if (roster.isForeign(contact)) {
       return Optional.of(
-          Finding.warning(
-              "endpoint-foreign",
+          Problem.of(
+              ProblemCode.ENDPOINT_FOREIGN,
               address,
               "%s is coordinator %s of another cluster: %s, with id %s"
                   .formatted(
@@ -53,30 +58,30 @@ final class EndpointCheck {
                       contact.id(),
                       contact.hello().orElseThrow().getClusterName(),
                       contact.clusterId()),
-              endpointsAdvice(roster)));
+              Remedy.advice(endpointsAdvice(roster))));
     }
     if (contact.isAbsent()) {
       return Optional.of(
-          Finding.warning(
-              "endpoint-stale",
+          Problem.of(
+              ProblemCode.ENDPOINT_STALE,
               address,
               "%s is not the address of any coordinator, and none responds there (%s)"
                   .formatted(address, contact.errorText()),
-              endpointsAdvice(roster)));
+              Remedy.advice(endpointsAdvice(roster))));
     }
     if (contact.hello().isPresent() && !roster.isInCluster(contact)) {
       return Optional.of(
-          Finding.warning(
-              "endpoint-stale",
+          Problem.of(
+              ProblemCode.ENDPOINT_STALE,
               address,
               "%s responds at %s, but is not in the cluster: it was removed, or never added"
                   .formatted(contact.id(), address),
-              endpointsAdvice(roster)));
+              Remedy.advice(endpointsAdvice(roster))));
     }
     return Optional.empty();
   }
 
-  private static Optional<Finding> missing(ClusterRoster roster, List<ContactResult> given) {
+  private static Optional<Problem> missing(ClusterRoster roster, List<ContactResult> given) {
     List<String> missing =
         roster.coordinators().stream()
             .filter(each -> given.stream().noneMatch(contact -> refersTo(contact, each)))
@@ -85,14 +90,14 @@ final class EndpointCheck {
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            Finding.note(
-                "endpoint-missing",
+            Problem.of(
+                ProblemCode.ENDPOINT_MISSING,
                 "",
                 "BATON_ENDPOINTS does not include "
                     + String.join(", ", missing)
                     + ": a client that starts while the listed coordinators are down cannot find"
                     + " the cluster",
-                endpointsAdvice(roster)));
+                Remedy.advice(endpointsAdvice(roster))));
   }
 
   private static boolean refersTo(ContactResult contact, Coordinator coordinator) {

@@ -1,5 +1,9 @@
 package io.baton.cli.doctor;
 
+import io.baton.health.problem.Area;
+import io.baton.health.problem.Problem;
+import io.baton.health.problem.ProblemCode;
+import io.baton.health.problem.Remedy;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.ExamineResponse;
 import io.baton.proto.v1.WayExamination;
@@ -19,7 +23,7 @@ import java.util.function.Function;
 final class PortCheck {
   private final ClusterFacts facts;
   private final ClusterRoster roster;
-  private final List<Finding> findings = new ArrayList<>();
+  private final List<Problem> findings = new ArrayList<>();
 
   private PortCheck(ClusterFacts facts) {
     this.facts = facts;
@@ -31,7 +35,7 @@ final class PortCheck {
     facts.roster().contacts().forEach(check::checkApiPort);
     check.linksByTarget().forEach(check::links);
     facts.examinations().forEach(check::checkHttpPort);
-    return new CheckReport("ports", check.measured(), check.findings);
+    return new CheckReport(Area.PORTS, check.measured(), check.findings);
   }
 
   private String measured() {
@@ -53,21 +57,21 @@ final class PortCheck {
     Optional<Coordinator> owner = roster.coordinatorAt(contact.address());
     if (contact.isAbsent() && owner.map(facts::isRunning).orElse(roster.status().isEmpty())) {
       findings.add(
-          Finding.warning(
-              "api-unreachable",
+          Problem.of(
+              ProblemCode.API_UNREACHABLE,
               roster.subjectOf(contact),
               "%s is unreachable from this machine (%s)%s"
                   .formatted(
                       roster.describe(contact),
                       contact.errorText(),
                       owner.isPresent() ? ", although it is running" : ""),
-              advice(contact)));
+              Remedy.advice(advice(contact))));
     } else if (owner.isPresent()
         && contact.hello().isPresent()
         && (roster.isForeign(contact) || !contact.id().equals(owner.get().getId()))) {
       findings.add(
-          Finding.warning(
-              "address-taken",
+          Problem.of(
+              ProblemCode.ADDRESS_TAKEN,
               owner.get().getId(),
               "%s is the address of %s, but the response came from %s%s"
                   .formatted(
@@ -75,8 +79,9 @@ final class PortCheck {
                       owner.get().getId(),
                       contact.id(),
                       roster.isForeign(contact) ? " of another cluster" : ""),
-              "check where the host name or forwarded port points; each coordinator needs its own"
-                  + " address"));
+              Remedy.advice(
+                  "check where the host name or forwarded port points; each coordinator needs its own"
+                      + " address")));
     }
   }
 
@@ -114,13 +119,14 @@ final class PortCheck {
     failures(to, "API", links, WayExamination::getApiAddress, WayExamination::getApiFailure)
         .map(
             text ->
-                Finding.warning(
-                    "peer-unreachable",
+                Problem.of(
+                    ProblemCode.PEER_UNREACHABLE,
                     to,
                     text,
-                    "check that it is running, open the port to the other coordinators, and with"
-                        + " TLS use the same CA for all; snapshots and new coordinators need this"
-                        + " port"))
+                    Remedy.advice(
+                        "check that it is running, open the port to the other coordinators, and with"
+                            + " TLS use the same CA for all; snapshots and new coordinators need this"
+                            + " port")))
         .ifPresent(findings::add);
     // A starting coordinator opens its Raft port last, so skip the check until it has started.
     if (target
@@ -130,13 +136,14 @@ final class PortCheck {
       failures(to, "Raft", links, WayExamination::getRaftAddress, WayExamination::getRaftFailure)
           .map(
               text ->
-                  Finding.warning(
-                      "raft-unreachable",
+                  Problem.of(
+                      ProblemCode.RAFT_UNREACHABLE,
                       to,
                       text,
-                      "open the port to the other coordinators, and check that "
-                          + to
-                          + " listens on it (raft.bind)"))
+                      Remedy.advice(
+                          "open the port to the other coordinators, and check that "
+                              + to
+                              + " listens on it (raft.bind)")))
           .ifPresent(findings::add);
     }
   }
@@ -165,15 +172,15 @@ final class PortCheck {
     if (!examination.httpFailure().isEmpty()) {
       String id = examination.id();
       findings.add(
-          Finding.note(
-              "http-unreachable",
+          Problem.of(
+              ProblemCode.HTTP_UNREACHABLE,
               id,
               "the HTTP port of %s, %s, is unreachable from this machine (%s)"
                   .formatted(
                       id,
                       roster.coordinator(id).map(Coordinator::getHttpAddress).orElse(""),
                       examination.httpFailure()),
-              "open the port if probes or users need it from this machine"));
+              Remedy.advice("open the port if probes or users need it from this machine")));
     }
   }
 }

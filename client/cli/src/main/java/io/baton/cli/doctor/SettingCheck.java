@@ -1,5 +1,9 @@
 package io.baton.cli.doctor;
 
+import io.baton.health.problem.Area;
+import io.baton.health.problem.Problem;
+import io.baton.health.problem.ProblemCode;
+import io.baton.health.problem.Remedy;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.ExamineResponse;
 import java.util.ArrayList;
@@ -20,26 +24,28 @@ final class SettingCheck {
     SortedMap<String, String> modes =
         settingById(
             facts, response -> response.getTlsMode().isEmpty() ? "none" : response.getTlsMode());
-    List<Finding> findings = new ArrayList<>();
+    List<Problem> findings = new ArrayList<>();
     if (MeasurementFormat.hasDifferentValues(elections)) {
       findings.add(
-          Finding.warning(
-              "settings-differ",
+          Problem.of(
+              ProblemCode.SETTINGS_DIFFER,
               "timing.election-timeout",
               "timing.election-timeout differs between coordinators, and so does the safe TTL: "
                   + MeasurementFormat.byValue(elections),
-              "set the same value on all coordinators, and restart them one at a time"));
+              Remedy.advice(
+                  "set the same value on all coordinators, and restart them one at a time")));
     }
     if (MeasurementFormat.hasDifferentValues(modes)) {
       findings.add(
-          Finding.warning(
-              "settings-differ",
+          Problem.of(
+              ProblemCode.SETTINGS_DIFFER,
               "tls.mode",
               "tls.mode differs between coordinators, and the weakest mode determines the cluster's"
                   + " security: "
                   + MeasurementFormat.byValue(modes),
-              "move all coordinators to the same mode, and finally to require, restarting one at a"
-                  + " time"));
+              Remedy.advice(
+                  "move all coordinators to the same mode, and finally to require, restarting one at a"
+                      + " time")));
     }
     List<String> exposed =
         facts.examineResponses().stream()
@@ -48,21 +54,22 @@ final class SettingCheck {
             .toList();
     if (!exposed.isEmpty()) {
       findings.add(
-          Finding.note(
-              "insecure",
+          Problem.of(
+              ProblemCode.INSECURE,
               "",
               "anyone who can reach the ports of "
                   + String.join(", ", exposed)
                   + " controls the cluster",
-              "issue certificates for the coordinators (baton certs --help), and set tls.mode to"
-                  + " require"));
+              Remedy.advice(
+                  "issue certificates for the coordinators (baton certs --help), and set tls.mode to"
+                      + " require")));
     }
     String measured =
         "election timeout "
             + MeasurementFormat.byValue(elections)
             + "; TLS "
             + MeasurementFormat.byValue(modes);
-    return new CheckReport("settings", elections.isEmpty() ? "" : measured, findings);
+    return new CheckReport(Area.SETTINGS, elections.isEmpty() ? "" : measured, findings);
   }
 
   private static String elections(ExamineResponse response) {

@@ -1,8 +1,11 @@
 package io.baton.cli.doctor;
 
+import io.baton.health.problem.Area;
+import io.baton.health.problem.Problem;
+import io.baton.health.problem.ProblemCode;
+import io.baton.health.problem.Remedy;
 import io.baton.proto.v1.DiskExamination;
 import io.baton.proto.v1.ExamineResponse;
-import io.baton.proto.v1.GetStatusResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +25,7 @@ final class StorageCheck {
   private StorageCheck() {}
 
   static CheckReport of(ClusterFacts facts) {
-    List<Finding> findings = new ArrayList<>();
+    List<Problem> findings = new ArrayList<>();
     List<String> measured = new ArrayList<>();
     for (ExamineResponse response : facts.examineResponses()) {
       String id = response.getCoordinatorId();
@@ -38,55 +41,49 @@ final class StorageCheck {
                     MeasurementFormat.bytes(disk.getFreeBytes())));
       }
     }
-    if (findings.isEmpty()) {
-      facts
-          .confirmedStatus()
-          .filter(GetStatusResponse::getReadOnly)
-          .ifPresent(
-              status -> findings.add(diskFullFinding(status.getLeaderId(), "too little space")));
-    }
-    return new CheckReport("disks", String.join("; ", measured), findings);
+    return new CheckReport(Area.DISKS, String.join("; ", measured), findings);
   }
 
   private static long medianFsyncMicros(DiskExamination disk) {
     return MeasurementFormat.median(disk.getFsyncMicrosList());
   }
 
-  private static Optional<Finding> checkLatency(String id, DiskExamination disk) {
+  private static Optional<Problem> checkLatency(String id, DiskExamination disk) {
     if (!disk.getFailure().isEmpty()) {
       return Optional.of(
-          Finding.warning(
-              "disk-failing",
+          Problem.of(
+              ProblemCode.DISK_FAILING,
               id,
               id + " could not write a file in its data directory: " + disk.getFailure(),
-              "check the kernel log on that machine; if the disk is faulty: baton coordinator"
-                  + " replace "
-                  + id
-                  + " NEW"));
+              Remedy.advice(
+                  "check the kernel log on that machine; if the disk is faulty: baton coordinator"
+                      + " replace "
+                      + id
+                      + " NEW")));
     }
     if (disk.getFsyncMicrosCount() == 0) {
       return Optional.of(
-          Finding.warning(
-              "disk-stalled",
+          Problem.of(
+              ProblemCode.DISK_STALLED,
               id,
               "an fsync on " + id + " did not complete within 3 s",
-              SLOW_DISK_ADVICE));
+              Remedy.advice(SLOW_DISK_ADVICE)));
     }
     return medianFsyncMicros(disk) > SLOW_MICROS
         ? Optional.of(
-            Finding.warning(
-                "disk-slow",
+            Problem.of(
+                ProblemCode.DISK_SLOW,
                 id,
                 "an fsync on %s takes %s; it should take well under %s"
                     .formatted(
                         id,
                         MeasurementFormat.micros(medianFsyncMicros(disk)),
                         MeasurementFormat.micros(SLOW_MICROS)),
-                SLOW_DISK_ADVICE))
+                Remedy.advice(SLOW_DISK_ADVICE)))
         : Optional.empty();
   }
 
-  private static Optional<Finding> checkFreeSpace(String id, DiskExamination disk) {
+  private static Optional<Problem> checkFreeSpace(String id, DiskExamination disk) {
     long watermark = disk.getWatermarkBytes();
     if (!disk.hasFreeBytes() || disk.getFreeBytes() / 2 >= watermark) {
       return Optional.empty();
@@ -95,21 +92,21 @@ final class StorageCheck {
     return Optional.of(
         disk.getFreeBytes() < watermark
             ? diskFullFinding(id, free)
-            : Finding.warning(
-                "disk-low",
+            : Problem.of(
+                ProblemCode.DISK_LOW,
                 id,
                 "%s has %s free; below %s it rejects changes"
                     .formatted(id, free, MeasurementFormat.bytes(watermark)),
-                freeSpaceAdvice(id)));
+                Remedy.advice(freeSpaceAdvice(id))));
   }
 
-  private static Finding diskFullFinding(String id, String free) {
-    return Finding.warning(
-        "disk-full",
+  private static Problem diskFullFinding(String id, String free) {
+    return Problem.of(
+        ProblemCode.DISK_FULL,
         id,
         "%s has %s free, below advanced.disk-watermark: it rejects changes while it is the leader, and exits below advanced.disk-floor"
             .formatted(id, free),
-        freeSpaceAdvice(id));
+        Remedy.advice(freeSpaceAdvice(id)));
   }
 
   private static String freeSpaceAdvice(String id) {

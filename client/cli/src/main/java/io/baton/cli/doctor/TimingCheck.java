@@ -1,5 +1,9 @@
 package io.baton.cli.doctor;
 
+import io.baton.health.problem.Area;
+import io.baton.health.problem.Problem;
+import io.baton.health.problem.ProblemCode;
+import io.baton.health.problem.Remedy;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.ExamineResponse;
 import io.baton.proto.v1.GetStatusResponse;
@@ -23,7 +27,7 @@ final class TimingCheck {
   private TimingCheck() {}
 
   static CheckReport of(ClusterFacts facts) {
-    List<Finding> findings = new ArrayList<>();
+    List<Problem> findings = new ArrayList<>();
     List<String> measured = new ArrayList<>();
     if (facts.confirmedStatus().isPresent()) {
       GetStatusResponse status = facts.confirmedStatus().get();
@@ -38,7 +42,6 @@ final class TimingCheck {
           .findFirst()
           .ifPresent(
               first -> measured.add("the shortest TTL is " + TimeFormats.setting(ttl(first))));
-      checkSafeTtl(groups, safeTtlMillis(facts, status)).ifPresent(findings::add);
       checkMargin(groups, renewalMicros, safeTtlMillis(facts, status), status.getMaxTtlMillis())
           .ifPresent(findings::add);
     }
@@ -53,7 +56,7 @@ final class TimingCheck {
         .filter(trip -> trip.micros() > trip.electionMinMillis() * 1_000 / 2)
         .max(Comparator.comparingLong(RoundTrip::micros))
         .ifPresent(longest -> findings.add(slowLinkFinding(longest)));
-    return new CheckReport("round trips", String.join("; ", measured), findings);
+    return new CheckReport(Area.ROUND_TRIPS, String.join("; ", measured), findings);
   }
 
   private static long ttl(Group group) {
@@ -71,21 +74,7 @@ final class TimingCheck {
         .reduce(leaderStatus.getSafeTtlMillis(), Math::max);
   }
 
-  private static Optional<Finding> checkSafeTtl(List<Group> groups, long safeMillis) {
-    List<Group> below = groups.stream().filter(group -> ttl(group) < safeMillis).toList();
-    return below.stream()
-        .findFirst()
-        .map(
-            first ->
-                Finding.warning(
-                    "ttl-unsafe",
-                    first.getName(),
-                    "the TTL of %s is below the safe TTL of %s: leases expire if the leader fails"
-                        .formatted(describe(below), TimeFormats.setting(safeMillis)),
-                    setTtlAdvice(below, safeMillis)));
-  }
-
-  private static Optional<Finding> checkMargin(
+  private static Optional<Problem> checkMargin(
       List<Group> groups, long renewalMicros, long safeMillis, long maxMillis) {
     long needed = RENEWALS * renewalMicros / 1_000;
     List<Group> checkMargin =
@@ -104,15 +93,16 @@ final class TimingCheck {
                         .allMatch(group -> renewalWindowMillis(group, ttl) >= needed))
             .findFirst();
     return Optional.of(
-        Finding.warning(
-            "ttl-tight",
+        Problem.of(
+            ProblemCode.TTL_TIGHT,
             first.getName(),
             "a renewal from here takes %s, and the TTL of %s is too short for %d in a row: an active member with this latency can lose its lease after one brief delay"
                 .formatted(
                     MeasurementFormat.micros(renewalMicros), describe(checkMargin), RENEWALS),
-            sufficientTtl.isPresent()
-                ? setTtlAdvice(checkMargin, sufficientTtl.getAsLong()) + "; or " + latencyAdvice
-                : latencyAdvice));
+            Remedy.advice(
+                sufficientTtl.isPresent()
+                    ? setTtlAdvice(checkMargin, sufficientTtl.getAsLong()) + "; or " + latencyAdvice
+                    : latencyAdvice)));
   }
 
   /**
@@ -163,10 +153,10 @@ final class TimingCheck {
    * Reports a round trip that is longer than the heartbeat interval, which is half of the minimum
    * election timeout.
    */
-  private static Finding slowLinkFinding(RoundTrip trip) {
+  private static Problem slowLinkFinding(RoundTrip trip) {
     long minMillis = (trip.micros() * 4 / 100_000 + 1) * 100;
-    return Finding.warning(
-        "election-tight",
+    return Problem.of(
+        ProblemCode.ELECTION_TIGHT,
         "",
         "a round trip from %s to %s takes %s, over half of the minimum election timeout (%s): this causes unnecessary elections"
             .formatted(
@@ -174,7 +164,8 @@ final class TimingCheck {
                 trip.to(),
                 MeasurementFormat.micros(trip.micros()),
                 TimeFormats.setting(trip.electionMinMillis())),
-        "set timing.election-timeout to %s..%s on all coordinators, which raises the safe TTL; or move them closer together"
-            .formatted(TimeFormats.setting(minMillis), TimeFormats.setting(2 * minMillis)));
+        Remedy.advice(
+            "set timing.election-timeout to %s..%s on all coordinators, which raises the safe TTL; or move them closer together"
+                .formatted(TimeFormats.setting(minMillis), TimeFormats.setting(2 * minMillis))));
   }
 }

@@ -1,5 +1,9 @@
 package io.baton.cli.doctor;
 
+import io.baton.health.problem.Area;
+import io.baton.health.problem.Problem;
+import io.baton.health.problem.ProblemCode;
+import io.baton.health.problem.Remedy;
 import io.baton.proto.v1.GetStatusResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,23 +21,24 @@ final class VersionCheck {
     facts.examinations().stream()
         .filter(each -> !each.version().isEmpty())
         .forEach(each -> versions.put(each.id(), each.version()));
-    List<Finding> findings = new ArrayList<>();
+    List<Problem> findings = new ArrayList<>();
     String cliVersion = facts.client().version();
     if (MeasurementFormat.hasDifferentValues(versions)) {
       findings.add(
-          Finding.warning(
-              "versions-differ",
+          Problem.of(
+              ProblemCode.VERSIONS_DIFFER,
               "",
               "the coordinators run different versions: " + MeasurementFormat.byValue(versions),
-              "finish the upgrade, one coordinator at a time, the leader last"));
+              Remedy.advice("finish the upgrade, one coordinator at a time, the leader last")));
     } else if (!versions.isEmpty() && !versions.containsValue(cliVersion)) {
       findings.add(
-          Finding.note(
-              "command-version",
+          Problem.of(
+              ProblemCode.COMMAND_VERSION,
               "",
               "the CLI version is %s, and the coordinator version is %s"
                   .formatted(cliVersion, versions.get(versions.firstKey())),
-              "the versions are compatible; upgrade the older side to use the newer features"));
+              Remedy.advice(
+                  "the versions are compatible; upgrade the older side to use the newer features")));
     }
     facts
         .confirmedStatus()
@@ -43,7 +48,7 @@ final class VersionCheck {
     String level =
         facts.roster().status().map(status -> "; feature level " + levelOf(status)).orElse("");
     return new CheckReport(
-        "versions",
+        Area.VERSIONS,
         versions.isEmpty() ? "" : MeasurementFormat.byValue(versions) + level,
         findings);
   }
@@ -53,7 +58,7 @@ final class VersionCheck {
     return Math.max(1, status.getFeatureLevel());
   }
 
-  private static Optional<Finding> level(ClusterRoster roster, GetStatusResponse status) {
+  private static Optional<Problem> level(ClusterRoster roster, GetStatusResponse status) {
     List<Integer> supportedLevels =
         roster.responding().stream()
             .flatMap(contact -> contact.status().stream())
@@ -67,15 +72,16 @@ final class VersionCheck {
         .filter(possible -> possible > levelOf(status))
         .map(
             possible ->
-                Finding.note(
-                    "level-raisable",
+                Problem.of(
+                    ProblemCode.LEVEL_RAISABLE,
                     "",
                     "the cluster is at feature level %d, and all coordinators support level %d"
                         .formatted(levelOf(status), possible),
-                    "once you no longer need to roll back: baton cluster raise-level"));
+                    Remedy.advice(
+                        "once you no longer need to roll back: baton cluster raise-level")));
   }
 
-  private static Optional<Finding> checkExamined(CoordinatorFacts examination) {
+  private static Optional<Problem> checkExamined(CoordinatorFacts examination) {
     String id = examination.id();
     String consequence = ": its disk, certificate and links to other coordinators were not checked";
     return examination
@@ -83,15 +89,15 @@ final class VersionCheck {
         .map(
             failure ->
                 failure.kind() == ContactFailure.Kind.UNKNOWN_CALL
-                    ? Finding.note(
-                        "too-old",
+                    ? Problem.of(
+                        ProblemCode.TOO_OLD,
                         id,
                         id + " is too old to be examined" + consequence,
-                        "upgrade " + id)
-                    : Finding.warning(
-                        "not-examined",
+                        Remedy.advice("upgrade " + id))
+                    : Problem.of(
+                        ProblemCode.NOT_EXAMINED,
                         id,
                         id + " could not be examined (" + failure.text() + ")" + consequence,
-                        "increase the timeout (--timeout 30s), and check its log"));
+                        Remedy.advice("increase the timeout (--timeout 30s), and check its log")));
   }
 }

@@ -1,6 +1,7 @@
 package io.baton.cli.text;
 
 import io.baton.health.GroupHealth;
+import io.baton.health.problem.Quorum;
 import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Coordinator;
@@ -11,7 +12,6 @@ import io.baton.proto.v1.Member;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 
 /** Formats the output of {@code baton status}. */
 public final class ClusterStatusText {
@@ -27,14 +27,13 @@ public final class ClusterStatusText {
   private static final int MAX_LEASES = 3;
 
   private final GetStatusResponse status;
-  private final Set<String> responding;
+  private final StatusDiagnosis diagnosis;
   private final int possibleLevel;
   private final Display display;
 
-  private ClusterStatusText(
-      GetStatusResponse status, Set<String> responding, int possibleLevel, Display display) {
-    this.status = status;
-    this.responding = responding;
+  private ClusterStatusText(StatusDiagnosis diagnosis, int possibleLevel, Display display) {
+    this.status = diagnosis.status();
+    this.diagnosis = diagnosis;
     this.possibleLevel = possibleLevel;
     this.display = display;
   }
@@ -42,16 +41,14 @@ public final class ClusterStatusText {
   /**
    * Returns the status text, with a trailing line break.
    *
-   * @param responding the API addresses at which a coordinator responded to this client
    * @param possibleLevel the feature level that the cluster can be raised to, or 0 if there is none
    */
-  public static String render(
-      GetStatusResponse status, Set<String> responding, int possibleLevel, Display display) {
-    return new ClusterStatusText(status, responding, possibleLevel, display).screen();
+  public static String render(StatusDiagnosis diagnosis, int possibleLevel, Display display) {
+    return new ClusterStatusText(diagnosis, possibleLevel, display).screen();
   }
 
   private String screen() {
-    StringBuilder text = new StringBuilder(clusterLine(status, responding)).append("\n\n");
+    StringBuilder text = new StringBuilder(clusterLine(diagnosis)).append("\n\n");
     text.append(coordinators()).append('\n');
     if (status.getLimitedToGroupsCount() > 0) {
       text.append("\nThis account is limited to the groups ")
@@ -74,21 +71,24 @@ public final class ClusterStatusText {
         text.append(members(members)).append('\n');
       }
       List<UnfilledSlots> unfilled = UnfilledSlots.of(status, group);
-      if (!unfilled.isEmpty() && group.getMembersPresent() > 0 && !HealthStatus.isUnknown(status)) {
+      if (!unfilled.isEmpty()
+          && group.getMembersPresent() > 0
+          && !diagnosis.facts().isLeaderless()) {
         text.append("Slots without an active member:\n")
             .append(UnfilledSlots.tableOfGroup(unfilled, display))
             .append('\n');
       }
     }
-    text.append('\n').append(problems(status, responding));
+    text.append('\n').append(problems(diagnosis));
     if (possibleLevel > 0) {
       text.append(FeatureLevelText.raiseHint(possibleLevel)).append('\n');
     }
     return text.toString();
   }
 
-  static String clusterLine(GetStatusResponse status, Set<String> responding) {
-    QuorumStatus quorum = QuorumStatus.of(status, responding);
+  static String clusterLine(StatusDiagnosis diagnosis) {
+    GetStatusResponse status = diagnosis.status();
+    Quorum quorum = Quorum.of(diagnosis.facts());
     String leader = status.getLeaderId().isEmpty() ? "none" : status.getLeaderId();
     return "CLUSTER "
         + EnumNames.printable(status.getClusterName())
@@ -119,16 +119,19 @@ public final class ClusterStatusText {
         .number("MATCHED", Coordinator::getMatchIndex)
         .optional()
         .number("LAST CONTACT", ListTables::lastContact)
-        .text("ANSWERS", c -> responding.contains(c.getApiAddress()) ? "yes" : "NO")
+        .text("ANSWERS", c -> diagnosis.responds(c) ? "yes" : "NO")
         .render(status.getCoordinatorsList(), display);
   }
 
   private String groupLine(Group group) {
     StringBuilder line = new StringBuilder("GROUP " + group.getName());
-    HealthStatus health = HealthStatus.of(status, group);
+    HealthStatus health = diagnosis.health(group);
     line.append("   ").append(display.paint(health.name()));
     if (health == HealthStatus.UNKNOWN) {
-      return line.append(HealthStatus.since(status)).append(wasActive(group)).toString();
+      long knownAt = status.getKnownAtMillis();
+      return line.append(knownAt == 0 ? "" : " since " + TimeFormats.instant(knownAt))
+          .append(wasActive(group))
+          .toString();
     }
     if (group.getLeasesCount() == 0) {
       return line.append(group.getJobsOnly() ? "   only jobs or locks" : "   no active member")
@@ -175,19 +178,11 @@ public final class ClusterStatusText {
 
   private String members(List<Member> members) {
     return ListTables.addMemberColumns(
-            new Table<>(), HealthStatus.isUnknown(status) ? "LAST ROLE" : "ROLE")
+            new Table<>(), diagnosis.facts().isLeaderless() ? "LAST ROLE" : "ROLE")
         .render(members, display);
   }
 
-  static String problems(GetStatusResponse status, Set<String> responding) {
-    List<String> problems = ProblemFinder.of(status, responding);
-    if (problems.isEmpty()) {
-      return "No problems.\n";
-    }
-    String head = problems.size() == 1 ? "1 problem:" : problems.size() + " problems:";
-    StringBuilder text = new StringBuilder(head).append('\n');
-    problems.forEach(
-        problem -> text.append("  ").append(EnumNames.printable(problem)).append('\n'));
-    return text.toString();
+  static String problems(StatusDiagnosis diagnosis) {
+    return ProblemText.of(diagnosis.problems().all(), diagnosis.facts().nowMillis());
   }
 }

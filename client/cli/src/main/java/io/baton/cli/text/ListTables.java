@@ -43,11 +43,11 @@ public final class ListTables {
 
   /** Returns the names of the lease holders, or their count if there are many. */
   public static String actives(List<Lease> leases) {
-    return ActiveSummary.names(leases.stream().map(Lease::getMember).distinct().toList());
+    return GroupHealth.names(leases.stream().map(Lease::getMember).distinct().toList());
   }
 
   private static String epochs(Group group) {
-    return group.getLeasesCount() > ActiveSummary.MAX_NAMES
+    return group.getLeasesCount() > GroupHealth.MAX_NAMES
         ? ""
         : GroupHealth.activeLeases(group).stream()
             .map(lease -> Long.toString(lease.getEpoch()))

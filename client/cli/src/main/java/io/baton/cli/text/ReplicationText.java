@@ -1,12 +1,9 @@
 package io.baton.cli.text;
 
 import io.baton.health.ReplicationHealth;
-import io.baton.health.ReplicationProblem;
-import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.replica.TaskHarm;
 import io.baton.proto.v1.Candidate;
 import io.baton.proto.v1.ExplainResponse;
-import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupReplication;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Replica;
@@ -15,7 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Describes a group's replicated data, and what a forced failover would lose. */
 public final class ReplicationText {
@@ -78,26 +74,6 @@ public final class ReplicationText {
       notes.add("needs a restart");
     }
     return notes;
-  }
-
-  /** Returns the section of {@code baton explain} with the problems, or an empty string. */
-  public static String problems(Group group) {
-    List<String> lines = new ArrayList<>();
-    for (ReplicationProblem problem : ReplicationProblem.of(group)) {
-      boolean hasNextStep = problem.hasRemedy(group.getName());
-      lines.add(problem.text() + (hasNextStep ? ". Try: " + problem.command() : ""));
-    }
-    if (ReplicationHealth.blocksWrites(group)) {
-      lines.add(
-          "to resume writes, bring a standby back, or accept fewer copies: baton group set %s --min-in-sync N"
-              .formatted(group.getName()));
-    }
-    lines.addAll(group.getWarningsList());
-    return lines.isEmpty()
-        ? ""
-        : lines.stream()
-            .map(EnumNames::printable)
-            .collect(Collectors.joining("\n  ", "\n\nProblems:\n  ", ""));
   }
 
   static String state(Replica replica) {

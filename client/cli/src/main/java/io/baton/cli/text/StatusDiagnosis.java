@@ -1,51 +1,64 @@
 package io.baton.cli.text;
 
-import io.baton.operator.internal.EnumNames;
+import io.baton.health.problem.Problem;
+import io.baton.health.problem.ProblemCode;
+import io.baton.health.problem.ProblemFacts;
+import io.baton.health.problem.Problems;
+import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
+import io.baton.proto.v1.JobRecord;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/**
- * The health and the problems that the CLI derives from a status response.
- *
- * @param subject a description of the diagnosed cluster or group
- * @param problems the problems, each with the command to try
- */
-public record StatusDiagnosis(String subject, HealthStatus health, List<String> problems) {
+/** A status response, together with its problems and the health that follows from them. */
+public record StatusDiagnosis(ProblemFacts facts, Problems problems) {
+
   /**
-   * Diagnoses the cluster, including all its groups.
+   * Diagnoses the cluster and the groups of a status.
    *
    * @param responding the API addresses at which a coordinator responded to this client
    */
-  public static StatusDiagnosis ofCluster(GetStatusResponse status, Set<String> responding) {
-    return new StatusDiagnosis(
-        "cluster " + status.getClusterName() + ", groups: " + status.getGroupsCount(),
-        HealthStatus.of(status, responding),
-        ProblemFinder.of(status, responding));
+  public static StatusDiagnosis of(
+      GetStatusResponse status, List<JobRecord> problemJobs, Set<String> responding) {
+    Map<String, String> unreachable =
+        status.getCoordinatorsList().stream()
+            .filter(coordinator -> !responding.contains(coordinator.getApiAddress()))
+            .collect(Collectors.toMap(Coordinator::getId, coordinator -> ""));
+    return of(new ProblemFacts(status, problemJobs, Optional.of(unreachable)));
   }
 
-  /** Diagnoses one group. */
-  public static StatusDiagnosis ofGroup(GetStatusResponse status, Group group) {
-    ActiveSummary actives = ActiveSummary.of(status, group);
-    String active = actives.held() == 0 ? "" : ", active: " + actives.names();
-    return new StatusDiagnosis(
-        "group " + group.getName() + (HealthStatus.isUnknown(status) ? "" : active),
-        HealthStatus.of(status, group),
-        ProblemFinder.ofGroup(status, group));
+  public static StatusDiagnosis of(ProblemFacts facts) {
+    return new StatusDiagnosis(facts, Problems.of(facts));
   }
 
-  /** Describes the first problem of a group that has any, without the advice. */
-  public static String firstProblem(GetStatusResponse status, Group group) {
-    return ProblemFinder.find(status, group).get(0).description();
+  public GetStatusResponse status() {
+    return facts.status();
   }
 
-  /**
-   * Returns the output of {@code status --check}: a summary line, followed by one line per problem.
-   */
-  public String text() {
-    StringBuilder text = new StringBuilder(health + ": " + EnumNames.printable(subject));
-    problems.forEach(problem -> text.append("\n  ").append(EnumNames.printable(problem)));
-    return text.toString();
+  /** Returns the health of the cluster, including all its groups. */
+  public HealthStatus health() {
+    return facts.isLeaderless() ? HealthStatus.UNKNOWN : HealthStatus.of(problems.all());
+  }
+
+  public HealthStatus health(Group group) {
+    if (facts.isLeaderless()) {
+      return HealthStatus.UNKNOWN;
+    }
+    return group.getDeleting() ? HealthStatus.DELETING : HealthStatus.of(problems(group));
+  }
+
+  /** Returns the problems of a group. Without a leader, the only one is that nothing is known. */
+  public List<Problem> problems(Group group) {
+    return facts.isLeaderless()
+        ? problems.all().stream().filter(each -> each.code() == ProblemCode.NO_LEADER).toList()
+        : problems.ofGroup(group.getName());
+  }
+
+  boolean responds(Coordinator coordinator) {
+    return !facts.unreachable().orElse(Map.of()).containsKey(coordinator.getId());
   }
 }

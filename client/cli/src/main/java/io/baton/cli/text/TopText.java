@@ -1,13 +1,12 @@
 package io.baton.cli.text;
 
+import io.baton.health.ActorText;
 import io.baton.health.GroupHealth;
 import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.TimeFormats;
-import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
-import io.baton.proto.v1.Noted;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,16 +15,13 @@ import java.util.Set;
 public final class TopText {
   private TopText() {}
 
-  /**
-   * Returns the text, with a trailing line break.
-   *
-   * @param responding the API addresses at which a coordinator responded to this client
-   */
-  public static String render(GetStatusResponse status, Set<String> responding, Display display) {
+  /** Returns the text, with a trailing line break. */
+  public static String render(StatusDiagnosis diagnosis, Display display) {
+    GetStatusResponse status = diagnosis.status();
     List<String> parts = new ArrayList<>();
-    parts.add(ClusterStatusText.clusterLine(status, responding));
+    parts.add(ClusterStatusText.clusterLine(diagnosis));
     if (status.hasPaused()) {
-      parts.add("PAUSED" + actorSuffix(status.getPaused()));
+      parts.add("PAUSED" + ActorText.suffix(status.getPaused()));
     }
     if (status.getDrainedHostsCount() > 0) {
       parts.add("DRAINED HOSTS   " + String.join(", ", status.getDrainedHostsList()));
@@ -35,26 +31,27 @@ public final class TopText {
     }
     parts.replaceAll(EnumNames::printable);
     parts.add("");
-    parts.add(groups(status, display));
+    parts.add(groups(diagnosis, display));
     List<UnfilledSlots> unfilled =
         status.getGroupsList().stream().flatMap(g -> UnfilledSlots.of(status, g).stream()).toList();
-    if (!unfilled.isEmpty() && !HealthStatus.isUnknown(status)) {
+    if (!unfilled.isEmpty() && !diagnosis.facts().isLeaderless()) {
       parts.add("\nSlots without an active member:");
       parts.add(UnfilledSlots.tableOfAll(unfilled, display));
     }
-    parts.add("\n" + ClusterStatusText.problems(status, responding));
+    parts.add("\n" + ClusterStatusText.problems(diagnosis));
     return String.join("\n", parts);
   }
 
-  private static String groups(GetStatusResponse status, Display display) {
-    String last = HealthStatus.isUnknown(status) ? "LAST " : "";
+  private static String groups(StatusDiagnosis diagnosis, Display display) {
+    GetStatusResponse status = diagnosis.status();
+    String last = diagnosis.facts().isLeaderless() ? "LAST " : "";
     return status.getGroupsCount() == 0
         ? "No groups."
         : new Table<Group>()
             .text("GROUP", Group::getName)
             .text("MODE", g -> EnumNames.of(g.getSpec().getMode()))
             .optional()
-            .text("HEALTH", g -> HealthStatus.of(status, g))
+            .text("HEALTH", g -> diagnosis.health(g))
             .number(last + "ACTIVE", g -> ActiveSummary.of(status, g).count())
             .text(last + "BY", g -> ActiveSummary.of(status, g).names())
             .number("TTL", g -> TimeFormats.setting(g.getSpec().getTtlMillis()))
@@ -68,16 +65,16 @@ public final class TopText {
 
   private static String note(GetStatusResponse status, Group group) {
     List<String> notes = new ArrayList<>();
-    List<String> starting = LeaseText.starting(group);
+    List<String> starting = GroupHealth.startingMembers(group);
     if (!starting.isEmpty()) {
-      notes.add("starting: " + ActiveSummary.names(starting));
+      notes.add("starting: " + GroupHealth.names(starting));
     }
     List<Lease> releasing = GroupHealth.releasingLeases(group);
     if (!releasing.isEmpty()) {
       notes.add("releasing: " + ListTables.actives(releasing));
     }
     if (group.hasPaused()) {
-      notes.add("paused" + actorSuffix(group.getPaused()));
+      notes.add("paused" + ActorText.suffix(group.getPaused()));
     }
     if (group.getFlappingSinceRevision() != 0) {
       notes.add("flapping: needs an operator");
@@ -94,11 +91,5 @@ public final class TopText {
       notes.add("drained: " + String.join(", ", drained));
     }
     return String.join("; ", notes);
-  }
-
-  static String actorSuffix(Noted noted) {
-    Actor actor = noted.getActor();
-    String reason = actor.getReason().isEmpty() ? "" : " (" + actor.getReason() + ")";
-    return (actor.getName().isEmpty() ? "" : " by " + actor.getName()) + reason;
   }
 }

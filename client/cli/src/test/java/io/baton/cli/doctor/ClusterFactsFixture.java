@@ -2,6 +2,7 @@ package io.baton.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.health.problem.Problem;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.DiskExamination;
 import io.baton.proto.v1.ExamineResponse;
@@ -211,18 +212,20 @@ final class ClusterFactsFixture {
         httpFailures.getOrDefault(id, ""));
   }
 
-  List<Finding> findings() {
-    return assessment().subjects().stream().flatMap(each -> each.findings().stream()).toList();
+  List<Problem> findings() {
+    return assessment().findings();
   }
 
   /** Returns each finding as its id followed by the name of the thing that it concerns. */
   List<String> findingIds() {
-    return findings().stream().map(each -> (each.id() + " " + each.about()).strip()).toList();
+    return findings().stream()
+        .map(each -> (FindingIds.id(each) + " " + FindingIds.about(each)).strip())
+        .toList();
   }
 
   /** Asserts that there is exactly one finding, and returns its text and advice. */
   String onlyFindingText() {
     assertThat(findings()).hasSize(1);
-    return findings().get(0).text() + ". Try: " + findings().get(0).advice();
+    return findings().get(0).line();
   }
 }

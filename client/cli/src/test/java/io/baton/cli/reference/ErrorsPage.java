@@ -2,7 +2,6 @@ package io.baton.cli.reference;
 
 import static io.baton.cli.reference.Markdown.code;
 
-import io.baton.cli.doctor.Finding;
 import io.baton.coordinator.Main;
 import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.operator.ExitCode;
@@ -11,15 +10,15 @@ import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Endpoint;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ErrorDetail;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/** Generates {@code errors.md} from the exit codes, the error codes and the doctor's checks. */
+/** Generates {@code errors.md} from the exit codes and the error codes. */
 final class ErrorsPage {
   private static final String INTRODUCTION =
       """
-      This page lists the exit codes, gRPC error codes and doctor findings that scripts and clients can rely on. For
+      This page lists the exit codes and gRPC error codes that scripts and clients can rely on.
+      [Problems](problems.md) have codes of their own. For
       symptoms and fixes, see [troubleshooting](../operations/troubleshooting.md).
       """;
 
@@ -36,12 +35,6 @@ final class ErrorsPage {
       Baton's admin client retries the call automatically, and "Exit code" shows the CLI's exit code if it gives up.
       """;
 
-  private static final String DOCTOR =
-      """
-      `baton doctor` groups its findings by subject. The ids are stable, but the messages may change between releases.
-      In the messages below, `…` stands for text that depends on the cluster.
-      """;
-
   private ErrorsPage() {}
 
   static String render() {
@@ -49,11 +42,10 @@ final class ErrorsPage {
         Markdown.page(
             "Errors and exit codes",
             INTRODUCTION,
-            "`ExitCode`, `types.proto`, the coordinator's main class and the doctor's checks");
+            "`ExitCode`, `types.proto` and the coordinator's main class");
     cliExitCodes(page);
     serverExitCodes(page);
     grpcErrorCodes(page);
-    doctorFindings(page);
     return page.toString();
   }
 
@@ -120,32 +112,5 @@ final class ErrorsPage {
     return (Boolean) Internals.call(failure, "isOutcomeUnknown")
         ? "with the same request id"
         : "no";
-  }
-
-  private static void doctorFindings(Markdown page) {
-    Path finding = Repository.source("client/cli", Finding.class);
-    JavaSource severities = JavaSource.parse(finding);
-    page.heading(2, "Doctor findings")
-        .paragraph(DOCTOR)
-        .table(
-            List.of("Severity", "Meaning"),
-            Arrays.stream(Finding.Severity.values())
-                .map(severity -> List.of(severity.name(), severities.summary(severity)))
-                .toList());
-    for (Path file : Repository.files(finding.getParent(), "Check.java")) {
-      JavaSource check = JavaSource.parse(file);
-      DoctorFindings findings = DoctorFindings.in(check);
-      String summary = check.summary(file.getFileName().toString().replace(".java", ""));
-      page.heading(3, "Subject: " + findings.subject())
-          .paragraph(summary.split("(?<=\\.) ", 2)[0])
-          .table(
-              List.of("Id", "Severity", "Message"),
-              findings.entries().stream()
-                  .map(
-                      entry ->
-                          List.of(
-                              code(entry.id()), entry.severity(), Markdown.escape(entry.message())))
-                  .toList());
-    }
   }
 }

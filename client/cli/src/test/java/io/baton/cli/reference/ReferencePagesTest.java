@@ -35,6 +35,11 @@ final class ReferencePagesTest {
   }
 
   @Test
+  void problemsPageIsCurrent() throws IOException {
+    verify("problems.md", ProblemsPage.render());
+  }
+
+  @Test
   void environmentPageIsCurrent() throws IOException {
     verify(
         "environment.md", EnvironmentPage.render(Repository.read(PAGES.resolve("environment.md"))));

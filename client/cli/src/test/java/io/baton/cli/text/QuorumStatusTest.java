@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -26,8 +27,9 @@ class QuorumStatusTest {
             .addCoordinators(voter("n2"))
             .addCoordinators(third)
             .build();
-    assertThat(HealthStatus.of(status, ALL)).isEqualTo(HealthStatus.WARNING);
-    return ClusterStatusText.clusterLine(status, ALL) + ClusterStatusText.problems(status, ALL);
+    StatusDiagnosis diagnosis = StatusDiagnosis.of(status, List.of(), ALL);
+    assertThat(diagnosis.health()).isEqualTo(HealthStatus.WARNING);
+    return ClusterStatusText.clusterLine(diagnosis) + ClusterStatusText.problems(diagnosis);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.baton.operator.internal;
 
+import io.baton.health.ReleaseDescriptions;
 import io.baton.operator.ExitCode;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.Event;

@@ -1,6 +1,7 @@
 package io.baton.operator.internal;
 
 import io.baton.health.GroupHealth;
+import io.baton.health.ReleaseDescriptions;
 import io.baton.proto.v1.Lease;
 import java.util.ArrayList;
 import java.util.List;

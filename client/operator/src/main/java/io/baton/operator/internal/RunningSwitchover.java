@@ -1,5 +1,6 @@
 package io.baton.operator.internal;
 
+import io.baton.health.ReleaseDescriptions;
 import io.baton.operator.DiscardedLog;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Switchover;

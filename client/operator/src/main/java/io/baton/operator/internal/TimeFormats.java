@@ -1,6 +1,7 @@
 package io.baton.operator.internal;
 
 import io.baton.files.Quantities;
+import io.baton.health.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -9,7 +10,6 @@ import java.util.Locale;
 
 /** Formats times and durations for display. All times are in UTC. */
 public final class TimeFormats {
-  private static final DateTimeFormatter INSTANT = utc("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'");
   private static final DateTimeFormatter CLOCK = utc("HH:mm:ss.SSS");
   private static final DateTimeFormatter SECOND = utc("HH:mm:ss");
   private static final DateTimeFormatter DAY = utc("MM-dd HH:mm");
@@ -22,7 +22,7 @@ public final class TimeFormats {
 
   /** Formats a full timestamp, such as {@code 2026-11-21T08:06:57.980Z}. */
   public static String instant(long epochMillis) {
-    return INSTANT.format(Instant.ofEpochMilli(epochMillis));
+    return TimeText.instant(epochMillis);
   }
 
   /** Formats the time of day with milliseconds, such as {@code 08:10:01.310}. */
@@ -45,19 +45,7 @@ public final class TimeFormats {
    * 11m} or {@code 12d 4h}.
    */
   public static String span(long millis) {
-    if (millis < 1_000) {
-      return Math.max(0, millis) + " ms";
-    }
-    if (millis < 60_000) {
-      return String.format(Locale.ROOT, "%.2f s", millis / 1_000.0);
-    }
-    long seconds = millis / 1_000;
-    if (seconds < 3_600) {
-      return seconds / 60 + "m " + seconds % 60 + "s";
-    }
-    return seconds < 86_400
-        ? seconds / 3_600 + "h " + seconds / 60 % 60 + "m"
-        : seconds / 86_400 + "d " + seconds / 3_600 % 24 + "h";
+    return TimeText.span(millis);
   }
 
   /**

@@ -15,6 +15,7 @@ import io.baton.coordinator.state.spec.OnDemoteDeadline;
 import io.baton.coordinator.state.spec.Preference;
 import io.baton.coordinator.state.spec.ReplicationMode;
 import io.baton.coordinator.state.spec.SpreadPolicy;
+import io.baton.health.ReplicationHealth;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -142,9 +143,7 @@ final class MemberWarnings {
   private Optional<String> replicationLevel() {
     return warn(
         ReplicationMode.of(spec) != ReplicationMode.NONE && !state.cluster().putsDataFirst(),
-        () ->
-            "below feature level 4, a failed handover or promotion can promote a stale copy over a"
-                + " complete one; upgrade all coordinators, and run baton cluster raise-level");
+        () -> ReplicationHealth.LEVEL_WARNING);
   }
 
   /** Only a comparison of two replicas depends on whose writes an offset stands for. */

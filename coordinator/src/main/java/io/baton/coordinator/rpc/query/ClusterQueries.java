@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -43,6 +44,7 @@ public final class ClusterQueries {
   private final CoordinatorIdentity identity;
   private final LongSupplier wallMillis;
   private final Function<ClusterState, String> stateHash;
+  private final List<StatusFacts> moreFacts = new CopyOnWriteArrayList<>();
 
   public ClusterQueries(
       CoordinatorIdentity identity,
@@ -51,6 +53,11 @@ public final class ClusterQueries {
     this.identity = identity;
     this.wallMillis = wallMillis;
     this.stateHash = stateHash;
+  }
+
+  /** Adds a source of facts to all later status responses. May be called from any thread. */
+  public void publish(StatusFacts facts) {
+    moreFacts.add(facts);
   }
 
   public long safeTtlMillis() {
@@ -74,7 +81,11 @@ public final class ClusterQueries {
   }
 
   public Function<StateView, GetStatusResponse> status(GetStatusRequest request, GroupScope scope) {
-    return view -> status(view, request, scope);
+    GroupScope visible =
+        scope.limited() || request.getLimitToGroupsCount() == 0
+            ? scope
+            : new GroupScope(true, request.getLimitToGroupsList());
+    return view -> status(view, request, visible);
   }
 
   private GetStatusResponse status(StateView view, GetStatusRequest request, GroupScope scope) {
@@ -112,6 +123,7 @@ public final class ClusterQueries {
     if (request.getWithStateHash()) {
       status.setStateHash(stateHash.apply(state));
     }
+    moreFacts.forEach(facts -> facts.addTo(status, scope));
     if (!request.getWithoutGroups()) {
       addGroups(view, scope, status);
     }

@@ -10,7 +10,6 @@ import io.baton.cli.doctor.Assessment;
 import io.baton.cli.doctor.AssessmentText;
 import io.baton.cli.doctor.CheckReport;
 import io.baton.cli.doctor.ClientFacts;
-import io.baton.cli.doctor.Finding;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.PagedLister;
@@ -89,32 +88,19 @@ public final class DoctorCommand implements Callable<Integer> {
 
   private static JsonObject json(Assessment assessment) {
     JsonArray subjects = new JsonArray();
-    JsonArray findings = new JsonArray();
     for (CheckReport subject : assessment.subjects()) {
       JsonObject item = new JsonObject();
       item.addProperty("name", subject.name());
       item.addProperty("result", subject.result());
       item.addProperty("measured", subject.measured());
       subjects.add(item);
-      subject.findings().forEach(finding -> findings.add(json(subject, finding)));
     }
     JsonObject json = new JsonObject();
     json.addProperty("health", assessment.health().name());
     json.addProperty("clusterName", assessment.cluster());
     json.addProperty("atMillis", assessment.at().toEpochMilli());
     json.add("subjects", subjects);
-    json.add("findings", findings);
-    return json;
-  }
-
-  private static JsonObject json(CheckReport subject, Finding finding) {
-    JsonObject json = new JsonObject();
-    json.addProperty("id", finding.id());
-    json.addProperty("severity", finding.severity().name());
-    json.addProperty("subject", subject.name());
-    json.addProperty("about", finding.about());
-    json.addProperty("text", finding.text());
-    json.addProperty("advice", finding.advice());
+    json.add("findings", ProblemJson.of(assessment.findings()));
     return json;
   }
 }

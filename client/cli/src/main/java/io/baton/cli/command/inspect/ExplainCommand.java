@@ -4,12 +4,17 @@ import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
 import io.baton.cli.text.ExplanationText;
-import io.baton.cli.text.ReplicationText;
+import io.baton.cli.text.ProblemText;
+import io.baton.health.problem.Problem;
+import io.baton.health.problem.ProblemFacts;
+import io.baton.health.problem.Problems;
 import io.baton.operator.ExitCode;
+import io.baton.operator.Operator;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.ExplainResponse;
-import io.baton.proto.v1.GetGroupRequest;
+import io.baton.proto.v1.GetStatusResponse;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,14 +62,18 @@ public final class ExplainCommand extends ClusterSubcommand {
         response,
         display ->
             ExplanationText.of(group, slot, response, display)
-                + (response.hasReplication() ? problems(cluster) : ""));
+                + (at == 0 ? problems(cluster) : ""));
     context.warnIfStale(cluster, read);
     return ExitCode.OK;
   }
 
   private String problems(ClusterClient cluster) {
-    GetGroupRequest request =
-        GetGroupRequest.newBuilder().setLocal(read.local).setName(group).build();
-    return ReplicationText.problems(context.operator(cluster).groups().get(request).getGroup());
+    Operator operator = context.operator(cluster);
+    GetStatusResponse status = StatusCommand.fetchStatus(operator, read.local);
+    ProblemFacts facts = ProblemFacts.of(status, ProblemJobs.read(operator, status));
+    List<Problem> problems = Problems.of(facts).ofGroup(group);
+    return problems.isEmpty()
+        ? ""
+        : "\n\n" + ProblemText.of(problems, facts.nowMillis()).stripTrailing();
   }
 }

@@ -1,14 +1,10 @@
 package io.baton.cli.command.inspect;
 
-import io.baton.health.JobHealth;
 import io.baton.operator.Operator;
 import io.baton.proto.v1.GetStatusResponse;
-import io.baton.proto.v1.Group;
 import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.ListJobsRequest;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Reads the jobs that need attention, which a status response does not include. */
 final class ProblemJobs {
@@ -24,18 +20,5 @@ final class ProblemJobs {
     ListJobsRequest request =
         ListJobsRequest.newBuilder().setLocal(status.getLocal()).setOnlyProblems(true).build();
     return operator.jobs().list(request).getJobsList();
-  }
-
-  /** Returns a copy of the status in which each group's warnings include its jobs' problems. */
-  static GetStatusResponse addAsWarnings(Operator operator, GetStatusResponse status) {
-    Map<String, List<JobRecord>> jobs =
-        read(operator, status).stream().collect(Collectors.groupingBy(JobRecord::getGroup));
-    GetStatusResponse.Builder copy = status.toBuilder();
-    for (Group.Builder group : copy.getGroupsBuilderList()) {
-      for (String problem : JobHealth.problems(jobs.getOrDefault(group.getName(), List.of()))) {
-        group.addWarnings(problem + ". Try: " + JobHealth.listCommand(group.getName()));
-      }
-    }
-    return copy.build();
   }
 }

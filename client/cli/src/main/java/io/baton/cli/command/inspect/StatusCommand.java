@@ -7,6 +7,7 @@ import io.baton.cli.output.OutputFormat;
 import io.baton.cli.text.ClusterStatusText;
 import io.baton.cli.text.HealthStatus;
 import io.baton.cli.text.StatusDiagnosis;
+import io.baton.cli.text.StatusVerdict;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
 import io.baton.operator.internal.ClusterClient;
@@ -61,27 +62,27 @@ public final class StatusCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient cluster) {
     Operator operator = context.operator(cluster);
     GetStatusResponse fullStatus = fetchStatus(operator, read.local);
-    GetStatusResponse response = group.isEmpty() ? fullStatus : filterByGroup(fullStatus);
-    GetStatusResponse status = ProblemJobs.addAsWarnings(operator, response);
-    Set<String> respondingCoordinators = respondingCoordinators(cluster, fullStatus);
+    GetStatusResponse status = group.isEmpty() ? fullStatus : filterByGroup(fullStatus);
     StatusDiagnosis diagnosis =
+        StatusDiagnosis.of(
+            status,
+            ProblemJobs.read(operator, status),
+            respondingCoordinators(cluster, fullStatus));
+    StatusVerdict verdict =
         group.isEmpty()
-            ? StatusDiagnosis.ofCluster(status, respondingCoordinators)
-            : StatusDiagnosis.ofGroup(status, status.getGroups(0));
+            ? StatusVerdict.ofCluster(diagnosis)
+            : StatusVerdict.ofGroup(diagnosis, status.getGroups(0));
     int possibleLevel = check ? 0 : possibleLevel(cluster, fullStatus);
     if (context.format() == OutputFormat.json) {
-      context.print(StatusJson.of(response, status, diagnosis, possibleLevel));
+      context.print(StatusJson.of(diagnosis, verdict, possibleLevel));
     } else {
       context.print(
           status,
-          () -> StatusJson.plain(response, status, diagnosis, possibleLevel),
+          () -> StatusJson.plain(diagnosis, verdict, possibleLevel),
           display ->
-              check
-                  ? diagnosis.text()
-                  : ClusterStatusText.render(
-                      status, respondingCoordinators, possibleLevel, display));
+              check ? verdict.text() : ClusterStatusText.render(diagnosis, possibleLevel, display));
     }
-    return check ? exitCode(diagnosis.health()) : ExitCode.OK;
+    return check ? exitCode(verdict.health()) : ExitCode.OK;
   }
 
   /**

@@ -5,6 +5,7 @@ import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
 import io.baton.cli.output.FullScreenView;
 import io.baton.cli.text.Display;
+import io.baton.cli.text.StatusDiagnosis;
 import io.baton.cli.text.TopText;
 import io.baton.cli.text.WrappedText;
 import io.baton.operator.ExitCode;
@@ -121,8 +122,9 @@ public final class TopCommand extends ClusterSubcommand {
   private String text(ClusterClient cluster, GetStatusResponse status) {
     Display display = context.display();
     Set<String> answering = StatusCommand.respondingCoordinators(cluster, status);
-    GetStatusResponse withJobs = ProblemJobs.addAsWarnings(context.operator(cluster), status);
-    return WrappedText.fit(TopText.render(withJobs, answering, display), display.columns());
+    StatusDiagnosis diagnosis =
+        StatusDiagnosis.of(status, ProblemJobs.read(context.operator(cluster), status), answering);
+    return WrappedText.fit(TopText.render(diagnosis, display), display.columns());
   }
 
   private void sleep() {

@@ -1,4 +1,4 @@
-package io.baton.operator.internal;
+package io.baton.health;
 
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.OnDemoteDeadline;
@@ -50,10 +50,9 @@ public final class ReleaseDescriptions {
    */
   public static String origin(PendingRelease release) {
     String actor = release.getActor().getName();
-    return EnumNames.printable(
-        EnumNames.of(release.getCause())
-            + (release.getTarget().isEmpty() ? "" : " to " + release.getTarget())
-            + (actor.isEmpty() ? "" : ", by " + actor));
+    return release.getCause().name().replace("CAUSE_", "")
+        + (release.getTarget().isEmpty() ? "" : " to " + release.getTarget())
+        + (actor.isEmpty() ? "" : ", by " + actor.replaceAll("\\p{Cc}", " "));
   }
 
   /**
@@ -67,6 +66,6 @@ public final class ReleaseDescriptions {
 
   private static String seconds(long millis) {
     long rounded = Math.round(Math.max(0, millis) / 1_000.0);
-    return rounded < 60 ? rounded + "s" : TimeFormats.span(rounded * 1_000);
+    return rounded < 60 ? rounded + "s" : TimeText.span(rounded * 1_000);
   }
 }

@@ -1,0 +1,34 @@
+package io.baton.health.problem;
+
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.JobRecord;
+import io.baton.proto.v1.Member;
+import java.util.List;
+
+/**
+ * What is known about one group.
+ *
+ * @param members the members; the rules get only those that are present
+ * @param problemJobs the jobs that have a problem
+ */
+public record GroupFacts(Group group, List<Member> members, List<JobRecord> problemJobs) {
+
+  public String name() {
+    return group.getName();
+  }
+
+  /** Returns a problem of this group, or of the named subject in it. */
+  public Problem problem(ProblemCode code, String subject, String text, Remedy remedy) {
+    return Problem.ofGroup(code, name(), subject, text, remedy);
+  }
+
+  /** Returns the words that name a member in a sentence, such as {@code a of web}. */
+  public String describe(String member) {
+    return member + " of " + name();
+  }
+
+  /** Returns the command line of a subcommand whose argument is this group. */
+  public String command(String subcommand) {
+    return "baton " + subcommand + " " + name();
+  }
+}

@@ -1,0 +1,303 @@
+package io.baton.health.problem;
+
+import java.util.Locale;
+
+/**
+ * The catalogue of problems. Scripts and alerts rely on the {@linkplain #id ids}, so a constant is
+ * never renamed or removed. The comments are the text of the reference page.
+ */
+public enum ProblemCode {
+  // The groups
+
+  /** A group has no active member. */
+  NO_ACTIVE(Area.GROUPS, Severity.DOWN),
+  /**
+   * Fewer copies than {@code min-in-sync} are in sync and connected, so the primary acknowledges no
+   * writes.
+   */
+  WRITES_BLOCKED(Area.GROUPS, Severity.DOWN),
+  /** No member could take over from an active one. */
+  NO_STANDBY(Area.GROUPS, Severity.WARNING),
+  /**
+   * A standby failed to start when it last got the role, so a failover to it would probably fail
+   * too. The problem ends when the member restarts or becomes active.
+   */
+  CANNOT_START(Area.GROUPS, Severity.WARNING),
+  /**
+   * The active members of a group have failed more than three times in a row within ten minutes.
+   * The problem ends after twice the longest time between two of these failures, and 30 s at least.
+   */
+  CRASH_LOOP(Area.GROUPS, Severity.WARNING),
+  /** Some slots of a group have no active member. */
+  SLOTS_UNFILLED(Area.GROUPS, Severity.WARNING),
+  /** A member has used more than half of {@code promote-deadline} to become active. */
+  PROMOTION_SLOW(Area.GROUPS, Severity.WARNING),
+  /** A planned handover is waiting for the active member to finish its work. */
+  HANDOVER_PENDING(Area.GROUPS, Severity.WARNING),
+  /** A slot stays free until an operator fails it over. */
+  MANUAL_FAILOVER(Area.GROUPS, Severity.WARNING),
+  /** A slot has candidates only in other zones, and moving it there needs an operator. */
+  CROSS_ZONE_WAIT(Area.GROUPS, Severity.WARNING),
+  /**
+   * A group has exhausted its flap budget. It does not fail over until an operator acknowledges
+   * that.
+   */
+  FLAPPING(Area.GROUPS, Severity.WARNING),
+  /** A member that lost its lease may still be active by the agreement of its peers. */
+  AGREEMENT_OPEN(Area.GROUPS, Severity.WARNING),
+  /** Automatic failover is paused for a group. */
+  GROUP_PAUSED(Area.GROUPS, Severity.WARNING),
+  /** Automatic failover is paused for the whole cluster. */
+  PAUSED(Area.GROUPS, Severity.WARNING),
+  /**
+   * A setting of a group weakens its guarantees, or its members cannot satisfy it. {@code baton
+   * doctor} shows this as a note, because the setting may be deliberate.
+   */
+  GROUP_SETTING(Area.GROUPS, Severity.WARNING),
+  /** The coordinators' data was rolled back, so some groups get no leases. */
+  OLD_COPY(Area.GROUPS, Severity.WARNING),
+
+  // Drains
+
+  /** A member is drained. */
+  MEMBER_DRAINED(Area.GROUPS, Severity.WARNING),
+  /** A host is drained. */
+  HOST_DRAINED(Area.GROUPS, Severity.WARNING),
+  /** A zone is drained. */
+  ZONE_DRAINED(Area.GROUPS, Severity.WARNING),
+  /** Leases on a drained host or zone are waiting for another group's handover. */
+  DRAIN_QUEUED(Area.GROUPS, Severity.WARNING),
+
+  // Members
+
+  /** A member reports that it is unhealthy. */
+  MEMBER_UNHEALTHY(Area.GROUPS, Severity.WARNING),
+  /**
+   * The command of {@code baton run} hands its work to a daemon, which keeps running without a
+   * lease.
+   */
+  WORK_DELEGATED(Area.GROUPS, Severity.WARNING),
+  /** A standby of {@code baton run --warm} has had to stop its command. */
+  COMMAND_STOPPED(Area.GROUPS, Severity.WARNING),
+  /** A hook of {@code baton run --warm} may not have reached all of the command's processes. */
+  ROLE_UNCERTAIN(Area.GROUPS, Severity.WARNING),
+  /** A member of {@code baton run --api} is active, but no process has asked for the role. */
+  ROLE_UNUSED(Area.GROUPS, Severity.WARNING),
+
+  // Replicated data
+
+  /** A synchronous group acknowledges writes that only its primary has. */
+  NO_STANDBY_IN_SYNC(Area.GROUPS, Severity.WARNING),
+  /** A standby does not receive the primary's log. */
+  NOT_FOLLOWING(Area.GROUPS, Severity.WARNING),
+  /** A standby does not apply the log that it has. */
+  REPLAY_STOPPED(Area.GROUPS, Severity.WARNING),
+  /** A replicated service reports a problem that needs an operator. */
+  SERVICE_WARNING(Area.GROUPS, Severity.WARNING),
+  /**
+   * The primary retains its log for an absent member, whose copy has neither expired nor been
+   * forgotten.
+   */
+  LOG_RETAINED(Area.GROUPS, Severity.WARNING),
+  /** A replicated service needs a restart. */
+  RESTART_NEEDED(Area.GROUPS, Severity.WARNING),
+
+  // Jobs
+
+  /**
+   * No member claimed a due time within the maximum lateness. The problem ends when a due time is
+   * claimed, or a requested run succeeds.
+   */
+  JOB_MISSED(Area.GROUPS, Severity.WARNING),
+  /** The latest run of a job failed. The problem ends when the next run begins. */
+  JOB_FAILED(Area.GROUPS, Severity.WARNING),
+  /** The latest run of a job was interrupted. The problem ends when the next run begins. */
+  JOB_INTERRUPTED(Area.GROUPS, Severity.WARNING),
+  /**
+   * A run lasts longer than the period or delay plus the maximum lateness, and twice as long as any
+   * recent success. Without a schedule, the limit is 25 h.
+   */
+  JOB_OVERRUN(Area.GROUPS, Severity.WARNING),
+  /**
+   * The latest claimed due time is more than 3 min ahead of the leader's clock. The problem ends
+   * when the clock catches up, or the claim is set aside.
+   */
+  JOB_FUTURE_RECORD(Area.GROUPS, Severity.WARNING),
+  /**
+   * Members have been replacing each other's schedule for 5 min, and do so twice more. The problem
+   * ends if none has changed it by 5 min after the next due time, or after an hour at most if the
+   * members keep running.
+   */
+  JOB_SCHEDULE_CONFLICT(Area.GROUPS, Severity.WARNING),
+
+  // The coordinators
+
+  /** Too few coordinators are running to make decisions and renew leases. */
+  NO_QUORUM(Area.COORDINATORS, Severity.DOWN),
+  /** The coordinator that responded has no leader, so the active members are unknown. */
+  NO_LEADER(Area.COORDINATORS, Severity.DOWN),
+  /** One more coordinator failure would lose the quorum. */
+  QUORUM_AT_RISK(Area.COORDINATORS, Severity.WARNING),
+  /** A coordinator does not respond. */
+  COORDINATOR_DOWN(Area.COORDINATORS, Severity.WARNING),
+  /**
+   * A coordinator responds to the CLI, but not to the leader. The page and the metrics report it as
+   * {@code coordinator-down}.
+   */
+  COORDINATOR_UNHEARD(Area.COORDINATORS, Severity.WARNING),
+  /** A coordinator is more than 5,000 log entries or 10 s behind the leader. */
+  COORDINATOR_BEHIND(Area.COORDINATORS, Severity.WARNING),
+  /** A coordinator is being added or removed, or that operation was interrupted. */
+  COORDINATOR_WITHOUT_VOTE(Area.COORDINATORS, Severity.WARNING),
+  /** A coordinator has stopped, because its state differs from the majority's. */
+  COORDINATOR_DIVERGED(Area.COORDINATORS, Severity.WARNING),
+  /** The coordinators' states differ, and no majority shows which one is wrong. */
+  STATE_MISMATCH(Area.COORDINATORS, Severity.WARNING),
+  /** The cluster has a leader, but this machine cannot reach it. */
+  LEADER_UNREACHABLE(Area.COORDINATORS, Severity.DOWN, Source.DOCTOR),
+  /** A coordinator is not serving requests yet. The severity is DOWN if none is. */
+  COORDINATOR_STARTING(Area.COORDINATORS, Severity.WARNING, Source.DOCTOR),
+  /** A coordinator responds, but does not return its status. */
+  COORDINATOR_BUSY(Area.COORDINATORS, Severity.WARNING, Source.DOCTOR),
+  /** The number of voters is even, which adds no fault tolerance. */
+  EVEN_NUMBER(Area.COORDINATORS, Severity.WARNING, Source.DOCTOR),
+
+  // Disks
+
+  /** A coordinator's free space is below {@code advanced.disk-watermark}. */
+  DISK_FULL(Area.DISKS, Severity.WARNING),
+  /** A coordinator's free space is below twice the watermark. */
+  DISK_LOW(Area.DISKS, Severity.WARNING, Source.DOCTOR),
+  /** The median of five writes with fsync is above 50 ms. */
+  DISK_SLOW(Area.DISKS, Severity.WARNING, Source.DOCTOR),
+  /** A write with fsync does not complete within 3 s. */
+  DISK_STALLED(Area.DISKS, Severity.WARNING, Source.DOCTOR),
+  /** A coordinator cannot write a file in its data directory. */
+  DISK_FAILING(Area.DISKS, Severity.WARNING, Source.DOCTOR),
+
+  // Certificates
+
+  /** A certificate expires within 30 days, and is in the last quarter of its lifetime. */
+  CERTIFICATE_ENDING(Area.CERTIFICATES, Severity.WARNING, Source.DOCTOR),
+  /** A certificate has expired. */
+  CERTIFICATE_EXPIRED(Area.CERTIFICATES, Severity.WARNING, Source.DOCTOR),
+  /** A certificate is not valid yet. */
+  CERTIFICATE_EARLY(Area.CERTIFICATES, Severity.WARNING, Source.DOCTOR),
+
+  // Credentials
+
+  /** A coordinator rejects the CLI's certificate or token. */
+  CREDENTIALS_REFUSED(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
+  /** The CLI's account may not read the cluster's status. */
+  ROLE_MISSING(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
+  /** A coordinator's certificate is from a CA that the CLI does not trust. */
+  CERTIFICATE_UNTRUSTED(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
+  /** A coordinator's certificate is for another host. */
+  CERTIFICATE_HOST(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
+  /** The CLI uses TLS, but the port does not. */
+  TLS_MISSING(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
+  /** The TLS handshake with a coordinator fails. */
+  TLS_FAILED(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
+
+  // Endpoints and ports
+
+  /** No endpoint responds. */
+  NOBODY_ANSWERS(Area.ENDPOINTS, Severity.DOWN, Source.DOCTOR),
+  /** An endpoint is not the address of a coordinator of the cluster. */
+  ENDPOINT_STALE(Area.ENDPOINTS, Severity.WARNING, Source.DOCTOR),
+  /** An endpoint belongs to another cluster. */
+  ENDPOINT_FOREIGN(Area.ENDPOINTS, Severity.WARNING, Source.DOCTOR),
+  /** {@code BATON_ENDPOINTS} omits a coordinator. */
+  ENDPOINT_MISSING(Area.ENDPOINTS, Severity.NOTE, Source.DOCTOR),
+  /**
+   * This machine cannot reach the API port of a coordinator. {@code baton status} reports this too.
+   */
+  API_UNREACHABLE(Area.PORTS, Severity.WARNING, Source.DOCTOR),
+  /** This machine cannot reach the HTTP port of a coordinator. */
+  HTTP_UNREACHABLE(Area.PORTS, Severity.NOTE, Source.DOCTOR),
+  /** Other coordinators cannot reach the API port of a coordinator. */
+  PEER_UNREACHABLE(Area.PORTS, Severity.WARNING, Source.DOCTOR),
+  /** Other coordinators cannot reach the Raft port of a coordinator. */
+  RAFT_UNREACHABLE(Area.PORTS, Severity.WARNING, Source.DOCTOR),
+  /** A different coordinator responds at the address of a coordinator. */
+  ADDRESS_TAKEN(Area.PORTS, Severity.WARNING, Source.DOCTOR),
+
+  // Versions and settings
+
+  /** The coordinators run different versions. */
+  VERSIONS_DIFFER(Area.VERSIONS, Severity.WARNING, Source.DOCTOR),
+  /** A coordinator did not respond to the diagnostic requests. */
+  NOT_EXAMINED(Area.VERSIONS, Severity.WARNING, Source.DOCTOR),
+  /** A coordinator does not support the diagnostic requests. */
+  TOO_OLD(Area.VERSIONS, Severity.NOTE, Source.DOCTOR),
+  /** The CLI's version differs from that of the coordinators. */
+  COMMAND_VERSION(Area.VERSIONS, Severity.NOTE, Source.DOCTOR),
+  /** All coordinators support a higher feature level. */
+  LEVEL_RAISABLE(Area.VERSIONS, Severity.NOTE, Source.DOCTOR),
+  /** {@code timing.election-timeout} or {@code tls.mode} differs between coordinators. */
+  SETTINGS_DIFFER(Area.SETTINGS, Severity.WARNING, Source.DOCTOR),
+  /** A coordinator serves remote clients without authentication. */
+  INSECURE(Area.SETTINGS, Severity.NOTE, Source.DOCTOR),
+
+  // Time
+
+  /** A group's TTL is below the safe TTL, so its leases may expire when the leader changes. */
+  TTL_UNSAFE(Area.ROUND_TRIPS, Severity.WARNING),
+  /**
+   * A TTL is too short for three consecutive renewals, if each takes as long as a linearizable read
+   * from this machine.
+   */
+  TTL_TIGHT(Area.ROUND_TRIPS, Severity.WARNING, Source.DOCTOR),
+  /** A round trip between coordinators takes more than half of the minimum election timeout. */
+  ELECTION_TIGHT(Area.ROUND_TRIPS, Severity.WARNING, Source.DOCTOR),
+  /**
+   * A wall clock differs from the majority by more than 1 s. It is a note if that is this machine's
+   * clock.
+   */
+  CLOCK_OFFSET(Area.CLOCKS, Severity.WARNING, Source.DOCTOR),
+  /**
+   * A monotonic clock runs more than 0.5% faster or slower than the majority. Leases tolerate 1%
+   * between two machines.
+   */
+  CLOCK_RATE(Area.CLOCKS, Severity.WARNING, Source.DOCTOR);
+
+  /** Where the facts of a problem come from. */
+  public enum Source {
+    /** The coordinators publish the facts, so every display shows the problem. */
+    CLUSTER,
+    /** {@code baton doctor} measures the facts from the machine on which it runs. */
+    DOCTOR
+  }
+
+  private final Area area;
+  private final Severity severity;
+  private final Source source;
+
+  ProblemCode(Area area, Severity severity) {
+    this(area, severity, Source.CLUSTER);
+  }
+
+  ProblemCode(Area area, Severity severity, Source source) {
+    this.area = area;
+    this.severity = severity;
+    this.source = source;
+  }
+
+  /** Returns the stable code, such as {@code no-standby}. */
+  public String id() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  public Area area() {
+    return area;
+  }
+
+  /** Returns the usual severity. A rule may report another one. */
+  public Severity severity() {
+    return severity;
+  }
+
+  public Source source() {
+    return source;
+  }
+}

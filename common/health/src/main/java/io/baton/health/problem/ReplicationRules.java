@@ -1,0 +1,116 @@
+package io.baton.health.problem;
+
+import io.baton.health.GroupHealth;
+import io.baton.health.ReplicationHealth;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.GroupReplication;
+import io.baton.proto.v1.Replica;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The problems of a group's replicated data. A group without replication has none. */
+public final class ReplicationRules {
+
+  private static final Remedy CHECK_LOG = Remedy.advice("fix the cause; its log has the details");
+
+  private ReplicationRules() {}
+
+  /** Returns the problems of a group's data. Their texts do not name the group. */
+  public static List<Problem> of(Group group) {
+    List<Problem> problems = new ArrayList<>();
+    check(new GroupFacts(group, List.of(), List.of()), problems::add);
+    return List.copyOf(problems);
+  }
+
+  static void check(ProblemFacts facts, GroupFacts group, Consumer<Problem> found) {
+    for (Problem each : of(group.group())) {
+      String text = group.name() + ": " + each.text();
+      found.accept(group.problem(each.code(), each.subject(), text, each.remedy()));
+    }
+  }
+
+  private static void check(GroupFacts group, Consumer<Problem> found) {
+    GroupReplication replication = group.group().getReplication();
+    if (!GroupHealth.activeLeases(group.group()).isEmpty()) {
+      checkInSync(group, replication).ifPresent(found);
+      checkStandbys(group, replication, found);
+    }
+    replication.getReplicasList().forEach(copy -> checkReported(group, copy, found));
+  }
+
+  private static Optional<Problem> checkInSync(GroupFacts group, GroupReplication replication) {
+    if (!ReplicationHealth.isSynchronous(replication)) {
+      return Optional.empty();
+    }
+    List<Replica> inSync =
+        ReplicationHealth.standbys(replication).stream().filter(Replica::getInSync).toList();
+    // The set never shrinks below the minimum, so a member may be in it and confirm nothing.
+    long confirming = 1 + inSync.stream().filter(Replica::getFollowing).count();
+    int minimum = ReplicationHealth.minInSync(group.group());
+    if (confirming < minimum) {
+      return Optional.of(
+          group.problem(
+              ProblemCode.WRITES_BLOCKED,
+              "",
+              "writes are blocked: min-in-sync is %d, but only %d %s in sync and connected"
+                  .formatted(minimum, confirming, confirming == 1 ? "copy is" : "copies are"),
+              new Remedy(
+                  "bring a standby back, or accept fewer copies",
+                  group.command("group set") + " --min-in-sync " + confirming)));
+    }
+    return inSync.isEmpty()
+        ? Optional.of(
+            group.problem(
+                ProblemCode.NO_STANDBY_IN_SYNC,
+                "",
+                "no standby is in sync, so new writes may exist only on "
+                    + replication.getPrimary(),
+                Remedy.advice("start a standby, and let it catch up")))
+        : Optional.empty();
+  }
+
+  private static void checkStandbys(
+      GroupFacts group, GroupReplication replication, Consumer<Problem> found) {
+    String primary = replication.getPrimary();
+    for (Replica copy : replication.getReplicasList()) {
+      String member = copy.getMember();
+      if (member.equals(primary)) {
+        continue;
+      }
+      if (copy.getPresent() && !copy.getFollowing()) {
+        String text = member + " does not replicate from " + primary;
+        found.accept(group.problem(ProblemCode.NOT_FOLLOWING, member, text, CHECK_LOG));
+      } else if (!copy.getPresent() && !copy.getExpired()) {
+        String text =
+            "%s is absent, and %s may retain its log for it%s"
+                .formatted(member, primary, copy.hasLag() ? " (lag " + copy.getLag() + ")" : "");
+        // A member of the in-sync set cannot be forgotten.
+        Remedy remedy =
+            copy.getInSync()
+                ? Remedy.advice("start it again")
+                : new Remedy("start it again, or", group.command("forget") + " " + member);
+        found.accept(group.problem(ProblemCode.LOG_RETAINED, member, text, remedy));
+      }
+    }
+  }
+
+  private static void checkReported(GroupFacts group, Replica copy, Consumer<Problem> found) {
+    String member = copy.getMember();
+    if (!copy.getReplayProblem().isEmpty()) {
+      String lag = copy.hasAppliedLag() ? " (applied lag " + copy.getAppliedLag() + ")" : "";
+      String text = member + " does not apply its log" + lag + ": " + copy.getReplayProblem();
+      found.accept(group.problem(ProblemCode.REPLAY_STOPPED, member, text, CHECK_LOG));
+    }
+    if (!copy.getWarning().isEmpty()) {
+      String text = member + " reports: " + copy.getWarning();
+      found.accept(group.problem(ProblemCode.SERVICE_WARNING, member, text, CHECK_LOG));
+    }
+    if (!copy.getRestartReason().isEmpty()) {
+      String text = member + " needs a restart: " + copy.getRestartReason();
+      Remedy restart = Remedy.command(group.command("restart"));
+      found.accept(group.problem(ProblemCode.RESTART_NEEDED, member, text, restart));
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package io.baton.health.problem;
+
+import io.baton.health.ReplicationHealth;
+import io.baton.health.TimeText;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Group;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The settings of a group that weaken its guarantees, or that its members cannot satisfy. */
+final class SettingRules {
+
+  private static final int SAFE_REPLICATION_LEVEL = 4;
+
+  private SettingRules() {}
+
+  static void check(ProblemFacts cluster, GroupFacts facts, Consumer<Problem> found) {
+    GetStatusResponse status = cluster.status();
+    Group group = facts.group();
+    List<String> warnings = new ArrayList<>(group.getWarningsList());
+    if (group.getSpec().getTtlMillis() < status.getSafeTtlMillis()) {
+      found.accept(unsafeTtl(facts, TimeText.seconds(status.getSafeTtlMillis())));
+      // Coordinators of every release put their own warning about the TTL first.
+      warnings.subList(0, Math.min(1, warnings.size())).clear();
+    }
+    if (group.hasReplication() && status.getLatestLevel() < SAFE_REPLICATION_LEVEL) {
+      // Coordinators that do not know the level cannot warn about it.
+      warnings.add(ReplicationHealth.LEVEL_WARNING);
+    }
+    for (String warning : warnings) {
+      found.accept(
+          facts.problem(
+              ProblemCode.GROUP_SETTING,
+              "",
+              facts.name() + ": " + warning,
+              new Remedy("review the group's settings", facts.command("group describe"))));
+    }
+  }
+
+  private static Problem unsafeTtl(GroupFacts facts, String safeTtl) {
+    return facts.problem(
+        ProblemCode.TTL_UNSAFE,
+        "",
+        "%s: leases may expire when the coordinator leader changes: TTL %s is below the safe TTL of %s"
+            .formatted(
+                facts.name(), TimeText.seconds(facts.group().getSpec().getTtlMillis()), safeTtl),
+        Remedy.command(facts.command("group set") + " --ttl " + safeTtl));
+  }
+}

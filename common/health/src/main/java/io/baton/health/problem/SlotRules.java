@@ -1,0 +1,104 @@
+package io.baton.health.problem;
+
+import io.baton.health.GroupHealth;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.Readiness;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Checks that every slot has an active member, and that another member could take over. */
+final class SlotRules {
+
+  private SlotRules() {}
+
+  static void check(ProblemFacts facts, GroupFacts group, Consumer<Problem> found) {
+    if (GroupHealth.isDown(group.group())) {
+      found.accept(noActive(group));
+      return;
+    }
+    if (!group.group().getJobsOnly() && lacksStandby(group)) {
+      found.accept(
+          group.problem(
+              ProblemCode.NO_STANDBY,
+              "",
+              group.name() + " has no standby that could take over" + exclusions(group),
+              addCandidate(group)));
+    }
+    int active = GroupHealth.activeLeases(group.group()).size();
+    int expected = GroupHealth.expectedHolders(group.group(), group.members());
+    if (active < expected) {
+      List<String> starting = GroupHealth.startingMembers(group.group());
+      found.accept(
+          group.problem(
+              ProblemCode.SLOTS_UNFILLED,
+              "",
+              "%s has an active member for only %d of %d slots%s"
+                  .formatted(group.name(), active, expected, starting(starting)),
+              fillSlot(group)));
+    }
+  }
+
+  private static Problem noActive(GroupFacts group) {
+    List<String> starting = GroupHealth.startingMembers(group.group());
+    String reason =
+        starting.isEmpty()
+            ? ": " + GroupHealth.downReason(group.group())
+            : " yet" + starting(starting);
+    return group.problem(
+        ProblemCode.NO_ACTIVE,
+        "",
+        group.name() + " has no active member" + reason,
+        fillSlot(group));
+  }
+
+  private static String starting(List<String> members) {
+    return members.isEmpty() ? "" : "; starting: " + GroupHealth.names(members);
+  }
+
+  private static Remedy fillSlot(GroupFacts facts) {
+    Group group = facts.group();
+    if (!GroupHealth.startingLeases(group).isEmpty()) {
+      return Remedy.advice("wait; if the start takes too long, check the member's log");
+    }
+    if (group.getMembersPresent() > 0 && GroupHealth.waitsForOperator(group)) {
+      return OperatorRules.failOver(facts);
+    }
+    return group.getMembersPresent() > 0 && (group.getHeldBackCount() > 0 || group.hasReplication())
+        ? new Remedy("resolve what the group is waiting for", facts.command("explain"))
+        : addCandidate(facts);
+  }
+
+  private static Remedy addCandidate(GroupFacts group) {
+    if (group.members().stream().anyMatch(member -> member.getEpoch() == 0)) {
+      return new Remedy(
+          "start another member, or repair one that is excluded", group.command("explain"));
+    }
+    return Remedy.advice(
+        "start " + (group.members().isEmpty() ? "a" : "another") + " member of " + group.name());
+  }
+
+  /** Names the first rule that keeps a member from being a standby. */
+  private static String exclusions(GroupFacts group) {
+    return group.members().stream()
+        .filter(member -> member.getEpoch() == 0 && !member.getExcludedBy().isEmpty())
+        .findFirst()
+        .map(member -> " (" + member.getId() + " is excluded by " + member.getExcludedBy() + ")")
+        .orElse("");
+  }
+
+  /** A coordinator of the first release does not count the candidates, so the ready members do. */
+  private static boolean lacksStandby(GroupFacts facts) {
+    Group group = facts.group();
+    if (group.hasCandidates()) {
+      return GroupHealth.standbys(group) == 0;
+    }
+    long readyActives =
+        facts.members().stream()
+            .filter(m -> m.getEpoch() != 0 && m.getReadiness() == Readiness.READINESS_READY)
+            .count();
+    return switch (group.getSpec().getMode()) {
+      case MODE_SHARDED, MODE_ALL_ACTIVE -> group.getMembersReady() <= 1;
+      default -> group.getMembersReady() <= readyActives;
+    };
+  }
+}

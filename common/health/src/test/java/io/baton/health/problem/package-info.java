@@ -1,0 +1,2 @@
+/** Tests of the list of problems. */
+package io.baton.health.problem;

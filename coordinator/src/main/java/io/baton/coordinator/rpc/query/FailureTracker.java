@@ -1,0 +1,86 @@
+package io.baton.coordinator.rpc.query;
+
+import io.baton.coordinator.rpc.auth.GroupScope;
+import io.baton.coordinator.rpc.codec.FieldValidation;
+import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.health.problem.CrashLoopRule;
+import io.baton.proto.v1.Cause;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.RecentFailures;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Follows the history to remember the recent failures of each group's active members. Every
+ * coordinator does so, and a new leader therefore knows them too. Owned by the core thread.
+ */
+public final class FailureTracker implements StatusFacts {
+
+  private static final int MAX_TIMES = 100;
+
+  /** The failures of one group, of which {@code last} is the latest. */
+  private record Series(List<Long> atMillis, HistoryEvent last, ChangeCause cause) {}
+
+  /** Ordered by the last failure, so that the outdated series are at the front. */
+  private final Map<String, Series> byGroup = new LinkedHashMap<>();
+
+  /** Takes note of a new event. */
+  public void onEvent(HistoryEvent event) {
+    ChangeCause cause = event.cause();
+    switch (event.type()) {
+      case LEASE_REVOKED, LEASE_ENDED -> {
+        if (cause != null && cause.isFailure()) {
+          onFailure(event, cause);
+        }
+      }
+      case GROUP_REMOVED -> byGroup.remove(event.group());
+      default -> {}
+    }
+  }
+
+  private void onFailure(HistoryEvent event, ChangeCause cause) {
+    Series previous = byGroup.get(event.group());
+    // Leases that were held at the same time may all have been lost to one fault.
+    if (previous != null && event.epoch() < previous.last().revision()) {
+      return;
+    }
+    long oldestMillis = event.atMillis() - CrashLoopRule.WINDOW_MILLIS;
+    List<Long> times = new ArrayList<>(previous == null ? List.of() : previous.atMillis());
+    times.removeIf(at -> at < oldestMillis);
+    if (times.size() == MAX_TIMES) {
+      times.remove(0);
+    }
+    times.add(event.atMillis());
+    byGroup.remove(event.group());
+    byGroup.put(event.group(), new Series(times, event, cause));
+    var oldestFirst = byGroup.values().iterator();
+    while (oldestFirst.next().last().atMillis() < oldestMillis) {
+      oldestFirst.remove();
+    }
+  }
+
+  @Override
+  public void addTo(GetStatusResponse.Builder status, GroupScope scope) {
+    long oldestMillis = status.getAtMillis() - CrashLoopRule.WINDOW_MILLIS;
+    byGroup.values().stream()
+        .filter(series -> series.atMillis().size() >= CrashLoopRule.MIN_FAILURES)
+        .filter(series -> series.last().atMillis() >= oldestMillis)
+        .filter(series -> scope.covers(series.last().group()))
+        .limit(FieldValidation.MAX_PAGE)
+        .map(FailureTracker::encode)
+        .forEach(status::addRecentFailures);
+  }
+
+  private static RecentFailures encode(Series series) {
+    return RecentFailures.newBuilder()
+        .setGroup(series.last().group())
+        .addAllAtMillis(series.atMillis())
+        .setMember(series.last().member())
+        .setCause(Cause.valueOf("CAUSE_" + series.cause().name()))
+        .setDetail(series.last().details().getOrDefault("detail", ""))
+        .build();
+  }
+}
