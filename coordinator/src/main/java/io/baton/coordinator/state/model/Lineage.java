@@ -40,7 +40,7 @@ public record Lineage(
    * Returns the highest offset that the holder can have inherited. Without having detached, it may
    * have kept receiving until its promotion.
    */
-  long latestForkOffset() {
+  public long latestForkOffset() {
     return exact ? forkOffset : startOffset.orElse(Long.MAX_VALUE);
   }
 

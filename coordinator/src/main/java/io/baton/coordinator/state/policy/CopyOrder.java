@@ -100,10 +100,23 @@ final class CopyOrder implements Comparator<ReplicaRecord> {
             .map(
                 last ->
                     SharedLog.of(lineage, offset, unconfirmed, last.epoch(), lineages)
-                        .orElse(UNRELATED))
+                        .orElseGet(() -> withoutCommonAncestor(lineage, offset, last)))
             .reduce(SharedLog::or)
             .orElseThrow();
     return new Rank(shared, lineage, offset);
+  }
+
+  /**
+   * A later lineage without an ancestor began when an operator promoted a copy of unknown origin.
+   * That copy may have any part of the primary's log.
+   */
+  private SharedLog withoutCommonAncestor(long lineage, long offset, Lineage primary) {
+    Lineage root = lineages.get(lineage);
+    while (root.parent() != 0) {
+      root = lineages.get(root.parent());
+    }
+    long most = Math.min(Math.min(offset, root.latestForkOffset()), primary.highestOffset());
+    return root.epoch() > primary.epoch() ? new SharedLog(UNRELATED.least(), most) : UNRELATED;
   }
 
   /**
