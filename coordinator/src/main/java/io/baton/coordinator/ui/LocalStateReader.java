@@ -14,6 +14,8 @@ import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.ListGroupsRequest;
 import io.baton.proto.v1.ListJobsRequest;
 import io.baton.proto.v1.ListLeasesRequest;
+import io.baton.proto.v1.ListLocksRequest;
+import io.baton.proto.v1.ListLocksResponse;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Page;
@@ -98,6 +100,14 @@ final class LocalStateReader {
           response.getLeasesList().forEach(consumer);
           return response.getNext();
         });
+  }
+
+  /** Returns one page of lock claims. */
+  ListLocksResponse locks(String token) {
+    Page page = Page.newBuilder().setLimit(PAGE_SIZE).setToken(token).build();
+    return call(
+        AdminServiceGrpc.getListLocksMethod(),
+        ListLocksRequest.newBuilder().setLocal(true).setPage(page).build());
   }
 
   /**

@@ -5,7 +5,6 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.health.GroupHealth;
 import io.baton.health.problem.GroupFacts;
 import io.baton.health.problem.Problem;
-import io.baton.health.problem.Severity;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -15,6 +14,8 @@ import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.StopKind;
+import io.baton.proto.v1.Vacancy;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -75,6 +76,7 @@ final class PageJson {
                 "more", members.size() - listed.size(),
                 "concerns", concerns(problems)));
     row.put("releasing", group.getLeasesList().stream().filter(Lease::hasRelease).count());
+    row.put("vacancies", group.getDeleting() ? List.of() : vacancies(group));
     row.put("replicated", group.hasReplication());
     row.put("problemJobs", facts.problemJobs().size());
     return GSON.toJson(row);
@@ -106,31 +108,59 @@ final class PageJson {
 
   /** Serializes the handover that the given event completes. */
   static String handover(Event event) {
-    Handover handover = event.getHandover();
-    return GSON.toJson(
+    Map<String, Object> json =
+        handover(event.getGroup(), event.getSlot(), event.getHandover(), event.getAtMillis());
+    json.put("revision", event.getRevision());
+    json.put("to", event.getMember());
+    return GSON.toJson(json);
+  }
+
+  /** Describes the handovers that have no successor yet, in the same form as the completed ones. */
+  private static List<Map<String, Object>> vacancies(Group group) {
+    List<Map<String, Object>> all = new ArrayList<>();
+    for (Vacancy vacancy : group.getVacanciesList()) {
+      Handover handover = vacancy.getHandover();
+      Map<String, Object> json =
+          handover(group.getName(), vacancy.getSlot(), handover, handover.getFreedAtMillis());
+      json.put("to", "");
+      json.put("slots", vacancy.getSlots());
+      json.put("detail", handover.getDetail());
+      all.add(json);
+    }
+    return all;
+  }
+
+  private static Map<String, Object> handover(
+      String group, int slot, Handover handover, long atMillis) {
+    return new TreeMap<>(
         Map.of(
-            "revision", event.getRevision(),
-            "group", event.getGroup(),
-            "slot", event.getSlot(),
-            "from", handover.getFrom(),
-            "to", event.getMember(),
-            "cause", displayName(handover.getCause()),
-            "failover", FAILOVERS.contains(handover.getCause().name()),
-            "forced", handover.getStop() == StopKind.STOP_KIND_FORCED,
-            "beganMillis", beganMillis(event),
-            "atMillis", event.getAtMillis()));
+            "group",
+            group,
+            "slot",
+            slot,
+            "from",
+            handover.getFrom(),
+            "cause",
+            displayName(handover.getCause()),
+            "failover",
+            FAILOVERS.contains(handover.getCause().name()),
+            "forced",
+            handover.getStop() == StopKind.STOP_KIND_FORCED,
+            "beganMillis",
+            beganMillis(handover, atMillis),
+            "atMillis",
+            atMillis));
   }
 
   /**
    * Returns the time at which the handover began. The silent period is measured up to the end of
    * the lease, and may start after detection.
    */
-  private static long beganMillis(Event event) {
-    Handover handover = event.getHandover();
+  private static long beganMillis(Handover handover, long atMillis) {
     long detected = handover.getDetectedAtMillis();
     long freed = Math.max(detected, handover.getFreedAtMillis());
     long silentSince = freed - handover.getSilentMillis();
-    return detected == 0 ? event.getAtMillis() : Math.min(detected, silentSince);
+    return detected == 0 ? atMillis : Math.min(detected, silentSince);
   }
 
   static String cluster(
@@ -167,7 +197,7 @@ final class PageJson {
                     Map.of(
                         "code", problem.code().id(),
                         "severity", problem.severity().name(),
-                        "down", problem.severity() == Severity.DOWN,
+                        "subject", problem.subject(),
                         "sinceMillis", problem.sinceMillis(),
                         "text", problem.text(),
                         "advice", problem.remedy().advice(),

@@ -13,6 +13,7 @@ import java.util.SortedMap;
  *
  * @param rows the group rows by group name
  * @param handovers the handovers by revision
+ * @param locks the {@link PageLocks}
  * @param silentMillis a JSON array, in row order, of the time since each group's least recently
  *     renewed lease was renewed, or -1 if the group has no lease
  * @param historyRead whether loading older handovers has finished
@@ -21,11 +22,13 @@ record PageState(
     String cluster,
     SortedMap<String, String> rows,
     SortedMap<Long, String> handovers,
+    String locks,
     String silentMillis,
     boolean historyRead) {
   /** The initial state of a page that has just connected. */
   static final PageState NONE =
-      new PageState("{}", Collections.emptySortedMap(), Collections.emptySortedMap(), "[]", false);
+      new PageState(
+          "{}", Collections.emptySortedMap(), Collections.emptySortedMap(), "", "[]", false);
 
   /**
    * The maximum number of items per event, small enough for a browser to process between two
@@ -55,7 +58,10 @@ record PageState(
                 .toList()),
         batches("groups", changed(known.rows, rows)),
         batches("handovers", changed(known.handovers, handovers)),
-        List.of(event("tick", tick)).iterator());
+        (locks.equals(known.locks)
+                ? List.of(event("tick", tick))
+                : List.of(event("locks", locks), event("tick", tick)))
+            .iterator());
   }
 
   private static <K> List<String> changed(Map<K, String> before, Map<K, String> after) {

@@ -46,6 +46,7 @@ final class PageStateReader {
   private final LocalStateReader reader;
 
   private final RecentHandovers handovers;
+  private final LeaderStatus leader = new LeaderStatus();
   private final Set<String> changed = new HashSet<>();
 
   /** The facts of each group. Their members include those that are gone. */
@@ -65,9 +66,9 @@ final class PageStateReader {
   /**
    * Returns the current state. If a call fails, the next one catches up.
    *
-   * @param status the leader's status, without the groups
+   * @param latest the leader's status without the groups, or else this coordinator's
    */
-  PageState next(HelloResponse own, GetStatusResponse status) {
+  PageState next(HelloResponse own, GetStatusResponse latest) {
     processEventsUpTo(own.getRevision());
     if (changed.size() > MAX_INCREMENTAL_GROUPS || System.nanoTime() - fullReadDueNanos >= 0) {
       readAll();
@@ -76,11 +77,17 @@ final class PageStateReader {
     }
     changed.clear();
     handovers.readOlder(reader);
+    GetStatusResponse status = leader.bridge(latest);
     Problems problems = problems(status);
-    String cluster =
-        PageJson.cluster(own, status, problems.ofCluster(), System.currentTimeMillis());
+    List<Problem> ofCluster = new ArrayList<>(problems.ofCluster());
+    leader.gap(status).ifPresent(ofCluster::add);
     return new PageState(
-        cluster, rows(problems), handovers.copy(), silentMillis(), handovers.isFullyLoaded());
+        PageJson.cluster(own, status, ofCluster, System.currentTimeMillis()),
+        rows(problems),
+        handovers.copy(),
+        PageJson.of(PageLocks.read(reader::locks)),
+        silentMillis(),
+        handovers.isFullyLoaded());
   }
 
   private Problems problems(GetStatusResponse status) {

@@ -8,7 +8,7 @@ import { loadProblemJobs, problemJobsSection } from './jobs.js';
 import { handoverUrl } from './lanes.js';
 import { now, state } from './live.js';
 import { confirmDrain, confirmSwitchover } from './orders.js';
-import { concernLine } from './overview.js';
+import { problemLine } from './problems.js';
 import { loadReplication, replicationSection } from './replication.js';
 import { duration, enumLabel, memberState, memberTone, number, plural, shortTime } from './words.js';
 
@@ -53,7 +53,8 @@ function draw(name, loaded) {
       h('span', { class: 'muted' }, `${group.mode} · TTL ${duration(group.ttlMillis)} · ${number(group.held)} of ${plural(group.wanted, 'slot')} held`),
       h('span', { class: 'gap' }),
       mayOperate && movable && button('Switch over…', () => confirmSwitchover(group, loaded.members), { class: 'primary' })),
-    h('ul', { class: 'rows' }, group.concerns.map((concern) => concernLine(concern))),
+    h('ul', { class: 'rows' }, group.problems.map((problem) => problemLine(problem))),
+    ...vacanciesSection(group.vacancies),
     ...problemJobsSection(loaded.jobs),
     h('h3', null, 'Members'),
     loaded.members.length === 0
@@ -67,6 +68,15 @@ function draw(name, loaded) {
     loaded.events.length === 0 && h('p', { class: 'muted' }, 'No recent events. For older events: ', h('code', null, `baton history ${name}`)),
     h('ul', { class: 'rows' }, loaded.events.map(eventLine)),
   ];
+}
+
+function vacanciesSection(vacancies) {
+  if (vacancies.length === 0) return [];
+  const line = ({ from, slots, cause, detail, atMillis }) =>
+    h('li', null,
+      h('time', null, shortTime(atMillis, now())),
+      h('div', { class: 'what' }, h('b', null, from), ` lost ${slots > 1 ? plural(slots, 'slot') : 'its lease'}: ${cause}`, detail && h('pre', null, detail)));
+  return [h('h3', null, 'Without a successor'), h('ul', { class: 'rows' }, vacancies.map(line))];
 }
 
 function displayState(group, member) {

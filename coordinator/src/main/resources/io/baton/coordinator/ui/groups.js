@@ -2,6 +2,7 @@
 
 import { countdown } from './countdown.js';
 import { byId, h, pill, render } from './dom.js';
+import { isProblem } from './health.js';
 import { state } from './live.js';
 import { LEVELS, duration, memberState, memberTone, number, plural } from './words.js';
 
@@ -13,10 +14,7 @@ let nextFrame = 0;
 
 export const groupLink = (name) => h('a', { href: `#group=${name}` }, name);
 
-export function healthPill(group) {
-  const level = state.cluster.leader ? group.level : 'unknown';
-  return pill(level, LEVELS[level]);
-}
+export const healthPill = ({ level }) => pill(level, LEVELS[level]);
 
 /** Returns the search text in lower case. */
 export const searchText = () => byId('search').value.trim().toLowerCase();
@@ -24,24 +22,26 @@ export const searchText = () => byId('search').value.trim().toLowerCase();
 export function showGroups() {
   const text = searchText();
   const onlyProblems = byId('only-problems').checked;
-  const found = state.groups.filter((group) => group.searchTerms.includes(text) && (!onlyProblems || group.concerns.length > 0));
+  const found = state.groups.filter((group) => group.searchTerms.includes(text) && (!onlyProblems || group.problems.length > 0));
   first = Math.max(0, Math.min(first, Math.floor((found.length - 1) / PAGE_SIZE) * PAGE_SIZE));
   const page = found.slice(first, first + PAGE_SIZE);
+  render(byId('cluster-row'), clusterRow());
   showRows(page);
-  render(byId('count'), caption(found.length, page.length));
+  render(byId('count'), caption(found.length, page.length), hiddenProblems(page));
   byId('pager').hidden = found.length <= PAGE_SIZE;
   byId('previous').ariaDisabled = first === 0;
   byId('next').ariaDisabled = first + PAGE_SIZE >= found.length;
 }
 
-/** Creates a few new rows per animation frame. Old rows stand in for the rest, so that the layout does not jump. */
+/** Creates a few new rows per animation frame. Old rows, made invisible, stand in for the rest, so that the layout does not jump. */
 function showRows(page) {
   cancelAnimationFrame(nextFrame);
   if (!state.cluster) return;
   const old = new Map([...byId('groups').children].map((element) => [element.dataset.key, element]));
   const deferred = new Set(page.filter((group) => !old.has(group.name)).slice(NEW_ROWS_PER_FRAME));
   page.forEach((group) => old.delete(group.name));
-  const fillers = [...old.values()].slice(-deferred.size);
+  const fillers = deferred.size > 0 ? [...old.values()].slice(-deferred.size) : [];
+  fillers.forEach((element) => { element.className = 'filler'; });
   render(byId('groups'), page.map((group) => (deferred.has(group) ? fillers.shift() : row(group))));
   if (deferred.size > 0) nextFrame = requestAnimationFrame(() => showRows(page));
 }
@@ -50,6 +50,22 @@ function caption(found, shown) {
   if (state.groups.length === 0) return ['No groups yet. Create one: ', h('code', null, 'baton group create NAME')];
   if (found === 0) return 'No matching groups.';
   return (shown < found ? `${number(first + 1)} to ${number(first + shown)} of ` : '') + plural(found, 'group');
+}
+
+/** Counts the groups with problems that the search or the pager leaves out, so that a green page is not mistaken for all. */
+function hiddenProblems(page) {
+  const count = (groups) => groups.reduce((sum, group) => sum + isProblem(group.level), 0);
+  const hidden = count(state.groups) - count(page);
+  return hidden > 0 && [' · ', h('b', null, `${plural(hidden, 'group')} with problems not shown`)];
+}
+
+/** Returns the row for the problems that belong to no group. No filter hides it. */
+function clusterRow() {
+  const { cluster, health } = state;
+  return h('tr', null,
+    h('td', null, healthPill({ level: health.clusterLevel })),
+    h('th', { scope: 'row' }, h('b', null, 'Cluster')),
+    h('td', { colspan: 3, class: 'muted' }, `${plural(cluster.coordinators.length, 'coordinator')}, on which every failover depends`));
 }
 
 function row(group) {
@@ -78,13 +94,6 @@ function members(group) {
 function goToRow(index) {
   first = index;
   showGroups();
-}
-
-export function showOnlyProblems() {
-  byId('search').value = '';
-  byId('only-problems').checked = true;
-  goToRow(0);
-  byId('only-problems').focus();
 }
 
 byId('search').oninput = () => goToRow(0);

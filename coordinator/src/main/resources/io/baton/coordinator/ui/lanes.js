@@ -29,7 +29,7 @@ const toneOf = (handovers) => {
 /**
  * Returns the lanes. The groups with the most recent handovers get one lane each, and the others share one.
  *
- * handovers: the handovers in the range, newest first. view: { range, pixels, groupOf(name), zoomTo(handovers) }.
+ * handovers: the handovers in the range, in the order of the list. view: { range, now, pixels, groupOf(name), zoomTo(handovers) }.
  */
 export function lanes(handovers, view) {
   const byGroup = Map.groupBy(handovers, (handover) => handover.group);
@@ -41,8 +41,8 @@ export function lanes(handovers, view) {
   ];
 }
 
-function lane(key, name, newestFirst, view, group) {
-  const handovers = newestFirst.toReversed();
+function lane(key, name, listed, view, group) {
+  const handovers = listed.toReversed().sort((a, b) => a.atMillis - b.atMillis);
   const buckets = toBuckets(handovers, view);
   return h('div', { class: 'lane', role: 'group', 'aria-label': name, 'data-key': key },
     h('span', { title: name }, name, group && group.mode !== 'active-passive' && h('small', null, group.mode)),
@@ -51,9 +51,14 @@ function lane(key, name, newestFirst, view, group) {
         group?.mode === 'active-passive'
           ? holders(buckets, group, view)
           : h('span', { class: 'held mixed', style: 'left:0;width:100%' }),
-        buckets.map((bucket) =>
-          h('span', { class: `vacant ${toneOf(bucket)}`, style: between(view.range, bucket.at(-1).beganMillis, bucket.at(-1).atMillis) }))),
+        buckets.map((bucket) => vacantBar(bucket, view))),
       buckets.map((bucket) => mark(bucket, view))));
+}
+
+/** Returns the bar for the time without an active member. It reaches the present if there is no successor. */
+function vacantBar(bucket, { range, now }) {
+  const { to, beganMillis, atMillis } = bucket.find((handover) => !handover.to) ?? bucket.at(-1);
+  return h('span', { class: `vacant ${toneOf(bucket)}`, style: between(range, beganMillis, to ? atMillis : now) });
 }
 
 /** Puts handovers whose marks would overlap into one bucket. */
@@ -75,17 +80,17 @@ function holders(buckets, group, { range, pixels }) {
   const last = buckets.at(-1).at(-1);
   return [
     buckets.map(([first], index) => bar(first.from, index === 0 ? range.start : buckets[index - 1][0].atMillis, first.beganMillis)),
-    bar(last.to, buckets.at(-1)[0].atMillis, group.heldUntil(last)),
+    last.to && bar(last.to, buckets.at(-1)[0].atMillis, group.heldUntil(last)),
   ];
 }
 
 /** Returns the mark for a bucket. A single handover links to its panel, and several become a button that zooms in. */
 function mark(bucket, { range, zoomTo }) {
   const [first] = bucket;
-  const place = { style: at(range, first.atMillis), 'data-key': first.revision };
+  const place = { style: at(range, first.atMillis), 'data-key': handoverKey(first) };
   const when = `${timestamp(first.atMillis).slice(0, 19)} UTC`;
   if (bucket.length === 1) {
-    const label = `${first.failover ? 'Failover' : 'Handover'} of ${first.group} from ${first.from} to ${first.to}, ${first.cause}${first.forced ? ', forced stop' : ''}, ${when}`;
+    const label = `${first.failover ? 'Failover' : 'Handover'} of ${first.group} from ${first.from} to ${first.to || 'no successor'}, ${first.cause}${first.forced ? ', forced stop' : ''}, ${when}`;
     return h('a', { ...place, class: `mark ${toneOf(bucket)}`, href: handoverUrl(first), title: label, 'aria-label': label });
   }
   const label = `${plural(bucket.length, 'handover')} starting at ${when}: zoom in`;
@@ -93,8 +98,10 @@ function mark(bucket, { range, zoomTo }) {
     { ...place, class: `mark many ${toneOf(bucket)}`, title: label, 'aria-label': label });
 }
 
-/** Returns the URL of a handover's panel. */
-export const handoverUrl = (handover) => `#group=${handover.group}&handover=${handover.revision}`;
+export const handoverKey = ({ revision, group, slot }) => revision ?? `${group} ${slot}`;
+
+/** Returns the URL of a handover's panel, or that of its group if it has no successor yet. */
+export const handoverUrl = ({ group, revision }) => (revision ? `#group=${group}&handover=${revision}` : `#group=${group}`);
 
 export function axis({ range, pixels }) {
   const minStep = (LABEL_PIXELS * (range.end - range.start)) / pixels;

@@ -1,11 +1,15 @@
 // The page's copy of the cluster state, and the event stream that keeps it up to date.
 
 import { ApiError, events } from './api.js';
+import { assess, assessGroups } from './health.js';
 import { SECOND } from './words.js';
 
 const STALE_MILLIS = 8 * SECOND;
 const GIVE_UP_MILLIS = 30 * SECOND;
 const RETRY_MILLIS = SECOND;
+
+const NO_LOCKS = { listed: [], count: 0, complete: true };
+const NO_DATA = { cluster: null, visitor: null, health: null, byName: [], groups: [], vacancies: [], handovers: [], locks: NO_LOCKS };
 
 export const state = {
   /** One of connecting, live, stale (no recent updates), lost (retrying) or refused (not retrying). */
@@ -14,8 +18,15 @@ export const state = {
   apiError: null,
   cluster: null,
   visitor: null,
-  /** Groups with problems come first; otherwise they are sorted by name. */
+  /** The problems and the overall level, as health.js describes them. */
+  health: null,
+  /** The groups, sorted by name. */
+  byName: [],
+  /** The same groups, with the worst first. */
   groups: [],
+  /** The handovers that have no successor yet, with the newest first. */
+  vacancies: [],
+  locks: NO_LOCKS,
   /** Sorted with the newest first. */
   handovers: [],
   historyRead: false,
@@ -29,20 +40,13 @@ export const now = () => state.cluster.atMillis;
 /** Returns whether the displayed active members are up to date. */
 export const isCurrent = () => state.connection === 'live' && state.cluster.leader !== '';
 
-const RANKS = ['down', 'warning', 'deleting', 'ok'];
-
-function levelOf(group) {
-  if (group.deleting) return 'deleting';
-  if (group.concerns.some((concern) => concern.down)) return 'down';
-  return group.concerns.length > 0 ? 'warning' : 'ok';
-}
-
 /** Accumulates the events of one stream, with one method per event name. The view is complete at each tick. */
 class ClusterView {
   #groups = new Map();
   #handovers = new Map();
   #byName = null;
-  #byLevel = null;
+  #vacancies = [];
+  #locks = NO_LOCKS;
   #newestFirst = null;
 
   removed(names) {
@@ -52,7 +56,6 @@ class ClusterView {
 
   groups(rows) {
     for (const row of rows) {
-      row.level = levelOf(row);
       row.searchTerms = [row.name, ...row.members.flatMap((member) => [member.id, member.host])].join(' ').toLowerCase();
       this.#groups.set(row.name, row);
     }
@@ -64,10 +67,14 @@ class ClusterView {
     this.#newestFirst = null;
   }
 
+  locks(locks) {
+    this.#locks = locks;
+  }
+
   tick({ cluster, visitor, historyRead, oldest, silentMillis }) {
     if (!this.#byName) {
       this.#byName = [...this.#groups.keys()].sort().map((name) => this.#groups.get(name));
-      this.#byLevel = RANKS.flatMap((level) => this.#byName.filter((group) => group.level === level));
+      this.#vacancies = this.#byName.flatMap((group) => group.vacancies).sort((a, b) => b.atMillis - a.atMillis);
     }
     this.#byName.forEach((group, index) => { group.silentMillis = silentMillis[index]; });
     if (!this.#newestFirst) {
@@ -75,15 +82,24 @@ class ClusterView {
       this.#newestFirst = [...this.#handovers.values()].sort((a, b) => b.revision - a.revision);
     }
     const receivedAt = performance.now();
-    return { cluster, visitor, historyRead, receivedAt, groups: this.#byLevel, handovers: this.#newestFirst };
+    return { cluster, visitor, historyRead, receivedAt, byName: this.#byName, vacancies: this.#vacancies, handovers: this.#newestFirst, locks: this.#locks };
   }
 }
 
 let listener = () => {};
 let stop = () => {};
 
+/** The last assessment of the groups, and its inputs. */
+let assessed = {};
+
 function set(changes) {
   Object.assign(state, changes);
+  if (state.cluster) {
+    const { byName } = state;
+    const known = isCurrent();
+    if (assessed.byName !== byName || assessed.known !== known) assessed = { byName, known, ...assessGroups(byName, known) };
+    Object.assign(state, { groups: assessed.groups, health: assess(state.cluster, assessed, state.connection === 'live') });
+  }
   listener();
 }
 
@@ -135,7 +151,7 @@ async function listen() {
   controller.abort();
   if (apiError?.status === 401 || apiError?.status === 403) {
     resetTimers();
-    set({ connection: 'refused', apiError, cluster: null, visitor: null, groups: [], handovers: [] });
+    set({ connection: 'refused', apiError, ...NO_DATA });
   } else {
     resetTimers([RETRY_MILLIS, listen]);
     set({ connection: 'lost', apiError });

@@ -4,8 +4,10 @@ import { showBar } from './bar.js';
 import { byId, render } from './dom.js';
 import { showGroups } from './groups.js';
 import { state, subscribe } from './live.js';
-import { healthSummary, showOverview } from './overview.js';
+import { showLocks } from './locks.js';
+import { showOverview } from './overview.js';
 import { showPanel } from './panel.js';
+import { showProblems } from './problems.js';
 import { showTimeline } from './timeline.js';
 import { SECOND } from './words.js';
 
@@ -16,7 +18,7 @@ const announced = { summary: '', revision: null, at: -Infinity };
 /** Announces a new health summary and the latest failover to screen readers, at a limited rate. */
 function announce() {
   if (performance.now() - announced.at < ANNOUNCE_INTERVAL_MILLIS) return;
-  const [, , sentence] = healthSummary();
+  const { sentence } = state.health;
   const failover = state.handovers.find((handover) => handover.failover && handover.revision > (announced.revision ?? Infinity));
   const messages = [
     sentence !== announced.summary && `${sentence}.`,
@@ -29,8 +31,9 @@ function announce() {
   }
 }
 
-const SECTIONS = [showOverview, showTimeline, showGroups, announce];
-const DATA_ELEMENT_IDS = ['overview', 'problems', 'lanes', 'handovers', 'groups', 'count', 'spoken'];
+/** These sections follow in later frames. Everything that shows health is rendered at once, so that it never disagrees. */
+const LATER_SECTIONS = [showTimeline, showLocks, announce];
+const DATA_ELEMENT_IDS = ['overview', 'problems', 'lanes', 'handovers', 'cluster-row', 'groups', 'count', 'locks', 'spoken'];
 
 let pending = [];
 
@@ -46,9 +49,10 @@ subscribe(() => {
   showPanel();
   byId('data').hidden = !state.cluster;
   byId('data').classList.toggle('old', state.connection !== 'live');
-  if (!state.cluster) DATA_ELEMENT_IDS.forEach((id) => render(byId(id)));
+  if (state.cluster) [showOverview, showProblems, showGroups].forEach((section) => section());
+  else DATA_ELEMENT_IDS.forEach((id) => render(byId(id)));
   if (pending.length === 0) requestAnimationFrame(showNext);
-  pending = [...new Set([...pending, ...SECTIONS])];
+  pending = [...new Set([...pending, ...LATER_SECTIONS])];
 });
 
 addEventListener('keydown', (event) => {

@@ -1,31 +1,17 @@
-// The cluster overview and the list of problems.
+// The cluster overview: the headline, the key figures and the coordinators.
 
 import { statusPageUrl } from './bar.js';
-import { button, byId, h, pill, render } from './dom.js';
-import { groupLink, showOnlyProblems } from './groups.js';
+import { byId, h, render } from './dom.js';
+import { worstOf } from './health.js';
 import { now, state } from './live.js';
-import { DAY, LEVELS, number, plural } from './words.js';
+import { DAY, number, plural } from './words.js';
 
-const GROUPS_LISTED = 6;
 /** The number of handovers that a coordinator keeps for the status page. */
 const HANDOVERS_KEPT = 2_000;
-const ROLES = { leader: 'info', follower: 'plain', unreachable: 'down', candidate: 'warning' };
-
-/** Returns the cluster's health as [tone, icon, sentence]. */
-export function healthSummary() {
-  const { cluster, groups } = state;
-  if (!cluster.leader) return ['down', '?', 'No contact with a leader'];
-  const down = groups.filter((group) => group.level === 'down');
-  const why = down.some((group) => group.held > 0) ? 'down' : 'without an active member';
-  if (down.length > 0) return ['down', '!', `${plural(down.length, 'group')} ${why}`];
-  const problems = groups.reduce((sum, group) => sum + group.concerns.length, cluster.concerns.length);
-  if (problems > 0) return ['warning', '!', `${plural(problems, 'problem')} found`];
-  return ['ok', '✓', groups.length > 0 ? 'All groups are healthy' : 'Ready for the first group'];
-}
+const ICONS = { down: '!', warning: '!', unknown: '?', ok: '✓' };
 
 export function showOverview() {
   render(byId('overview'), summary(), coordinators());
-  showProblems();
 }
 
 /** Returns the number of failovers in the last 24 hours. A "+" means that there were more handovers than are kept. */
@@ -38,7 +24,13 @@ function recentFailovers() {
 
 function summary() {
   const { cluster, groups } = state;
-  const [tone, icon, sentence] = healthSummary();
+  const { level, sentence, counts } = state.health;
+  const details = [
+    counts.down > 0 && plural(counts.down, 'urgent problem'),
+    counts.down > 0 && counts.warning > 0 && plural(counts.warning, 'warning'),
+    counts.note > 0 && plural(counts.note, 'note'),
+    `As seen by ${cluster.self} at revision ${cluster.revision}`,
+  ];
   const sum = (field) => number(groups.reduce((all, group) => all + group[field], 0));
   const figures = [
     ['Groups', number(groups.length)],
@@ -47,17 +39,22 @@ function summary() {
     ['Failovers, 24 h', recentFailovers()],
   ];
   return h('div', { class: 'card' },
-    h('div', { class: `verdict ${tone}` },
-      h('i', { 'aria-hidden': 'true' }, icon),
-      h('div', null, h('h2', null, sentence), h('small', null, `As seen by ${cluster.self} at revision ${cluster.revision}`))),
+    h('div', { class: `verdict ${level}` },
+      h('i', { 'aria-hidden': 'true' }, ICONS[level]),
+      h('div', null, h('h2', null, sentence), h('small', null, details.filter(Boolean).join(' · ')))),
     h('dl', { class: 'figures' },
       figures.map(([name, value]) => h('div', null, h('dt', null, name), h('dd', { class: 'figure' }, value)))));
 }
 
 function coordinators() {
   const { cluster } = state;
+  const tone = ({ id, role }) => {
+    const level = worstOf(state.health.problems.filter((problem) => !problem.group && problem.subject === id));
+    if (level !== 'ok') return level;
+    return role === 'leader' ? 'info' : 'plain';
+  };
   const item = (coordinator) =>
-    h('li', { class: ROLES[coordinator.role] ?? 'plain', 'data-key': coordinator.id },
+    h('li', { class: tone(coordinator), 'data-key': coordinator.id },
       coordinator.id === cluster.self
         ? [h('b', null, coordinator.id), h('span', { class: 'muted' }, ' · here')]
         : h('a', { href: statusPageUrl(coordinator) }, coordinator.id),
@@ -66,31 +63,4 @@ function coordinators() {
     h('div', { class: 'head' }, h('h2', null, 'Coordinators')),
     h('ul', { class: 'coordinators' }, cluster.coordinators.map(item)),
     h('small', null, `Term ${number(cluster.term)} · ${cluster.self} runs Baton ${cluster.version}`));
-}
-
-/** Returns the list item for a problem. subject names what is affected, if the context does not show it. */
-export function concernLine(concern, subject) {
-  const level = concern.down ? 'down' : 'warning';
-  return h('li', null,
-    pill(level, LEVELS[level]),
-    h('span', { class: 'what' }, subject && [subject, ' '], concern.text),
-    concern.command && h('code', null, concern.command));
-}
-
-function showProblems() {
-  const { cluster, groups } = state;
-  const withProblems = cluster.leader ? groups.filter((group) => group.concerns.length > 0) : [];
-  const lines = [
-    ...cluster.concerns.map((concern) => [concern, h('b', null, 'Cluster')]),
-    ...withProblems.slice(0, GROUPS_LISTED).flatMap((group) => group.concerns.map((concern) => [concern, groupLink(group.name)])),
-  ].sort(([a], [b]) => b.down - a.down);
-  const more = withProblems.length - GROUPS_LISTED;
-  byId('problems-card').hidden = lines.length === 0;
-  render(byId('problems'),
-    h('ul', { class: 'rows' }, lines.map(([concern, subject]) => {
-      const line = concernLine(concern, subject);
-      line.dataset.key = `${subject.textContent} ${concern.text}`;
-      return line;
-    })),
-    more > 0 && button(`Show all ${number(withProblems.length)} groups with problems`, showOnlyProblems));
 }

@@ -2,7 +2,7 @@
 
 import { button, byId, h, pill, render } from './dom.js';
 import { searchText } from './groups.js';
-import { axis, handoverUrl, lanes } from './lanes.js';
+import { axis, handoverKey, handoverUrl, lanes } from './lanes.js';
 import { now, state } from './live.js';
 import { DAY, HOUR, MINUTE, duration, number, plural, shortTime } from './words.js';
 
@@ -17,18 +17,20 @@ let chosen = { length: null, end: null };
 let listed = LISTED;
 let pixels = 600;
 
+/** Returns the handovers that match the search, newest first. Those without a successor, whose "to" is empty, come first. */
 function matching() {
   const text = searchText();
-  return text ? state.handovers.filter((handover) => `${handover.group} ${handover.from} ${handover.to}`.includes(text)) : state.handovers;
+  const all = [...state.vacancies, ...state.handovers];
+  return text ? all.filter((handover) => `${handover.group} ${handover.from} ${handover.to}`.includes(text)) : all;
 }
 
 function range() {
   const end = chosen.end ?? now();
-  const oldest = () => matching().at(-1)?.beganMillis ?? end;
+  const oldest = () => matching().reduce((first, handover) => Math.min(first, handover.beganMillis), end);
   return { start: end - (chosen.length ?? Math.max(MINUTE, 1.1 * (end - oldest()))), end };
 }
 
-const within = ({ start, end }) => matching().filter((handover) => handover.atMillis >= start && handover.beganMillis <= end);
+const within = ({ start, end }) => matching().filter((handover) => (!handover.to || handover.atMillis >= start) && handover.beganMillis <= end);
 
 function choose(length, end = null) {
   chosen = { length: length && Math.round(length), end: end !== null && end < now() ? Math.round(end) : null };
@@ -57,17 +59,18 @@ function zoomTo(handovers) {
   choose(end - start + 2 * margin, end + margin);
 }
 
-/** Returns the group data for a lane. A holder's bar ends at the next handover, and is empty if the slot is free. */
+/** Returns the group data for a lane. A holder's bar ends where the next handover begins. */
 function groupOf(name) {
   const group = state.groups.find((candidate) => candidate.name === name);
   const heldUntil = (last) =>
     state.handovers.findLast((handover) => handover.group === name && handover.revision > last.revision)?.beganMillis ??
+    group.vacancies[0]?.beganMillis ??
     (group.held > 0 ? now() : last.atMillis);
   return group && { mode: group.mode, heldUntil };
 }
 
 export function showTimeline() {
-  const view = { range: range(), pixels, groupOf, zoomTo };
+  const view = { range: range(), now: now(), pixels, groupOf, zoomTo };
   const { start, end } = view.range;
   const handovers = within(view.range);
   render(byId('ranges'), RANGES.map(([name, length]) =>
@@ -89,12 +92,12 @@ function emptyText() {
 }
 
 function line(handover) {
-  const { group, slot, from, to, cause, failover, forced, atMillis, beganMillis } = handover;
-  return h('li', { 'data-key': handover.revision },
+  const { group, slot, slots, from, to, cause, failover, forced, atMillis, beganMillis } = handover;
+  return h('li', { 'data-key': handoverKey(handover) },
     h('time', null, shortTime(atMillis, now())),
-    h('a', { href: handoverUrl(handover) }, group, slot > 0 && ` slot ${slot}`, ' ', h('span', null, `${from} → ${to}`)),
+    h('a', { href: handoverUrl(handover) }, group, slots > 1 ? ` ${number(slots)} slots` : slot > 0 && ` slot ${slot}`, ' ', h('span', null, `${from} → ${to || 'no successor'}`)),
     h('span', null, failover ? pill('down', cause) : pill(forced ? 'warning' : 'info', forced ? `${cause}, forced` : cause)),
-    h('span', { class: 'figure muted' }, `took ${duration(atMillis - beganMillis)}`));
+    h('span', { class: 'figure muted' }, to ? `took ${duration(atMillis - beganMillis)}` : `for ${duration(now() - beganMillis)}`));
 }
 
 // Keyboard and pointer input

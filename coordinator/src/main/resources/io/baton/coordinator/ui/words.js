@@ -28,9 +28,9 @@ export function shortTime(millis, nowMillis) {
 /** Converts an enum constant to display text, such as "CAUSE_SESSION_EXPIRED" to "session expired". */
 export const enumLabel = (constant = '') => constant.replace(/^[A-Z]+_/, '').replaceAll('_', ' ').toLowerCase();
 
-export const LEVELS = { down: 'Down', warning: 'Warning', ok: 'OK', deleting: 'Deleting', unknown: 'Unknown' };
+export const LEVELS = { down: 'Down', warning: 'Warning', note: 'Note', ok: 'OK', deleting: 'Deleting', unknown: 'Unknown' };
 
-const TONES = { active: 'ok', starting: 'info', stopping: 'info', unhealthy: 'warning', drained: 'warning', gone: 'down' };
+const TONES = { active: 'ok', starting: 'info', stopping: 'info', unhealthy: 'warning' };
 
 /** Returns the CSS class that sets the colour for a member state. */
 export const memberTone = (state) => TONES[state] ?? 'plain';

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class PageStateTest {
   private static PageState state(Map<String, String> rows, Map<Long, String> handovers) {
-    return new PageState("{}", new TreeMap<>(rows), new TreeMap<>(handovers), "[]", true);
+    return new PageState("{}", new TreeMap<>(rows), new TreeMap<>(handovers), "", "[]", true);
   }
 
   private static List<String> eventsBetween(PageState previous, PageState current) {

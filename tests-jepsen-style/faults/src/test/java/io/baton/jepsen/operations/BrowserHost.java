@@ -9,6 +9,7 @@ import io.baton.agent.Lease;
 import io.baton.agent.Readiness;
 import io.baton.agent.RoleListener;
 import io.baton.agent.ShardListener;
+import io.baton.agent.lock.Locks;
 import io.baton.agent.runtime.AgentRuntime;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import java.util.Objects;
  * unhealthy MEMBER REASON
  * ready     MEMBER
  * leave     MEMBER
+ * lock      MEMBER GROUP NAME,...            (waits for the locks in the background, and keeps them)
  * </pre>
  */
 public final class BrowserHost {
@@ -58,8 +60,15 @@ public final class BrowserHost {
       case "unhealthy" -> reportReadiness(member, Readiness.UNHEALTHY, fields.get(2));
       case "ready" -> reportReadiness(member, Readiness.READY, "");
       case "leave" -> Objects.requireNonNull(agents.remove(member)).close();
+      case "lock" -> lock(Objects.requireNonNull(agents.get(member)), fields.get(2), fields.get(3));
       default -> throw new IllegalArgumentException(fields.toString());
     }
+  }
+
+  private static void lock(Agent agent, String group, String names) {
+    Locks locks = agent.group(group).locks();
+    new Thread(() -> List.of(names.split(",", -1)).forEach(name -> locks.lock(name).lock()))
+        .start();
   }
 
   private void reportReadiness(String member, Readiness readiness, String reason) {

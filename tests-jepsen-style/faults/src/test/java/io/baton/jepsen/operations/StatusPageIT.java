@@ -17,6 +17,7 @@ import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -24,8 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Runs the Node.js tests in the resource directory {@code browser}, which use the status page in
- * Chromium. They need Node.js 20, and download playwright-core and axe-core with npm.
+ * Runs the tests among the {@link BrowserScripts}.
  *
  * <p>With {@code -Dscreenshots=docs/images}, they also write the manual's screenshots, which are
  * compressed if pngquant is installed.
@@ -36,9 +36,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 @WithTestbed
 final class StatusPageIT {
-  private static final Path TESTS =
-      Path.of("src/test/resources/io/baton/jepsen/operations/browser");
-
   @Test
   void operatorsUseASecuredCluster(Testbed testbed) throws IOException {
     Machine machine = testbed.machine("browser");
@@ -51,31 +48,32 @@ final class StatusPageIT {
   }
 
   @Test
+  void thePageShowsProblemsLocksAndLostHolders(Testbed testbed) {
+    Machine machine = testbed.machine("browser");
+    runTests(machine, "diagnosis.test.js", machine.directory());
+  }
+
+  @Test
   void thePageStaysResponsiveWithFiveThousandGroups(Testbed testbed) {
     Machine machine = testbed.machine("browser");
     runTests(machine, "many.test.js", machine.directory());
   }
 
   private static void runTests(Machine machine, String file, Path screenshots) {
-    machine.run("cp '" + TESTS.toAbsolutePath() + "'/* .");
-    machine.run("npm ci --prefer-offline --no-audit --no-fund --ignore-scripts");
-    CommandResult result =
-        machine.tryRun(
-            List.of(
-                "env",
-                "BATON_CHROMIUM=" + Programs.get("chromium"),
-                "BATON_COMMAND=" + ClusterPlan.of(1).home().resolve("bin/baton"),
-                "BATON_JAVA=" + Path.of(System.getProperty("java.home"), "bin/java"),
-                "BATON_CLASSPATH=" + System.getProperty("java.class.path"),
-                "BATON_PORTS="
-                    + FreePorts.free(9).stream()
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(",")),
-                "BATON_SCREENSHOTS=" + screenshots,
-                "node",
-                "--test",
-                "--test-reporter=spec",
-                file));
+    List<String> command = new ArrayList<>(BrowserScripts.install(machine));
+    command.addAll(
+        List.of(
+            "BATON_COMMAND=" + ClusterPlan.of(1).home().resolve("bin/baton"),
+            "BATON_JAVA=" + Path.of(System.getProperty("java.home"), "bin/java"),
+            "BATON_CLASSPATH=" + System.getProperty("java.class.path"),
+            "BATON_PORTS="
+                + FreePorts.free(9).stream().map(String::valueOf).collect(Collectors.joining(",")),
+            "BATON_SCREENSHOTS=" + screenshots,
+            "node",
+            "--test",
+            "--test-reporter=spec",
+            file));
+    CommandResult result = machine.tryRun(command);
     System.out.println(result.output());
     assertThat(result.exitCode()).as("the exit code of " + file).isZero();
   }

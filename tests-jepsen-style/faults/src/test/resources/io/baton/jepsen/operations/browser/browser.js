@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import axe from 'axe-core';
 import { chromium } from 'playwright-core';
+import { watchAgreement } from './agreement.js';
 import { TIMEOUT_MILLIS } from './cluster.js';
 
 export const WIDE = { width: 1200, height: 800 };
@@ -16,13 +17,17 @@ export const launch = () =>
     args: ['--disable-gpu', '--disable-quic', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
   });
 
-/** Opens the page in a new browser context. page.faults collects script errors, CSP violations and external requests. */
+/**
+ * Opens the page in a new browser context. page.faults collects script errors, CSP violations, external requests, and
+ * disagreements between the parts of the page.
+ */
 export async function openPage(browser, origin, options) {
   // The test creates its own CA, which Chromium does not trust.
   const context = await browser.newContext({ viewport: WIDE, ignoreHTTPSErrors: true, ...options });
   context.setDefaultTimeout(TIMEOUT_MILLIS);
   const page = await context.newPage();
   page.faults = [];
+  await page.addInitScript(watchAgreement);
   page.on('pageerror', (error) => page.faults.push(error.stack));
   page.on('console', (message) => {
     if (message.type() === 'error' && !message.text().startsWith('Failed to load resource')) page.faults.push(message.text());

@@ -108,13 +108,13 @@ step(`with ${GROUPS} groups no frame costs half as much as rendering a row for e
     },
     async 'most standbys become unhealthy'() {
       sendCommand('b', 'unhealthy', BATCH, GROUPS);
-      await waitForText(page, '#problems', 'Show all 4,500 groups with problems');
+      await waitForText(page, '#count', '4,450 groups with problems not shown');
       sendCommand('b', 'ready', BATCH, GROUPS);
       await waitForText(page, '#overview', 'All groups are healthy');
     },
     async 'most groups fail over'() {
       sendCommand('a', 'unhealthy', BATCH, GROUPS);
-      await waitForText(page, '#problems', 'Show all 4,500 groups with problems');
+      await waitForText(page, '#count', '4,450 groups with problems not shown');
       await waitForText(page, '#overview', 'Slots held5,000 of 5,000Failovers, 24 h2,000+');
       await zoom();
     },

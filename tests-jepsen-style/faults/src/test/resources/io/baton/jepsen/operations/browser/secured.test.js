@@ -182,16 +182,29 @@ step('a user can sign in with a client certificate', async () => {
 
 step('when a host dies, the affected groups are listed first and announced to screen readers', async () => {
   cluster.kill('host-3');
-  await waitForText(page, '#overview', '1 group without an active member');
+  await waitForText(page, '#overview', '1 group down');
   await waitForText(page, '#spoken', 'orders failed over from orders-3');
   hosts[1]('unhealthy', 'cron-1', 'check disk: 312 MB are free on /var/lib/cron, and 2 GB are needed');
   await waitForText(page, row('scheduler'), /cron-2 active.*cron-1 unhealthy/);
-  await waitForText(page, '#problems li:first-child', /Down.*billing no active member: held back by MANUAL/);
+  hosts[2]('lock', 'pay-2', 'payments', 'settlement');
+  await waitForText(page, '#locks', 'settlement');
+  hosts[1]('lock', 'pay-3', 'payments', 'settlement');
+  await waitForText(page, '#locks', /pay-2.*pay-3/);
+  await waitForText(page, '#problems li:first-child', /Down.*billing has no active member: held back by MANUAL/);
   assert.deepEqual((await page.locator('#groups th a').allInnerTexts()).slice(0, 3), ['billing', 'scheduler', 'gateways']);
   await page.evaluate(() => { document.activeElement.blur(); scrollTo(0, 0); });
   await checkAppearance(page, 'light', { fullPage: true });
   await checkAppearance(page, 'dark', { colorScheme: 'dark', fullPage: true });
   await checkAppearance(page, 'narrow', { viewport: NARROW, fullPage: true });
+});
+
+step('an account that is limited to a group sees only its locks and problems', async () => {
+  hosts[1]('lock', 'orders-1', 'orders', 'reindex');
+  const teamPage = await openPage(browser, cluster.origin(follower));
+  await signIn(teamPage, await cluster.token('shop', 'viewer', '--groups', 'orders'));
+  await waitForText(teamPage, '#locks', /reindex.*1 lock$/);
+  assert.doesNotMatch(await teamPage.content(), /settlement|billing|pay-2/);
+  await closePage(teamPage);
 });
 
 step('the timeline zooms with keys, buttons and dragging, and a mark opens the handover panel', async () => {
@@ -242,7 +255,7 @@ step('user-supplied text is never interpreted as HTML', async () => {
   await press(page, 'Drain odd');
   await page.locator('#order').getByRole('combobox').selectOption({ label: `all members on host ${MARKUP}, in all groups` });
   await press(page.locator('#order'), 'Drain');
-  await waitForText(page, '#problems', `host ${MARKUP} is drainedbaton undrain --host HOST`);
+  await waitForText(page, '#problems', `host ${MARKUP} is drainedTry: baton undrain --host HOST`);
   assert.equal(await page.locator('img[onerror], b:text-is("bold")').count(), 0);
   assert.equal(await page.title(), 'production · Baton');
   await close();
@@ -252,7 +265,8 @@ step('the page reports the loss of another coordinator, of the quorum, and of it
   const leader = await cluster.leader();
   const [other, last] = cluster.ids.filter((id) => id !== follower).sort((a, b) => (a === leader) - (b === leader));
   cluster.kill(other);
-  await waitForText(page, '#problems', `coordinator ${other} is not responding to the leader; losing one more`);
+  await waitForText(page, '#problems', `${other} is not responding to the leader`);
+  await waitForText(page, '#problems', 'one more coordinator failure would lose the quorum');
   cluster.kill(last);
   await waitForText(page, '#overview', 'No contact with a leader');
   await waitForText(page, row('payments'), /^Unknown.*unknown$/);
