@@ -21,7 +21,7 @@ public final class CoordinatorMeters implements MetricsPage.Source {
    *
    * @param status the Raft status; may be called on any thread
    * @param store the storage statistics; called on the core thread
-   * @param problems derives the problems, or returns empty if this coordinator is not the leader
+   * @param problems derives the problems, or returns empty if another coordinator is the leader
    * @param environmentMeters registers the metrics for the disk, the backups and the certificate
    */
   public record Sources(
@@ -73,7 +73,8 @@ public final class CoordinatorMeters implements MetricsPage.Source {
     long nowMillis = sources.wallMillis().getAsLong();
     groups.update(groupStats, nowMillis);
     jobs.update(groupStats.map(GroupStatsCollector::jobs), nowMillis);
-    problems.update(groupStats.flatMap(responsive -> sources.problems().get()));
+    boolean responsive = isLeader ? groupStats.isPresent() : stats.isPresent();
+    problems.update(responsive ? sources.problems().get() : Optional.empty());
   }
 
   /**

@@ -67,14 +67,17 @@ public final class ProblemMonitor implements StatusFacts, AutoCloseable {
   /**
    * Reads the state, and returns the current problems. Blocks.
    *
-   * @return empty if this coordinator is not the leader, or is too busy to respond
+   * @return empty if another coordinator is the leader, or if this one is too busy to respond
    */
   public synchronized Optional<List<Problem>> read() {
-    if (!isLeader.getAsBoolean()) {
-      latest = List.of();
-      return Optional.empty();
-    }
     try {
+      if (!isLeader.getAsBoolean()) {
+        latest = List.of();
+        // Without a leader, no other coordinator would report a problem.
+        return Optional.of(ProblemFacts.of(reader.status(), List.of()))
+            .filter(ProblemFacts::isLeaderless)
+            .map(facts -> Problems.of(facts).all());
+      }
       GetStatusResponse.Builder status = reader.status().toBuilder();
       reader.groups(status::addGroups);
       reader.members("", status::addMembers);
