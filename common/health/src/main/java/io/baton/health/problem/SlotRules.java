@@ -44,11 +44,17 @@ final class SlotRules {
         starting.isEmpty()
             ? ": " + GroupHealth.downReason(group.group())
             : " yet" + starting(starting);
-    return group.problem(
-        ProblemCode.NO_ACTIVE,
-        "",
-        group.name() + " has no active member" + reason,
-        fillSlot(group));
+    long lostMillis =
+        group.group().getVacanciesCount() == 0
+            ? 0
+            : group.group().getVacancies(0).getHandover().getFreedAtMillis();
+    return group
+        .problem(
+            ProblemCode.NO_ACTIVE,
+            "",
+            group.name() + " has no active member" + reason,
+            fillSlot(group))
+        .since(lostMillis);
   }
 
   private static String starting(List<String> members) {
@@ -62,6 +68,9 @@ final class SlotRules {
     }
     if (group.getMembersPresent() > 0 && GroupHealth.waitsForOperator(group)) {
       return OperatorRules.failOver(facts);
+    }
+    if (group.getMembersPresent() > 0 && group.getFlappingSinceRevision() != 0) {
+      return Remedy.command(facts.command("ack"));
     }
     return group.getMembersPresent() > 0 && (group.getHeldBackCount() > 0 || group.hasReplication())
         ? new Remedy("resolve what the group is waiting for", facts.command("explain"))

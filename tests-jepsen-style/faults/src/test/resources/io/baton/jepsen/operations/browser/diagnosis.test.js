@@ -58,7 +58,7 @@ test('the timeline names a holder that was lost without a successor, and says wh
   await waitForText(page, row('mail'), 'mail-1 active');
   cluster.kill('b');
   await waitForText(page, '#handovers li', /^\d\d:\d\d:\d\dmail mail-1 → no successorsession expired/);
-  await waitForText(page, '#problems li', /^Downmail.*since \d\d:\d\d:\d\d UTC/);
+  await waitForText(page, '#problems li', new RegExp(`^Downmail.*since ${await page.locator('#handovers time').innerText()} UTC`));
   await checkAppearance(page, 'lost', { fullPage: true });
   await checkAppearance(page, 'lost-dark', { colorScheme: 'dark', fullPage: true });
   await checkAppearance(page, 'lost-narrow', { viewport: NARROW, fullPage: true });
