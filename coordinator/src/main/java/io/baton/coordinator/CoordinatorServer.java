@@ -233,6 +233,7 @@ final class CoordinatorServer {
     api.publish(failures);
     api.publish(problems);
     metrics.problems(problems::read);
+    api.connectPeers(peers::channel);
     if (config.node().grpcHealth() == GrpcHealth.READINESS) {
       api.reportAlive();
     }

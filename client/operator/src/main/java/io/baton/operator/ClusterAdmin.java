@@ -3,12 +3,14 @@ package io.baton.operator;
 import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.AddCoordinatorResponse;
 import io.baton.proto.v1.Coordinator;
+import io.baton.proto.v1.DryRunResult;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.HelloResponse;
 import io.baton.proto.v1.ListCoordinatorsRequest;
 import io.baton.proto.v1.ListCoordinatorsResponse;
 import io.baton.proto.v1.LogLevelsResponse;
+import io.baton.proto.v1.PreviewCoordinatorRemovalRequest;
 import io.baton.proto.v1.RaiseLevelRequest;
 import io.baton.proto.v1.RaiseLevelResponse;
 import io.baton.proto.v1.RejoinCoordinatorRequest;
@@ -95,6 +97,18 @@ public interface ClusterAdmin {
    * Removes a coordinator. Set {@code allow_shrink} if fewer than three coordinators will remain.
    */
   RemoveCoordinatorResponse removeCoordinator(RemoveCoordinatorRequest request);
+
+  /**
+   * Returns whether a coordinator could be removed or replaced now, the quorum that would remain,
+   * and the members that would stop without one. Changes nothing. Requires the admin role.
+   *
+   * @throws OperatorException with {@link ExitCode#NOT_FOUND} if there is no such coordinator, or
+   *     with {@link ExitCode#PRECONDITION} if the replacement cannot join or the leader is older
+   *     than 0.4.0
+   */
+  default DryRunResult previewRemoval(PreviewCoordinatorRemovalRequest request) {
+    throw new UnsupportedOperationException("previewRemoval");
+  }
 
   /**
    * Lets a coordinator that lost its disk rejoin under its old id and addresses, and blocks until

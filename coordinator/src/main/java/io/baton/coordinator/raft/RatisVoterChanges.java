@@ -5,6 +5,7 @@ import static io.baton.coordinator.raft.MembershipSteps.rejection;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.service.LogStatus;
 import io.baton.coordinator.service.VoterChanges;
+import io.baton.coordinator.service.VoterRemoval;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.Outcome;
@@ -14,6 +15,7 @@ import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.internal.v1.Description;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -114,8 +116,23 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
     return new PeerCapabilityQuery(config.self(), peers).notRequiringTls(coordinators);
   }
 
-  private void addNow(CoordinatorInfo requested, int level, boolean accessEnforced, Actor actor)
-      throws MembershipException {
+  @Override
+  public CompletableFuture<VoterRemoval> planRemoval(String id) {
+    return query(
+        () -> {
+          steps.requireLeadership();
+          return removal(id, log.voters());
+        });
+  }
+
+  @Override
+  public CompletableFuture<CoordinatorInfo> checkJoiner(
+      CoordinatorInfo coordinator, int level, boolean accessEnforced) {
+    return query(() -> checkedJoiner(coordinator, level, accessEnforced));
+  }
+
+  private CoordinatorInfo checkedJoiner(
+      CoordinatorInfo requested, int level, boolean accessEnforced) throws MembershipException {
     steps.requireLeadership();
     Description joiner = steps.describeJoiner(requested, level, accessEnforced);
     if (joiner.getGeneration() != 0) {
@@ -124,7 +141,12 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
           "id",
           "coordinator " + requested.id() + " already exists; use baton coordinator rejoin");
     }
-    CoordinatorInfo registered = requested.withDirectory(joiner.getDirectory(), 0);
+    return requested.withDirectory(joiner.getDirectory(), 0);
+  }
+
+  private void addNow(CoordinatorInfo requested, int level, boolean accessEnforced, Actor actor)
+      throws MembershipException {
+    CoordinatorInfo registered = checkedJoiner(requested, level, accessEnforced);
     steps.propose(new ClusterCommand.RegisterCoordinator(registered), actor);
     steps.admit(registered);
     List<RaftPeer> current = log.voters();
@@ -140,7 +162,7 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
     steps.requireLeadership();
     List<RaftPeer> current = log.voters();
     if (RaftPeers.find(current, id).isPresent()) {
-      requireSafeRemoval(id, current.size(), allowShrink);
+      requireSafeRemoval(removal(id, current), allowShrink);
       steps.changeVoters(
           current, current.stream().filter(p -> !RaftPeers.name(p.getId()).equals(id)).toList());
     }
@@ -148,31 +170,22 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
     LOG.info("coordinator={} removed", id);
   }
 
-  private void requireSafeRemoval(String id, int voters, boolean allowShrink)
+  private void requireSafeRemoval(VoterRemoval removal, boolean allowShrink)
       throws MembershipException {
-    if (voters == 1) {
-      throw rejection(
-          Code.PRECONDITION, "id", "cannot remove " + id + " because it is the only coordinator");
+    Optional<Outcome.Rejected> unsafe = removal.rejection(allowShrink);
+    if (unsafe.isPresent()) {
+      throw new MembershipException(unsafe.get());
     }
-    if (voters == 3 && !allowShrink) {
-      throw rejection(
-          Code.PRECONDITION,
-          "allow_shrink",
-          "a cluster of two coordinators cannot tolerate any failure; add the new coordinator"
-              + " first, or allow the cluster to shrink");
-    }
-    requireMajorityWithout(id, voters - 1);
-    if (id.equals(config.self())) {
+    if (removal.isLeader()) {
       log.transferLeadership("this coordinator is being removed");
       throw rejection(
           Code.CONFLICT,
           "id",
-          id + " was the leader and is transferring leadership; retry in a moment");
+          removal.id() + " was the leader and is transferring leadership; retry in a moment");
     }
   }
 
-  /** Refuses a removal that the remaining voters cannot commit, and that would block the log. */
-  private void requireMajorityWithout(String id, int remaining) throws MembershipException {
+  private VoterRemoval removal(String id, List<RaftPeer> voters) {
     List<String> unavailable =
         log.status().peers().stream()
             .filter(peer -> !peer.id().equals(id))
@@ -183,13 +196,13 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
                             && !SuccessorRanking.isResponding(peer, config.elections())))
             .map(LogStatus.PeerStatus::id)
             .toList();
-    if (2 * unavailable.size() >= remaining) {
-      throw rejection(
-          Code.PRECONDITION,
-          "id",
-          "removing %s would lose the quorum; first repair or remove the unreachable or lagging coordinators: %s"
-              .formatted(id, String.join(", ", unavailable)));
-    }
+    List<String> remaining =
+        voters.stream()
+            .map(voter -> RaftPeers.name(voter.getId()))
+            .filter(other -> !other.equals(id))
+            .toList();
+    return new VoterRemoval(
+        id, remaining.size() < voters.size(), id.equals(config.self()), remaining, unavailable);
   }
 
   /** One membership change. */
@@ -197,10 +210,24 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
     void execute() throws MembershipException;
   }
 
+  /** Work that runs between the changes, and has a result. */
+  private interface Query<T> {
+    T execute() throws MembershipException;
+  }
+
   private CompletableFuture<Void> change(Change change) {
-    CompletableFuture<Void> done = new CompletableFuture<>();
+    return query(
+            () -> {
+              change.execute();
+              return true;
+            })
+        .thenAccept(done -> {});
+  }
+
+  private <T> CompletableFuture<T> query(Query<T> query) {
+    CompletableFuture<T> done = new CompletableFuture<>();
     try {
-      thread.execute(() -> execute(change, done));
+      thread.execute(() -> execute(query, done));
     } catch (RejectedExecutionException e) {
       done.completeExceptionally(
           rejection(
@@ -211,10 +238,9 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
     return done;
   }
 
-  private static void execute(Change change, CompletableFuture<Void> done) {
+  private static <T> void execute(Query<T> query, CompletableFuture<T> done) {
     try {
-      change.execute();
-      done.complete(null);
+      done.complete(query.execute());
     } catch (MembershipException | RuntimeException e) {
       done.completeExceptionally(e);
     }

@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc;
 
+import io.baton.coordinator.rpc.auth.AccessImpact;
 import io.baton.coordinator.rpc.auth.AccessIndex;
 import io.baton.coordinator.rpc.auth.AuthInterceptor;
 import io.baton.coordinator.rpc.auth.Caller;
@@ -7,44 +8,45 @@ import io.baton.coordinator.rpc.auth.PortAccessLists;
 import io.baton.coordinator.rpc.codec.AccountCodec;
 import io.baton.coordinator.rpc.codec.InvalidRequestException;
 import io.baton.coordinator.rpc.codec.RequestCodec;
+import io.baton.coordinator.rpc.query.LocalRead;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.StateView;
-import io.baton.coordinator.service.VoterChanges;
 import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.RequestId;
 import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Account;
-import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.model.Actor;
 import io.baton.proto.v1.AccessServiceGrpc;
 import io.baton.proto.v1.ChangeAccessRequest;
 import io.baton.proto.v1.ChangeAccessResponse;
+import io.baton.proto.v1.DryRunResult;
 import io.baton.proto.v1.GetAccessRequest;
 import io.baton.proto.v1.GetAccessResponse;
 import io.baton.proto.v1.GetAudienceRequest;
 import io.baton.proto.v1.GetAudienceResponse;
+import io.baton.proto.v1.Impact;
 import io.baton.proto.v1.OldToken;
+import io.baton.proto.v1.PreviewAccessChangeRequest;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Implements the gRPC access service. Admins use it to list and change accounts, and agents use it
  * to fetch the access list for their own ports.
  */
 final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
-  private static final String PLAINTEXT =
-      "cannot enable access control while a Raft port accepts plaintext connections; first set"
-          + " tls.mode to require on every coordinator";
-
   private final CoordinatorApi api;
   private final CoreQueue core;
   private final AuthInterceptor auth;
-  private final VoterChanges voterChanges;
+  private final AccessReview review;
 
-  AccessEndpoint(
-      CoordinatorApi api, CoreQueue core, AuthInterceptor auth, VoterChanges voterChanges) {
-    this.voterChanges = voterChanges;
+  AccessEndpoint(CoordinatorApi api, CoreQueue core, AuthInterceptor auth, AccessReview review) {
+    this.review = review;
     this.api = api;
     this.core = core;
     this.auth = auth;
@@ -85,70 +87,95 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
 
   @Override
   public void changeAccess(ChangeAccessRequest request, StreamObserver<ChangeAccessResponse> out) {
-    Caller caller = AuthInterceptor.caller();
     try {
-      CommandRequest change =
-          new CommandRequest(
-              RequestCodec.id(request.getId()),
-              RequestCodec.actor(request.getActor()),
-              AccountCodec.command(request));
-      enqueue(
+      RequestId id = RequestCodec.id(request.getId());
+      Actor actor = RequestCodec.actor(request.getActor());
+      AccessCommand command = AccountCodec.command(request);
+      // The decision's own rejections are left to the log, which recognizes a retry.
+      review(
+          request,
+          command,
           out,
-          () ->
-              api.read(
-                  true,
-                  view -> precheck(view, caller, request),
-                  UnaryResponse.then(
-                      out, precondition -> submitIfAllowed(precondition, change, out))));
+          verdict ->
+              verdict
+                  .refusal()
+                  .ifPresentOrElse(
+                      refusal -> out.onError(GrpcErrors.of(refusal)),
+                      () -> submit(new CommandRequest(id, actor, command), verdict.impact(), out)));
     } catch (InvalidRequestException invalid) {
       out.onError(GrpcErrors.of(invalid));
     }
   }
 
-  /**
-   * The result of checking an access change against the current state.
-   *
-   * @param rejectionReason the reason to reject the change, or empty if there is none
-   * @param coordinatorsToCheck the coordinators that must confirm that they require TLS before the
-   *     change is submitted
-   */
-  private record Precheck(
-      Optional<String> rejectionReason, List<CoordinatorInfo> coordinatorsToCheck) {}
-
-  private Precheck precheck(StateView view, Caller caller, ChangeAccessRequest request) {
-    AccessControl access = view.state().access();
-    return new Precheck(
-        rejectionReason(access, caller, request),
-        request.getEnforce() && !access.enforced()
-            ? view.state().coordinators().values().stream().filter(each -> !each.retired()).toList()
-            : List.of());
+  @Override
+  public void previewAccessChange(
+      PreviewAccessChangeRequest request, StreamObserver<DryRunResult> out) {
+    try {
+      AccessCommand command = AccountCodec.command(request.getChange());
+      if (request.getLocal()) {
+        enqueue(
+            out, () -> api.read(false, view -> localPreview(view, command), UnaryResponse.to(out)));
+        return;
+      }
+      review(request.getChange(), command, out, verdict -> sendPreview(command, verdict, out));
+    } catch (InvalidRequestException invalid) {
+      out.onError(GrpcErrors.of(invalid));
+    }
   }
 
-  private void submitIfAllowed(
-      Precheck precondition, CommandRequest change, StreamObserver<ChangeAccessResponse> out) {
-    if (precondition.rejectionReason().isPresent()) {
-      reject(precondition.rejectionReason().get(), out);
+  private DryRunResult localPreview(StateView view, AccessCommand command) {
+    return DryRunResult.newBuilder()
+        .setImpact(new AccessImpact(view.state(), auth, command).ofWatchers())
+        .build();
+  }
+
+  private void sendPreview(
+      AccessCommand command, AccessReview.Verdict verdict, StreamObserver<DryRunResult> out) {
+    Optional<Outcome.Rejected> rejection =
+        LocalRead.of(
+            api,
+            view -> Optional.ofNullable(view.state().rejectionAtLevel(command)),
+            Optional.empty());
+    if (verdict.refusal().isEmpty() && rejection.isPresent()) {
+      out.onError(GrpcErrors.of(rejection.get()));
       return;
     }
-    var unused =
-        voterChanges
-            .findNotRequiringTls(precondition.coordinatorsToCheck())
-            .thenAcceptAsync(
-                withoutTls -> {
-                  if (withoutTls.isEmpty()) {
-                    submit(change, out);
-                  } else {
-                    reject(
-                        PLAINTEXT
-                            + "; these coordinators do not require TLS or did not respond: "
-                            + String.join(", ", withoutTls),
-                        out);
-                  }
-                },
-                core);
+    Impact impact = verdict.impact();
+    String summary =
+        impact.getMembersCount() + impact.getClientsCount() == 0
+            ? "No connected client would lose access."
+            : "The change would affect these connected clients.";
+    UnaryResponse.send(
+        out,
+        DryRunResult.newBuilder()
+            .setAccepted(verdict.refusal().isEmpty())
+            .setSummary(verdict.refusal().map(Outcome.Rejected::message).orElse(summary))
+            .setImpact(impact)
+            .build());
   }
 
-  private void submit(CommandRequest change, StreamObserver<ChangeAccessResponse> out) {
+  /** Reviews the change after a linearizable read, and continues on the core thread. */
+  private void review(
+      ChangeAccessRequest request,
+      AccessCommand command,
+      StreamObserver<?> out,
+      Consumer<AccessReview.Verdict> next) {
+    Caller caller = AuthInterceptor.caller();
+    Consumer<CompletableFuture<AccessReview.Verdict>> onStarted =
+        verdict -> {
+          var unused = verdict.thenAcceptAsync(next, core);
+        };
+    enqueue(
+        out,
+        () ->
+            api.read(
+                true,
+                view -> review.of(view.state(), caller, request, command),
+                UnaryResponse.then(out, onStarted)));
+  }
+
+  private void submit(
+      CommandRequest change, Impact impact, StreamObserver<ChangeAccessResponse> out) {
     api.submit(
         change,
         UnaryResponse.applied(
@@ -158,6 +185,7 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
                     out,
                     ChangeAccessResponse.newBuilder()
                         .setRevision(applied.revision())
+                        .setImpact(impact.toBuilder().clearRemedies())
                         .addAllOldTokens(oldTokens(change))
                         .build())));
   }
@@ -170,40 +198,6 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
             .map(account -> AccountCodec.encode(account).getOldTokensList())
             .orElse(List.of())
         : List.of();
-  }
-
-  private static void reject(String reason, StreamObserver<?> out) {
-    out.onError(GrpcErrors.of(new Outcome.Rejected(Outcome.Code.PRECONDITION, "", reason)));
-  }
-
-  /**
-   * Returns the reason to reject the change, if there is one. Unauthenticated callers may not
-   * change accounts even while access control is off, because their accounts would remain valid
-   * after it is turned on.
-   */
-  private Optional<String> rejectionReason(
-      AccessControl access, Caller caller, ChangeAccessRequest request) {
-    if (!caller.isAuthenticated()) {
-      return Optional.of("only an authenticated client can change accounts; set up TLS first");
-    }
-    if (!request.getEnforce()) {
-      return Optional.empty();
-    }
-    if (!auth.trust().requiresAuthentication()) {
-      return Optional.of(PLAINTEXT);
-    }
-    boolean admin =
-        caller.coordinator()
-            || caller
-                .account(access)
-                .filter(account -> account.role() == Account.Role.ADMIN)
-                .isPresent();
-    return admin
-        ? Optional.empty()
-        : Optional.of(
-            "enabling access control would lock you out; first run: baton access grant "
-                + caller.name()
-                + " admin");
   }
 
   private void enqueue(StreamObserver<?> out, Runnable work) {

@@ -36,6 +36,7 @@ import io.baton.proto.v1.DeleteJobRequest;
 import io.baton.proto.v1.DeleteJobResponse;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.DrainResponse;
+import io.baton.proto.v1.DryRunResult;
 import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.ExplainResponse;
 import io.baton.proto.v1.FailoverRequest;
@@ -67,6 +68,7 @@ import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.ListMembersResponse;
 import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.PauseResponse;
+import io.baton.proto.v1.PreviewCoordinatorRemovalRequest;
 import io.baton.proto.v1.RaiseLevelRequest;
 import io.baton.proto.v1.RaiseLevelResponse;
 import io.baton.proto.v1.RejoinCoordinatorRequest;
@@ -161,6 +163,12 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   public void removeCoordinator(
       RemoveCoordinatorRequest request, StreamObserver<RemoveCoordinatorResponse> out) {
     parse(out, () -> coordinators.remove(request, out));
+  }
+
+  @Override
+  public void previewCoordinatorRemoval(
+      PreviewCoordinatorRemovalRequest request, StreamObserver<DryRunResult> out) {
+    parse(out, () -> coordinators.previewRemoval(request, out));
   }
 
   @Override

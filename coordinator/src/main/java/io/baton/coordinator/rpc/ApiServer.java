@@ -12,6 +12,7 @@ import io.baton.proto.v1.SessionServiceGrpc;
 import io.baton.proto.v1.WatchServiceGrpc;
 import io.baton.tls.TlsOrPlain;
 import io.grpc.BindableService;
+import io.grpc.Channel;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
@@ -30,6 +31,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +54,7 @@ public final class ApiServer implements AutoCloseable {
   private final StartupInterceptor startup;
   private final AuthInterceptor auth;
   private final ClusterQueries cluster;
+  private final PeerWatchers peerWatchers;
   private final HealthStatusManager health = new HealthStatusManager();
   private volatile boolean ignoresReadiness;
   private final Server server;
@@ -61,8 +64,10 @@ public final class ApiServer implements AutoCloseable {
       StartupInterceptor startup,
       AuthInterceptor auth,
       ClusterQueries cluster,
+      PeerWatchers peerWatchers,
       NettyServerBuilder builder) {
     this.cluster = cluster;
+    this.peerWatchers = peerWatchers;
     this.auth = auth;
     this.threads = threads;
     this.startup = startup;
@@ -95,6 +100,8 @@ public final class ApiServer implements AutoCloseable {
     StartupInterceptor startup = new StartupInterceptor();
     ExecutorService threads = Executors.newFixedThreadPool(THREADS, ApiServer::thread);
     ClusterQueries cluster = new ClusterQueries(identity, wallMillis, stateHash);
+    PeerWatchers peerWatchers = new PeerWatchers(identity.coordinatorId(), threads);
+    cluster.publish(new OldTokenUsers(api, core, auth, peerWatchers));
     NettyServerBuilder builder =
         TlsOrPlain.at(bind, auth.trust().credentials())
             .addTransportFilter(auth)
@@ -113,13 +120,16 @@ public final class ApiServer implements AutoCloseable {
             .addService(
                 startup.guard(
                     new AdminEndpoint(api, core, voterChanges, cluster, auth.limits().groups())))
-            .addService(startup.guard(new AccessEndpoint(api, core, auth, voterChanges)))
+            .addService(
+                startup.guard(
+                    new AccessEndpoint(
+                        api, core, auth, new AccessReview(auth, voterChanges, peerWatchers))))
             .addService(startup.guard(new SessionEndpoint(api, core, auth, identity.devCluster())))
             .addService(startup.guard(new WatchEndpoint(api, core)))
             .addService(startup.guard(new BackupEndpoint(api, core, auth, backups)))
             .addService(ProtoReflectionServiceV1.newInstance());
     startupServices.forEach(builder::addService);
-    ApiServer server = new ApiServer(threads, startup, auth, cluster, builder);
+    ApiServer server = new ApiServer(threads, startup, auth, cluster, peerWatchers, builder);
     server.health.setStatus(
         HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
     server.ready(false);
@@ -176,6 +186,14 @@ public final class ApiServer implements AutoCloseable {
   /** Adds a source of facts to all later status responses. */
   public void publish(StatusFacts facts) {
     cluster.publish(facts);
+  }
+
+  /**
+   * Sets the source of a channel for another coordinator's id and API address. Without one, an
+   * access change considers only this coordinator's clients.
+   */
+  public void connectPeers(BiFunction<String, String, Channel> channels) {
+    peerWatchers.connect(channels);
   }
 
   /** Starts accepting requests. */

@@ -3,14 +3,21 @@ package io.baton.coordinator.rpc;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.RequestCodec;
 import io.baton.coordinator.rpc.query.ClusterQueries;
+import io.baton.coordinator.rpc.query.RemovalPreview;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.service.VoterChanges;
+import io.baton.coordinator.service.VoterRemoval;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.AddCoordinatorResponse;
+import io.baton.proto.v1.DryRunResult;
+import io.baton.proto.v1.PreviewCoordinatorRemovalRequest;
 import io.baton.proto.v1.RejoinCoordinatorRequest;
 import io.baton.proto.v1.RejoinCoordinatorResponse;
 import io.baton.proto.v1.RemoveCoordinatorRequest;
@@ -19,11 +26,11 @@ import io.baton.proto.v1.TransferLeadershipRequest;
 import io.baton.proto.v1.TransferLeadershipResponse;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Handles requests to change the coordinators or their leader. Each request begins with a
@@ -69,6 +76,60 @@ final class CoordinatorChanges {
                 out, RemoveCoordinatorResponse.newBuilder().addAllCoordinators(all).build()));
   }
 
+  /** Runs the checks of a removal, and of the addition before it, on the same code paths. */
+  void previewRemoval(PreviewCoordinatorRemovalRequest request, StreamObserver<DryRunResult> out) {
+    String id = FieldValidation.name("id", request.getRemoval().getId());
+    Optional<CoordinatorInfo> replacement =
+        request.hasReplacement()
+            ? Optional.of(RequestCodec.coordinator(request.getReplacement()))
+            : Optional.empty();
+    onLeader(
+        out,
+        requirements ->
+            voterChanges
+                .planRemoval(id)
+                .thenCombine(
+                    replacement
+                        .map(
+                            joiner ->
+                                voterChanges
+                                    .checkJoiner(
+                                        joiner, requirements.level(), requirements.accessEnforced())
+                                    .thenApply(Optional::of))
+                        .orElse(CompletableFuture.completedFuture(Optional.empty())),
+                    Plan::new),
+        plan ->
+            api.read(
+                false,
+                StateView::state,
+                UnaryResponse.then(
+                    out,
+                    state ->
+                        sendPreview(state, plan, request.getRemoval().getAllowShrink(), out))));
+  }
+
+  private record Plan(VoterRemoval removal, Optional<CoordinatorInfo> joiner) {}
+
+  private static void sendPreview(
+      ClusterState state, Plan plan, boolean allowShrink, StreamObserver<DryRunResult> out) {
+    VoterRemoval removal = plan.removal();
+    Outcome.Rejected rejection =
+        plan.joiner()
+            .map(joiner -> state.rejectionOf(new ClusterCommand.RegisterCoordinator(joiner)))
+            .orElse(state.rejectionOf(new ClusterCommand.RetireCoordinator(removal.id())));
+    if (rejection != null) {
+      out.onError(GrpcErrors.of(rejection));
+      return;
+    }
+    UnaryResponse.send(
+        out,
+        RemovalPreview.of(
+            state,
+            plan.joiner().map(joiner -> removal.withVoter(joiner.id())).orElse(removal),
+            allowShrink,
+            plan.joiner().isPresent()));
+  }
+
   void rejoin(RejoinCoordinatorRequest request, StreamObserver<RejoinCoordinatorResponse> out) {
     String id = FieldValidation.name("id", request.getId());
     Actor actor = RequestCodec.actor(request.getActor());
@@ -112,29 +173,30 @@ final class CoordinatorChanges {
       Function<Requirements, CompletableFuture<Void>> change,
       Function<StateView, T> result,
       Consumer<T> onSuccess) {
-    Consumer<Requirements> onLeader =
-        requirements -> {
-          CompletableFuture<Void> unused =
-              change
-                  .apply(requirements)
-                  .whenCompleteAsync((nothing, e) -> respond(out, e, result, onSuccess), core);
-        };
-    boolean queued =
-        core.offer(() -> api.read(true, Requirements::of, UnaryResponse.then(out, onLeader)));
-    if (!queued) {
-      out.onError(GrpcErrors.overloaded());
-    }
+    onLeader(out, change, done -> api.read(false, result, UnaryResponse.then(out, onSuccess)));
   }
 
-  private <T> void respond(
+  /** Starts the work if this coordinator is the leader, and continues on the core thread. */
+  private <T> void onLeader(
       StreamObserver<?> out,
-      @Nullable Throwable failure,
-      Function<StateView, T> result,
+      Function<Requirements, CompletableFuture<T>> work,
       Consumer<T> onSuccess) {
-    if (failure == null) {
-      api.read(false, result, UnaryResponse.then(out, onSuccess));
-    } else {
-      out.onError(error(failure));
+    Consumer<Requirements> start =
+        requirements -> {
+          var unused =
+              work.apply(requirements)
+                  .whenCompleteAsync(
+                      (result, failure) -> {
+                        if (failure == null) {
+                          onSuccess.accept(result);
+                        } else {
+                          out.onError(error(failure));
+                        }
+                      },
+                      core);
+        };
+    if (!core.offer(() -> api.read(true, Requirements::of, UnaryResponse.then(out, start)))) {
+      out.onError(GrpcErrors.overloaded());
     }
   }
 

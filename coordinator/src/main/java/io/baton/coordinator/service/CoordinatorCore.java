@@ -10,6 +10,7 @@ import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.AccessControl;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -423,16 +424,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       proposeNow();
       return;
     }
-    Outcome.Rejected why = state.rejectionOf(request.command());
-    reply.onResponse(
-        why != null
-            ? why
-            : new Outcome.Rejected(
-                Outcome.Code.PRECONDITION,
-                "",
-                "this request requires feature level "
-                    + request.command().neededLevel()
-                    + "; run baton cluster raise-level"));
+    reply.onResponse(Objects.requireNonNull(state.rejectionAtLevel(request.command())));
   }
 
   @Override

@@ -32,6 +32,25 @@ public interface VoterChanges {
   CompletableFuture<Void> remove(String id, boolean allowShrink, Actor actor);
 
   /**
+   * Returns what would remain after the removal of a coordinator. Changes nothing. The default is
+   * for a cluster of one.
+   */
+  default CompletableFuture<VoterRemoval> planRemoval(String id) {
+    return CompletableFuture.completedFuture(
+        new VoterRemoval(id, true, true, List.of(), List.of()));
+  }
+
+  /**
+   * Runs the checks of {@link #add} against the new coordinator. Changes nothing.
+   *
+   * @return the coordinator as it would be registered
+   */
+  default CompletableFuture<CoordinatorInfo> checkJoiner(
+      CoordinatorInfo coordinator, int level, boolean accessEnforced) {
+    return CompletableFuture.completedFuture(coordinator);
+  }
+
+  /**
    * Replaces a voter's lost data directory with the empty one that is waiting at its address. Does
    * nothing if the voter has its registered directory.
    */

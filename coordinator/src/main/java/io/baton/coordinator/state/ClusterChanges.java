@@ -166,23 +166,8 @@ final class ClusterChanges {
     }
   }
 
-  void accessGranted(ClusterEvent.AccessGranted event) {
-    put(state.access().with(event.account()));
-  }
-
-  void accessRevoked(ClusterEvent.AccessRevoked event) {
-    put(state.access().without(event.name()));
-  }
-
-  void tokensChanged(ClusterEvent.TokensChanged event) {
-    put(state.access().with(event.account()));
-  }
-
-  void accessSwitched(ClusterEvent.AccessSwitched event) {
-    put(state.access().withEnforced(event.enforced()));
-  }
-
-  private void put(AccessControl access) {
+  void accessChanged(ClusterEvent.AccessChange event) {
+    AccessControl access = event.after(state.access());
     state.put(access);
     changes.touch(access.key());
   }

@@ -1,5 +1,6 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Account;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.CoordinatorInfo;
@@ -227,7 +228,18 @@ public sealed interface ClusterEvent extends Event {
     }
   }
 
-  record AccessGranted(Account account) implements ClusterEvent {
+  /** An event that changes nothing but access control. */
+  sealed interface AccessChange extends ClusterEvent {
+    /** Returns the settings and accounts that result from this event. */
+    AccessControl after(AccessControl before);
+
+    @Override
+    default void applyTo(ClusterChanges changes) {
+      changes.accessChanged(this);
+    }
+  }
+
+  record AccessGranted(Account account) implements AccessChange {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.ACCESS_GRANTED)
@@ -246,12 +258,12 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.accessGranted(this);
+    public AccessControl after(AccessControl before) {
+      return before.with(account);
     }
   }
 
-  record AccessRevoked(String name) implements ClusterEvent {
+  record AccessRevoked(String name) implements AccessChange {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.ACCESS_REVOKED)
@@ -260,13 +272,13 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.accessRevoked(this);
+    public AccessControl after(AccessControl before) {
+      return before.without(name);
     }
   }
 
   /** An account has got a new token, or its old tokens have ended or will end sooner. */
-  record TokensChanged(Account account, ChangeCause cause) implements ClusterEvent {
+  record TokensChanged(Account account, ChangeCause cause) implements AccessChange {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       boolean issued =
@@ -279,12 +291,12 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.tokensChanged(this);
+    public AccessControl after(AccessControl before) {
+      return before.with(account);
     }
   }
 
-  record AccessSwitched(boolean enforced) implements ClusterEvent {
+  record AccessSwitched(boolean enforced) implements AccessChange {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.ACCESS_SWITCHED)
@@ -293,8 +305,8 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void applyTo(ClusterChanges changes) {
-      changes.accessSwitched(this);
+    public AccessControl after(AccessControl before) {
+      return before.withEnforced(enforced);
     }
   }
 

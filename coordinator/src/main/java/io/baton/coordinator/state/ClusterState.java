@@ -1,5 +1,6 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClaimRef;
 import io.baton.coordinator.state.command.Command;
@@ -243,6 +244,33 @@ public final class ClusterState {
    */
   public Outcome.@Nullable Rejected rejectionOf(Command command) {
     return command.accept(deciders) instanceof Decision.Reject refuse ? refuse.rejection() : null;
+  }
+
+  /** Like {@link #rejectionOf}, but also rejects a command that needs a higher feature level. */
+  public Outcome.@Nullable Rejected rejectionAtLevel(Command command) {
+    Outcome.Rejected why = rejectionOf(command);
+    return why != null || command.neededLevel() <= cluster.featureLevel()
+        ? why
+        : new Outcome.Rejected(
+            Outcome.Code.PRECONDITION,
+            "",
+            "this request requires feature level "
+                + command.neededLevel()
+                + "; run baton cluster raise-level");
+  }
+
+  /**
+   * Returns the access control that would result from the command, which is the current one if the
+   * command would be rejected. Does not change the state.
+   */
+  public AccessControl accessAfter(AccessCommand command) {
+    AccessControl after = access;
+    if (command.accept(deciders) instanceof Decision.Accept accepted) {
+      for (Event event : accepted.events()) {
+        after = ((ClusterEvent.AccessChange) event).after(after);
+      }
+    }
+    return after;
   }
 
   /** Returns the cluster-wide state. */

@@ -2,6 +2,7 @@ package io.baton.cli.command;
 
 import io.baton.cli.command.access.AccessChangeCommand;
 import io.baton.cli.command.access.AccessCommands;
+import io.baton.cli.command.access.AccessEnableCommand;
 import io.baton.cli.command.access.AccessGrantCommand;
 import io.baton.cli.command.access.AccessListCommand;
 import io.baton.cli.command.access.AccessTokenCommand;
@@ -307,7 +308,7 @@ public final class BatonCommand implements Runnable {
         .addSubcommand("grant", new AccessGrantCommand(context))
         .addSubcommand("token", new AccessTokenCommand(context))
         .addSubcommand("revoke", new AccessChangeCommand.Revoke(context))
-        .addSubcommand("enable", new AccessChangeCommand.Enable(context))
+        .addSubcommand("enable", new AccessEnableCommand(context))
         .addSubcommand("disable", new AccessChangeCommand.Disable(context));
   }
 

@@ -13,6 +13,7 @@ import io.baton.proto.v1.ChangeAccessResponse;
 import io.baton.proto.v1.DryRunResult;
 import io.baton.proto.v1.GetAccessRequest;
 import io.baton.proto.v1.GetAccessResponse;
+import io.baton.proto.v1.PreviewAccessChangeRequest;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -47,7 +48,17 @@ final class AccessAdminClient implements AccessAdmin {
   public DryRunResult preview(ChangeAccessRequest request) {
     requireSupportFor(request);
     return FeatureLevels.callDryRun(
-        () -> clients.get().read(false, stub -> accessStub(stub).previewAccessChange(request)));
+        () ->
+            clients
+                .get()
+                .read(
+                    false,
+                    stub ->
+                        accessStub(stub)
+                            .previewAccessChange(
+                                PreviewAccessChangeRequest.newBuilder()
+                                    .setChange(request)
+                                    .build())));
   }
 
   private void requireSupportFor(ChangeAccessRequest request) {

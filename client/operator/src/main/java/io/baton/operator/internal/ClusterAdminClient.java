@@ -7,6 +7,7 @@ import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.AddCoordinatorResponse;
 import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.baton.proto.v1.BackupServiceGrpc;
+import io.baton.proto.v1.DryRunResult;
 import io.baton.proto.v1.GetLogLevelsRequest;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
@@ -17,6 +18,7 @@ import io.baton.proto.v1.ListCoordinatorsResponse;
 import io.baton.proto.v1.LogLevelsResponse;
 import io.baton.proto.v1.LoggingServiceGrpc;
 import io.baton.proto.v1.LoggingServiceGrpc.LoggingServiceBlockingStub;
+import io.baton.proto.v1.PreviewCoordinatorRemovalRequest;
 import io.baton.proto.v1.RaiseLevelRequest;
 import io.baton.proto.v1.RaiseLevelResponse;
 import io.baton.proto.v1.RejoinCoordinatorRequest;
@@ -76,6 +78,13 @@ final class ClusterAdminClient implements ClusterAdmin {
     RemoveCoordinatorRequest.Builder complete =
         request.toBuilder().setActor(withActorName.apply(request.getActor()));
     return clients.get().sendWithoutRetry(stub -> stub.removeCoordinator(complete.build()));
+  }
+
+  @Override
+  public DryRunResult previewRemoval(PreviewCoordinatorRemovalRequest request) {
+    // Contacting the replacement may take longer than one attempt of a read.
+    return FeatureLevels.callDryRun(
+        () -> clients.get().sendWithoutRetry(stub -> stub.previewCoordinatorRemoval(request)));
   }
 
   @Override

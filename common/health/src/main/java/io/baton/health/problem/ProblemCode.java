@@ -190,6 +190,12 @@ public enum ProblemCode {
   CREDENTIALS_REFUSED(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
   /** The CLI's account may not read the cluster's status. */
   ROLE_MISSING(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
+  /**
+   * A connected member, proxy or watch uses a token that has been replaced, and loses access when
+   * that token ends. It is a note while more than 7 days remain. A client before 0.4.0 switches to
+   * its new token only when it reconnects, or when the old token ends.
+   */
+  OLD_TOKEN(Area.CREDENTIALS, Severity.WARNING),
   /** A coordinator's certificate is from a CA that the CLI does not trust. */
   CERTIFICATE_UNTRUSTED(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
   /** A coordinator's certificate is for another host. */

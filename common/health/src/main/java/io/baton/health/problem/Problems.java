@@ -31,6 +31,7 @@ public final class Problems {
       List.of(
           ClusterRules::check, //
           DrainRules::checkCluster,
+          OldTokenRule::check,
           CrashLoopRule::check);
 
   private static final List<GroupRule> GROUP_RULES =

@@ -3,6 +3,7 @@ package io.baton.coordinator.rpc.auth;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.proto.v1.WatchGroupRequest;
 import io.baton.proto.v1.WatchRequest;
+import io.baton.proto.v1.WatchServiceGrpc;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,27 @@ public final class ConnectedClients {
    * @param events whether it watches events rather than a group's view
    * @param group the watched group, or an empty string for the events of all groups
    */
-  public record Watcher(Caller caller, boolean events, String group) {}
+  public record Watcher(Caller caller, boolean events, String group) {
+    /** Returns a phrase such as "watches group web". */
+    public String activity() {
+      if (!events) {
+        return "watches group " + group;
+      }
+      return group.isEmpty() ? "watches events" : "watches the events of group " + group;
+    }
+
+    String method() {
+      return (events ? WatchServiceGrpc.getWatchMethod() : WatchServiceGrpc.getWatchGroupMethod())
+          .getFullMethodName();
+    }
+
+    /** Returns the part of the watch's request that decides whether it is allowed. */
+    Object request() {
+      return events
+          ? WatchRequest.newBuilder().setGroup(group).build()
+          : WatchGroupRequest.newBuilder().setGroup(group).build();
+    }
+  }
 
   /**
    * Returns the caller that last opened a stream for the session at this coordinator. The stream

@@ -1,6 +1,7 @@
 package io.baton.coordinator.rpc.auth;
 
 import io.baton.coordinator.rpc.GrpcErrors;
+import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Account;
 import io.baton.proto.v1.ErrorCode;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The authorization rules of the gRPC API. A method that is not listed here requires the admin
@@ -195,6 +197,20 @@ public final class Permissions {
     return groups.stream()
         .flatMap(group -> checkGroup(caller, account, group).stream())
         .findFirst();
+  }
+
+  /**
+   * Checks whether the caller may act for every membership of the session.
+   *
+   * @return the error, or empty if it may
+   */
+  static Optional<ErrorDetail> checkMemberships(
+      AccessControl access, Caller caller, @Nullable Session session) {
+    return session == null
+        ? Optional.empty()
+        : session.memberships().entrySet().stream()
+            .flatMap(each -> checkMember(access, caller, each.getKey(), each.getValue()).stream())
+            .findFirst();
   }
 
   /**

@@ -9,7 +9,6 @@ import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.RollbackDetector;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.Outcome;
@@ -114,23 +113,14 @@ public final class SessionAuthorizer {
     }
     Optional<ErrorDetail> why =
         LocalRead.of(
-            api, view -> checkMemberships(access, view.state().session(id)), Optional.empty());
+            api,
+            view -> Permissions.checkMemberships(access, caller, view.state().session(id)),
+            Optional.empty());
     if (why.isEmpty()) {
       checkedAccess = access;
       checkedSession = id;
     }
     return why.map(detail -> auth.reject(caller, "speak for session " + id, detail));
-  }
-
-  private Optional<ErrorDetail> checkMemberships(AccessControl access, @Nullable Session session) {
-    return session == null
-        ? Optional.empty()
-        : session.memberships().entrySet().stream()
-            .flatMap(
-                each ->
-                    Permissions.checkMember(access, caller, each.getKey(), each.getValue())
-                        .stream())
-            .findFirst();
   }
 
   /**

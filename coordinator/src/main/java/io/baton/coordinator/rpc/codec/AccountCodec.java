@@ -12,10 +12,12 @@ import java.util.regex.Pattern;
 
 /** Converts accounts and access changes between their protobuf and internal forms. */
 public final class AccountCodec {
+  /** The maximum number of group patterns in an account. */
+  public static final int MAX_GROUPS = 64;
+
   private static final Pattern NAME = Pattern.compile("[!-~]([ -~]{0,251}[!-~])?");
   private static final Pattern ID_PATTERN = Pattern.compile("[a-z0-9._*-]{1,63}");
   private static final Pattern HASH = Pattern.compile("([0-9a-f]{64})?");
-  private static final int MAX_GROUPS = 64;
   private static final Duration MAX_KEEP_OLD = Duration.ofDays(365);
   private static final int SHOWN_HASH_DIGITS = 8;
 

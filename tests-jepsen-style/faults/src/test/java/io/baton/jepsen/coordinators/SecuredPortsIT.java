@@ -97,7 +97,7 @@ final class SecuredPortsIT {
       eventually(() -> assertThat(read("stranger", role)).contains("web-1"));
       eventually(() -> assertThat(read("web-2", roleOfUnlisted)).contains("unlisted"));
 
-      admin.run("baton access enable --timeout 1m");
+      admin.run("baton access enable --force --timeout 1m");
       eventually(
           () ->
               assertThat(read("stranger", role)).contains("no known role").doesNotContain("web-1"));

@@ -9,6 +9,7 @@ import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.proto.v1.ChangeAccessRequest;
 import io.baton.proto.v1.ChangeAccessResponse;
+import io.baton.proto.v1.Impact;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,11 +52,15 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
 
   /** Like {@link #printResult}, but on standard error, because standard output has a token. */
   final ExitCode printNotice(ChangeAccessResponse response, String text) {
-    ImpactText.of(text, response.getImpact(), Display.PLAIN)
+    printNotice(text, response.getImpact());
+    return ExitCode.OK;
+  }
+
+  final void printNotice(String text, Impact impact) {
+    ImpactText.of(text, impact, Display.PLAIN)
         .lines()
         .filter(line -> !line.isEmpty())
         .forEach(context::notice);
-    return ExitCode.OK;
   }
 
   @Command(
@@ -75,23 +80,6 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
           cluster,
           ChangeAccessRequest.newBuilder().setRevoke(name),
           "The account " + name + " was removed.");
-    }
-  }
-
-  @Command(
-      name = "enable",
-      description =
-          "Enable authorization: reject requests that no account permits. Grant all agents their"
-              + " roles first.")
-  public static final class Enable extends AccessChangeCommand {
-    public Enable(CliContext context) {
-      super(context);
-    }
-
-    @Override
-    public ExitCode run(ClusterClient cluster) {
-      return execute(
-          cluster, ChangeAccessRequest.newBuilder().setEnforce(true), "Access control is on.");
     }
   }
 

@@ -76,7 +76,7 @@ public final class AccessGrantCommand extends AccessChangeCommand {
       converter = FileArgument.class,
       description =
           "Generate a token for the account and write it to this file, or to standard output"
-              + " for -. The previous token is revoked.")
+              + " for -. All previous tokens end at once; to renew a token, use baton access token.")
   @Nullable Path token;
 
   @Spec CommandSpec spec = CommandSpec.create();
@@ -109,9 +109,12 @@ public final class AccessGrantCommand extends AccessChangeCommand {
     if (groups.isEmpty() && !allGroups && canBeLimited(account.getRole())) {
       requireNoExistingLimit(cluster);
     }
+    if (token != null && account.getRole() == AccessRole.ACCESS_ROLE_AGENT) {
+      requireAgentOptions(cluster);
+    }
     if (dryRun.isEnabled()) {
       account.setTokenHash(token == null ? "" : Tokens.hash(Tokens.create()));
-      return preview(cluster, ChangeAccessRequest.newBuilder().setGrant(account));
+      return preview(cluster, request(account));
     }
     String limit =
         groups.isEmpty() || account.getRole() == AccessRole.ACCESS_ROLE_AGENT
@@ -119,15 +122,17 @@ public final class AccessGrantCommand extends AccessChangeCommand {
             : " for the groups " + String.join(", ", groups);
     String text = name + " has the role " + role + limit + ".";
     if (token != null && FileArgument.isStandardOutput(token)) {
-      grantAndPrintToken(cluster, account);
-      context.notice(text);
-      return ExitCode.OK;
+      return printNotice(grantAndPrintToken(cluster, account), text);
     }
     return token == null
-        ? printResult(change(cluster, ChangeAccessRequest.newBuilder().setGrant(account)), text)
+        ? printResult(change(cluster, request(account)), text)
         : printResult(
             grantWithToken(cluster, account, token),
             text + " Its token was written to " + token + "; there is no other copy.");
+  }
+
+  private ChangeAccessRequest.Builder request(Account.Builder account) {
+    return ChangeAccessRequest.newBuilder().setGrant(account).setForce(allGroups);
   }
 
   private static boolean canBeLimited(AccessRole role) {
@@ -148,6 +153,23 @@ public final class AccessGrantCommand extends AccessChangeCommand {
     }
   }
 
+  /** Coordinators before 0.4.0 do not notice that a renewal omits what a service depends on. */
+  private void requireAgentOptions(ClusterClient cluster) {
+    for (Account existing : context.operator(cluster).access().get().getAccountsList()) {
+      String omitted =
+          (members.isEmpty() && !existing.getMembers().isEmpty()
+                  ? " --members '" + existing.getMembers() + "'"
+                  : "")
+              + (existing.getCreateGroups() && !createGroups ? " --create-groups" : "");
+      if (existing.getName().equals(name) && !omitted.isEmpty()) {
+        throw new CommandFailure(
+            ExitCode.USAGE,
+            "this grant would drop%s from %s, which can stop its service. To renew the token, run: baton access token %s --out FILE. Otherwise repeat the options, or drop them in a grant without --token"
+                .formatted(omitted, name, name));
+      }
+    }
+  }
+
   /**
    * Grants the role with a new token. The request is sent only after the token was written to a
    * temporary file, and the target file is replaced only after the cluster has accepted the
@@ -162,11 +184,7 @@ public final class AccessGrantCommand extends AccessChangeCommand {
           file,
           out -> {
             out.write((secret + "\n").getBytes(UTF_8));
-            response.mergeFrom(
-                change(
-                    cluster,
-                    ChangeAccessRequest.newBuilder()
-                        .setGrant(account.setTokenHash(Tokens.hash(secret)))));
+            response.mergeFrom(change(cluster, request(account.setTokenHash(Tokens.hash(secret)))));
           });
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.FAILED, "--token: cannot write " + file + ": " + e);
@@ -174,13 +192,11 @@ public final class AccessGrantCommand extends AccessChangeCommand {
     return response.build();
   }
 
-  private void grantAndPrintToken(ClusterClient cluster, Account.Builder account) {
+  private ChangeAccessResponse grantAndPrintToken(ClusterClient cluster, Account.Builder account) {
     context.reserveStandardOutput("the token");
     String secret = Tokens.create();
-    var unused =
-        change(
-            cluster,
-            ChangeAccessRequest.newBuilder().setGrant(account.setTokenHash(Tokens.hash(secret))));
+    ChangeAccessResponse response =
+        change(cluster, request(account.setTokenHash(Tokens.hash(secret))));
     context.print(secret);
     if (context.streams().out().checkError()) {
       throw new CommandFailure(
@@ -188,5 +204,6 @@ public final class AccessGrantCommand extends AccessChangeCommand {
           "--token: cannot write to standard output, and the previous token is already revoked;"
               + " repeat the command");
     }
+    return response;
   }
 }

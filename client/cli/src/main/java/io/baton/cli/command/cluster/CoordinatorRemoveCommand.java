@@ -2,13 +2,16 @@ package io.baton.cli.command.cluster;
 
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.DryRunOption;
 import io.baton.cli.text.ListTables;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
+import io.baton.proto.v1.PreviewCoordinatorRemovalRequest;
 import io.baton.proto.v1.RemoveCoordinatorRequest;
 import io.baton.proto.v1.RemoveCoordinatorResponse;
 import java.time.Duration;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,6 +35,8 @@ public final class CoordinatorRemoveCommand extends ClusterSubcommand {
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
+  @Mixin DryRunOption dryRun = new DryRunOption();
+
   public CoordinatorRemoveCommand(CliContext context) {
     super(context);
   }
@@ -49,6 +54,12 @@ public final class CoordinatorRemoveCommand extends ClusterSubcommand {
             .setId(id)
             .setAllowShrink(allowShrink)
             .build();
+    if (dryRun.isEnabled()) {
+      PreviewCoordinatorRemovalRequest preview =
+          PreviewCoordinatorRemovalRequest.newBuilder().setRemoval(request).build();
+      return DryRunOption.print(
+          context, context.operator(cluster).cluster().previewRemoval(preview));
+    }
     RemoveCoordinatorResponse response =
         context.operator(cluster).cluster().removeCoordinator(request);
     context.print(

@@ -2,6 +2,7 @@ package io.baton.cli.command.cluster;
 
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.DryRunOption;
 import io.baton.cli.text.ListTables;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
@@ -9,6 +10,7 @@ import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Deadline;
 import io.baton.proto.v1.ListCoordinatorsRequest;
 import io.baton.proto.v1.ListCoordinatorsResponse;
+import io.baton.proto.v1.PreviewCoordinatorRemovalRequest;
 import io.baton.proto.v1.RemoveCoordinatorRequest;
 import io.baton.proto.v1.RemoveCoordinatorResponse;
 import java.time.Duration;
@@ -44,6 +46,8 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
 
   @Mixin NewCoordinatorOptions coordinator = new NewCoordinatorOptions();
 
+  @Mixin DryRunOption dryRun = new DryRunOption();
+
   public CoordinatorReplaceCommand(CliContext context) {
     super(context);
   }
@@ -63,6 +67,15 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
         .noneMatch(known -> known.getId().equals(oldId))) {
       throw new CommandFailure(
           ExitCode.NOT_FOUND, "there is no coordinator " + oldId + "; see: baton coordinator list");
+    }
+    if (dryRun.isEnabled()) {
+      PreviewCoordinatorRemovalRequest preview =
+          PreviewCoordinatorRemovalRequest.newBuilder()
+              .setRemoval(RemoveCoordinatorRequest.newBuilder().setId(oldId))
+              .setReplacement(coordinator.request(context, newId))
+              .build();
+      return DryRunOption.print(
+          context, context.operator(cluster).cluster().previewRemoval(preview));
     }
     var unused = coordinator.add(context, cluster, newId);
     awaitApplied(cluster);

@@ -33,14 +33,16 @@ final class NewCoordinatorOptions {
 
   /** Adds the coordinator. Blocks until it has caught up and is a voter. */
   AddCoordinatorResponse add(CliContext context, ClusterClient cluster, String id) {
-    AddCoordinatorRequest request =
-        AddCoordinatorRequest.newBuilder()
-            .setActor(context.actor(reason))
-            .setId(id)
-            .setRaftAddress(raft)
-            .setApiAddress(api)
-            .setHttpAddress(http)
-            .build();
-    return context.operator(cluster).cluster().addCoordinator(request);
+    return context.operator(cluster).cluster().addCoordinator(request(context, id));
+  }
+
+  AddCoordinatorRequest request(CliContext context, String id) {
+    return AddCoordinatorRequest.newBuilder()
+        .setActor(context.actor(reason))
+        .setId(id)
+        .setRaftAddress(raft)
+        .setApiAddress(api)
+        .setHttpAddress(http)
+        .build();
   }
 }

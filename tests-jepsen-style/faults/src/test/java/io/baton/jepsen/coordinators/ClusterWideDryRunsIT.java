@@ -1,0 +1,139 @@
+package io.baton.jepsen.coordinators;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.runtime.AgentRuntime;
+import io.baton.agent.watch.GroupWatch;
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.jepsen.cluster.SupervisorProcess;
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.jepsen.testbed.WithTestbed;
+import io.baton.operator.ExitCode;
+import io.baton.proto.v1.ChangeAccessRequest;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
+import io.baton.tls.PrivateFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Checks what only a cluster of several coordinators shows: clients of a follower, members between
+ * two leaders, and the removal of a coordinator.
+ */
+@Timeout(900)
+@Tag(Tier.SOAK)
+@Tag(Area.COORDINATORS)
+@WithTestbed
+final class ClusterWideDryRunsIT {
+  private static final ChangeAccessRequest ENABLE =
+      ChangeAccessRequest.newBuilder().setEnforce(true).build();
+
+  @Test
+  void dryRunsSeeTheWholeClusterAndChangeNothing(Testbed testbed) throws Exception {
+    SecuredService service =
+        new SecuredService(
+            testbed, ClusterPlan.of(3).withFlags("--timing.election-timeout=3s..6s"));
+    service.tokenDirectory("web");
+    service.baton("access grant web agent --groups web --members '*' --token web/token");
+    SupervisorProcess member = service.startActive(ClusterPlan.of(1).home(), "host-2", "web");
+
+    checkClientsOfAFollower(service);
+    checkMemberBetweenLeaders(testbed, service, member);
+    checkRemoval(testbed, service);
+
+    service.assertNeverInterrupted();
+  }
+
+  private static void checkClientsOfAFollower(SecuredService service) throws Exception {
+    Path credentials = service.tokenDirectory("proxy");
+    service.baton("access grant proxy agent --groups mail --token proxy/token");
+    String follower = service.cluster.apiAddress(follower(service, 1));
+    try (AgentRuntime runtime = new AgentRuntime(2, credentials);
+        GroupWatch watch =
+            GroupWatch.builder().endpoints(follower).runtime(runtime).group("web").open()) {
+      await().atMost(SecuredService.TIMEOUT).until(watch::isConnected);
+      await()
+          .atMost(SecuredService.TIMEOUT)
+          .until(() -> service.access.preview(ENABLE).getImpact().getClientsCount() == 1);
+      assertThat(service.run("access enable --dry-run", ExitCode.PRECONDITION))
+          .contains("baton access grant proxy agent --groups mail,web");
+
+      Path next = credentials.resolve("next");
+      service.access.issueToken("proxy", Duration.ofHours(1), next);
+      await().atMost(SecuredService.TIMEOUT).until(() -> !service.oldTokenUsers().isEmpty());
+      PrivateFile.write(credentials.resolve("token"), Files.readString(next));
+      await()
+          .atMost(SecuredService.TIMEOUT)
+          .until(() -> service.oldTokenUsers().isEmpty() && watch.isConnected());
+    }
+  }
+
+  private static void checkMemberBetweenLeaders(
+      Testbed testbed, SecuredService service, SupervisorProcess member) throws Exception {
+    String successor = service.cluster.id(follower(service, 1));
+    String signal = "kill -%s " + member.supervisor().pid();
+    testbed.shell().run(signal.formatted("STOP"));
+    try {
+      testbed.operator().cluster().transferLeadership(successor);
+      assertThatThrownBy(() -> service.access.setEnforced(true))
+          .hasMessageContaining("not reconnected");
+    } finally {
+      testbed.shell().run(signal.formatted("CONT"));
+    }
+    service.baton("access enable");
+  }
+
+  private static void checkRemoval(Testbed testbed, SecuredService service) throws Exception {
+    LocalCluster cluster = service.cluster;
+    int healthy = follower(service, 1);
+    int failed = follower(service, 2);
+    String remove = "coordinator remove --dry-run ";
+    service.run(remove + "n9", ExitCode.NOT_FOUND);
+    assertThat(service.run(remove + cluster.id(healthy), ExitCode.PRECONDITION))
+        .contains("2 of 2 voters");
+
+    cluster.kill9(failed);
+    await()
+        .atMost(SecuredService.TIMEOUT)
+        .until(
+            () ->
+                testbed.operator().cluster().coordinators().stream()
+                    .anyMatch(each -> each.getLastContactMillis() > 7_000));
+    assertThat(service.run(remove + "--allow-shrink " + cluster.id(healthy), ExitCode.PRECONDITION))
+        .contains("no quorum")
+        .containsPattern("web +host-2 +active +stops");
+    assertThat(service.baton(remove + "--allow-shrink " + cluster.id(failed)))
+        .contains("no further failure");
+
+    int added = cluster.plan();
+    String replace =
+        "coordinator replace --dry-run %s n4 --raft %s --api %s"
+            .formatted(cluster.id(failed), cluster.raftAddress(added), cluster.apiAddress(added));
+    assertThat(service.run(replace, ExitCode.PRECONDITION)).contains("no coordinator responds");
+    testbed.shell().run("baton certs issue coordinator-n4 --host 127.0.0.1");
+    cluster.configure(
+        added, OperatorShell.tlsFlags(testbed.directory().resolve("coordinator-n4"), "require"));
+    cluster.start(added);
+    await()
+        .atMost(SecuredService.TIMEOUT)
+        .pollInterval(Duration.ofSeconds(3))
+        .untilAsserted(
+            () ->
+                assertThat(service.baton(replace)).contains("3 of 3 voters", "tolerate 1 failure"));
+    assertThat(testbed.operator().cluster().coordinators()).hasSize(3);
+
+    service.baton(replace.replace(" --dry-run", ""));
+  }
+
+  private static int follower(SecuredService service, int offset) throws InterruptedException {
+    return (service.cluster.awaitLeader(SecuredService.TIMEOUT) + offset) % 3;
+  }
+}
