@@ -1,12 +1,17 @@
 package io.baton.coordinator;
 
+import io.baton.coordinator.backup.BackupOutcomes;
 import io.baton.coordinator.backup.BackupScheduler;
 import io.baton.coordinator.backup.OnlineBackupSource;
 import io.baton.coordinator.codec.StateHash;
+import io.baton.coordinator.condition.ConditionBoard;
+import io.baton.coordinator.condition.OwnCondition;
 import io.baton.coordinator.config.CoordinatorEntry;
 import io.baton.coordinator.config.NodeConfig.GrpcHealth;
 import io.baton.coordinator.config.ServerConfig;
 import io.baton.coordinator.disk.DataDirectory;
+import io.baton.coordinator.disk.DirectoryOwner;
+import io.baton.coordinator.disk.DiskMonitor;
 import io.baton.coordinator.disk.DiskSpaceGuard;
 import io.baton.coordinator.disk.FileErrors;
 import io.baton.coordinator.disk.UnusableDirectoryException;
@@ -50,15 +55,18 @@ import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.storage.RocksStore;
 import io.baton.coordinator.ui.ProblemMonitor;
 import io.baton.coordinator.ui.StatusPage;
+import io.baton.health.problem.DiskRules;
 import io.baton.http.PageAuthorizer;
 import io.baton.metrics.MetricsPage;
 import io.baton.tls.HostPort;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -83,6 +91,7 @@ final class CoordinatorServer {
   private final LogLevelController levels;
   private final CloseableStack resources = new CloseableStack();
   private volatile Runnable beforeClose = () -> {};
+  private volatile Optional<DirectoryOwner> owner = Optional.empty();
   private volatile int bootstrapLevel = FeatureLevel.FIRST;
 
   CoordinatorServer(
@@ -105,14 +114,36 @@ final class CoordinatorServer {
    * @throws IOException if startup fails; the message gives the reason
    */
   void start() throws IOException, InterruptedException {
+    try {
+      startComponents();
+    } catch (IOException e) {
+      returnFiles();
+      throw DirectoryOwner.adviceOnForeignFiles(config.node().dataDir())
+          .map(advice -> new IOException(e.getMessage() + "; " + advice, e))
+          .orElse(e);
+    }
+  }
+
+  private void startComponents() throws IOException, InterruptedException {
     TrustSettings trust = RaftWiring.readTrust(config);
-    resources.add(trust.credentials().startReloading(LOG::info, LOG::warn));
+    StartupChecks.checkAddresses(config, trust, InetAddress::getByName).forEach(LOG::warn);
+    resources.add(trust.credentials().warningOfExpiry().startReloading(LOG::info, LOG::warn));
     RaftConfig raft = RaftWiring.of(config);
     Path data = raft.directory();
+    DirectoryOwner directoryOwner = inDirectory(data, () -> DirectoryOwner.of(data));
     DataDirectory directory =
         resources.add(
             inDirectory(
                 data, () -> DataDirectory.open(data, config.cluster(), config.node().id())));
+    owner = Optional.of(directoryOwner);
+    directoryOwner
+        .otherUser()
+        .ifPresent(
+            user ->
+                LOG.warn(
+                    "running as root, but {} belongs to {}; that user gets the new files at a graceful shutdown",
+                    data,
+                    user.owner().getName()));
     Quarantine quarantine = Quarantine.check(data, config.node().id());
     DiskSpaceGuard disk = resources.add(DiskSpaceGuard.of(data, diskBounds()));
     RocksStore store =
@@ -148,7 +179,11 @@ final class CoordinatorServer {
         resources.add(
             new FailoverHooks(
                 config.cluster(), config.hooks(), () -> isLeader(log), EventText::of));
-    MetricsWiring metrics = new MetricsWiring(config, log, ticker);
+    Optional<BackupOutcomes> backupOutcomes =
+        config.backup().map(backup -> new BackupOutcomes(backup, data));
+    MetricsWiring metrics = new MetricsWiring(config, log, ticker, backupOutcomes);
+    DiskMonitor diskMonitor = resources.add(new DiskMonitor(data, DiskRules::isSlow));
+    log.onSync(diskMonitor::recordSync);
     FailureTracker failures = new FailureTracker();
     CoordinatorCore.Ports ports =
         new CoordinatorCore.Ports(
@@ -249,6 +284,21 @@ final class CoordinatorServer {
     }
 
     disk.startMonitoring(faults);
+    ConditionBoard conditions =
+        new ConditionBoard(
+            new OwnCondition(own.id(), disk, diskMonitor, backupOutcomes, trust.credentials()),
+            auth.clients(),
+            queries::state);
+    api.publish(conditions);
+    peers.setConditions(conditions);
+    peerService.setConditions(conditions);
+    backupOutcomes.ifPresent(
+        outcomes ->
+            resources
+                .add(
+                    new BackupScheduler(
+                        outcomes.config(), config.cluster() + "-" + own.id() + "-", backups))
+                .start(outcomes));
     bootstrapLevel = new ClusterBootstrapper(raft, directory, peerService, peers).await();
     StateComparison comparison =
         resources.add(
@@ -262,6 +312,7 @@ final class CoordinatorServer {
     inDirectory(
         data,
         () -> log.start(comparison.listener(), queries::entities, core::completedClientTasks));
+    logBound("Raft", own.raft().bind().resolve());
     core.scheduleTicks(node::tick, node::nextDeadlineNanos);
     peerService.setRegistry(queries::registryEntry);
     peerService.setPeerDownCheck(log::checkPeerDown);
@@ -285,15 +336,7 @@ final class CoordinatorServer {
     comparison.start(digest -> quarantine.enter(digest, stopServing, faults));
     resources.add(new PeerPoller(log, peers, voterChanges, queries::onPeerRevision));
     resources.add(new LeadershipAvoidance(raft, log, peers));
-    config
-        .backup()
-        .ifPresent(
-            backup ->
-                resources
-                    .add(
-                        new BackupScheduler(
-                            backup, config.cluster() + "-" + own.id() + "-", backups))
-                    .start(metrics::backedUp));
+    diskMonitor.start(() -> isBehind(log.status()));
     resources.add(IdleGarbageCollector.start(() -> isLeader(log)));
   }
 
@@ -304,6 +347,17 @@ final class CoordinatorServer {
   void stop() {
     beforeClose.run();
     resources.close();
+    returnFiles();
+  }
+
+  private void returnFiles() {
+    try {
+      if (owner.isPresent()) {
+        owner.get().close();
+      }
+    } catch (IOException e) {
+      LOG.warn(e.getMessage());
+    }
   }
 
   // ------------------------------------------------------------------ startup helpers
@@ -392,12 +446,26 @@ final class CoordinatorServer {
   private static <T> T openPort(String name, HostPort bind, PortOpener<T> opener)
       throws IOException {
     try {
-      return opener.open(bind.resolve());
+      InetSocketAddress address = bind.resolve();
+      T server = opener.open(address);
+      logBound(name, address);
+      return server;
     } catch (IOException | IllegalArgumentException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new IOException(
           "cannot open the " + name + " port " + bind + ": " + cause.getMessage(), e);
     }
+  }
+
+  private static void logBound(String name, InetSocketAddress address) {
+    LOG.info(
+        "the {} port listens on {}",
+        name,
+        new HostPort(address.getAddress().getHostAddress(), address.getPort()));
+  }
+
+  private static boolean isBehind(LogStatus log) {
+    return log.committedIndex() > log.flushedIndex();
   }
 
   private static <T> T callOnCore(CoreThread core, Supplier<T> work) {

@@ -2,10 +2,12 @@ package io.baton.coordinator;
 
 import io.baton.coordinator.raft.CoordinatorRegistry;
 import io.baton.coordinator.rpc.CoreQueue;
+import io.baton.coordinator.rpc.query.LocalRead;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.RollbackDetector;
 import io.baton.coordinator.service.StateView;
+import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -80,5 +82,11 @@ final class CoreThreadQueries {
     CompletableFuture<Stream<Entity>> entities = new CompletableFuture<>();
     api.read(false, view -> view.state().unorderedEntities(), ResponseHandler.into(entities));
     return entities.join();
+  }
+
+  /** Returns the applied state. Must be called on the core thread. */
+  ClusterState state() {
+    return LocalRead.of(api, view -> Optional.of(view.state()), Optional.<ClusterState>empty())
+        .orElseGet(ClusterState::empty);
   }
 }

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,13 +79,19 @@ public final class Main {
 
   // ------------------------------------------------------------------ configuration
 
-  /** Validates the TLS settings, and prints the effective configuration and any warnings. */
+  /**
+   * Validates the TLS settings and the addresses, and prints the effective configuration and any
+   * warnings.
+   */
   private static void check(ConfigLoader.LoadedConfig loaded) throws IOException {
-    var unused = RaftWiring.readTrust(loaded.config());
+    ServerConfig config = loaded.config();
+    List<String> warnings = new ArrayList<>(loaded.warnings());
+    warnings.addAll(
+        StartupChecks.checkAddresses(config, RaftWiring.readTrust(config), InetAddress::getByName));
+    StartupChecks.checkBackupDirectory(config).ifPresent(warnings::add);
     loaded.effective().stream().map(TerminalText::escape).forEach(System.out::println);
-    loaded
-        .warnings()
-        .forEach(warning -> System.err.println("baton: warning: " + TerminalText.escape(warning)));
+    warnings.forEach(
+        warning -> System.err.println("baton: warning: " + TerminalText.escape(warning)));
   }
 
   static ConfigLoader.LoadedConfig load(ServerArguments arguments)

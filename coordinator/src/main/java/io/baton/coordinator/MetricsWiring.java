@@ -1,6 +1,6 @@
 package io.baton.coordinator;
 
-import io.baton.coordinator.config.BackupConfig;
+import io.baton.coordinator.backup.BackupOutcomes;
 import io.baton.coordinator.config.ServerConfig;
 import io.baton.coordinator.metrics.CoordinatorMeters;
 import io.baton.coordinator.metrics.CoreThreadReader;
@@ -22,7 +22,6 @@ import io.baton.metrics.MetricsPage;
 import io.baton.tls.Credentials;
 import java.io.File;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -41,10 +40,12 @@ final class MetricsWiring {
   private final RaftLogCounters logCounters;
   private final HandoverCounters handovers;
   private volatile Supplier<Optional<List<Problem>>> problems = Optional::empty;
-  private volatile Instant backedUp = Instant.EPOCH;
+  private final Optional<BackupOutcomes> backups;
 
   /** Creates the counters. Must be called before the Raft log is started. */
-  MetricsWiring(ServerConfig config, RatisLog log, Ticker ticker) {
+  MetricsWiring(
+      ServerConfig config, RatisLog log, Ticker ticker, Optional<BackupOutcomes> backups) {
+    this.backups = backups;
     this.config = config;
     this.log = log;
     this.logCounters = new RaftLogCounters(ticker);
@@ -63,11 +64,6 @@ final class MetricsWiring {
   /** Updates the handover counters for a history event. */
   void onEvent(HistoryEvent event) {
     handovers.count(event);
-  }
-
-  /** Records that the state as of the given time is backed up. May be called from any thread. */
-  void backedUp(Instant at) {
-    backedUp = at;
   }
 
   /** Sets the source of the problems, which exists only once the API does. */
@@ -100,17 +96,17 @@ final class MetricsWiring {
         "Free space on the file system of the data directory.",
         data::getUsableSpace);
     CertificateExpiryGauge.register(credentials, meters);
-    config.backup().ifPresent(backup -> describe(meters, backup));
+    backups.ifPresent(backup -> describe(meters, backup));
   }
 
-  private void describe(MeterGroup meters, BackupConfig backup) {
+  private void describe(MeterGroup meters, BackupOutcomes backup) {
     meters.gauge(
         "baton_backup_timestamp_seconds",
         "The latest time at which the state was known to be backed up, or 0 if there is no backup.",
-        () -> backedUp.getEpochSecond());
+        () -> backup.lastSuccess().getEpochSecond());
     meters.gauge(
         "baton_backup_interval_seconds",
         "The configured interval between backups.",
-        () -> backup.interval().toMillis() / 1000.0);
+        () -> backup.config().interval().toMillis() / 1000.0);
   }
 }

@@ -9,6 +9,7 @@ import io.baton.coordinator.backup.RestoreOptions;
 import io.baton.coordinator.config.CoordinatorEntry;
 import io.baton.coordinator.config.ServerConfig;
 import io.baton.coordinator.disk.DataDirectory;
+import io.baton.coordinator.disk.DirectoryOwner;
 import io.baton.coordinator.disk.FileErrors;
 import io.baton.coordinator.disk.UnusableDirectoryException;
 import io.baton.coordinator.raft.PeerClients;
@@ -215,10 +216,13 @@ public final class RecoveryTool implements ToolProvider {
     requireSupported(backup, options);
     requireRestorable(backup, config);
     Path data = config.node().dataDir();
-    if (DataDirectory.holdsData(data)) {
-      out.println("Moved the previous contents to " + DataDirectory.setAside(data) + ".");
+    DirectoryOwner owner = DirectoryOwner.of(data);
+    try (owner) {
+      if (DataDirectory.holdsData(data)) {
+        out.println("Moved the previous contents to " + DataDirectory.setAside(data) + ".");
+      }
+      BackupRestorer.restore(backup, data, config.node().id(), options);
     }
-    BackupRestorer.restore(backup, data, config.node().id(), options);
     if (options.alone()) {
       printHowToGrow(config, out);
     } else {
@@ -283,8 +287,10 @@ public final class RecoveryTool implements ToolProvider {
               + " is not a Baton data directory; run this command on a coordinator whose disk"
               + " survived");
     }
+    DirectoryOwner owner = DirectoryOwner.of(data);
     FileChannel lock = DataDirectory.lock(data);
-    try (lock) {
+    try (owner;
+        lock) {
       DataDirectoryReader reader =
           new DataDirectoryReader(
               RaftWiring.of(config), damage -> output.accept("Damaged:   " + damage));

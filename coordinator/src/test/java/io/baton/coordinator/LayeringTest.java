@@ -64,6 +64,10 @@ class LayeringTest {
   @ArchTest
   static final ArchRule storageDependsOnNoOtherAdapter = adapter("storage", "codec", "disk");
 
+  @ArchTest
+  static final ArchRule conditionReadsOtherAdapters =
+      adapter("condition", "rpc", "raft", "disk", "backup", "config");
+
   @ArchTest static final ArchRule configDependsOnNoAdapter = adapter("config");
 
   @ArchTest static final ArchRule securityDependsOnNoAdapter = adapter("security");
@@ -79,8 +83,17 @@ class LayeringTest {
   private static ArchRule adapter(String name, String... helpers) {
     String[] forbidden =
         Stream.of(
-                "rpc", "ops", "ui", "metrics", "raft", "storage", "config", "codec", "disk",
-                "backup")
+                "rpc",
+                "ops",
+                "ui",
+                "metrics",
+                "raft",
+                "storage",
+                "config",
+                "codec",
+                "disk",
+                "backup",
+                "condition")
             .filter(other -> !other.equals(name))
             .filter(other -> !List.of(helpers).contains(other))
             .map(other -> ROOT + "." + other + "..")
@@ -108,9 +121,11 @@ class LayeringTest {
 
   @ArchTest
   static final ArchRule protobufStaysAtTheEdges =
-      usedOnlyIn("com.google.protobuf..", "rpc", "ui", "raft", "storage", "codec");
+      usedOnlyIn("com.google.protobuf..", "rpc", "ui", "raft", "storage", "codec", "condition");
 
-  @ArchTest static final ArchRule wireTypesStayInRpc = usedOnlyIn("io.baton.proto..", "rpc", "ui");
+  @ArchTest
+  static final ArchRule wireTypesStayInRpc =
+      usedOnlyIn("io.baton.proto..", "rpc", "ui", "condition");
 
   private static ArchRule usedOnlyIn(String library, String... packages) {
     String[] allowed =

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,8 @@ public final class Credentials implements AutoCloseable {
   private final OpenStreams openStreams = new OpenStreams();
   private volatile FileContents contents = FileContents.NONE;
   private volatile @Nullable Keys keys;
+  private volatile Runnable reloadListener = () -> {};
+  private volatile boolean warnsOfExpiry;
 
   private interface Source {
     FileContents read() throws IOException;
@@ -256,12 +259,27 @@ public final class Credentials implements AutoCloseable {
     return startReloading(info, warning);
   }
 
+  /** Makes the thread of {@link #startReloading} also warn before the own certificate expires. */
+  public Credentials warningOfExpiry() {
+    warnsOfExpiry = !equals(NONE);
+    return this;
+  }
+
+  /** Sets what the thread of {@link #startReloading} runs after it has loaded changed files. */
+  public void onRenewal(Runnable listener) {
+    if (!equals(NONE)) {
+      reloadListener = listener;
+    }
+  }
+
   private void reloadLoop(Consumer<String> info, Consumer<String> warning) {
+    ExpiryReminder reminder = new ExpiryReminder();
     String lastWarning = "";
     while (!awaitClose()) {
       try {
         if (reload()) {
           info.accept("credentials were renewed" + validity());
+          reloadListener.run();
         }
         openStreams.moveTo(token(), warning);
         lastWarning = "";
@@ -272,6 +290,11 @@ public final class Credentials implements AutoCloseable {
           warning.accept(problem);
         }
         lastWarning = problem;
+      }
+      if (warnsOfExpiry && canServe()) {
+        reminder
+            .check(ValidityPeriod.firstToExpire(keys().chain()), Instant.now())
+            .ifPresent(warning);
       }
     }
   }

@@ -20,6 +20,15 @@ public final class Dialer {
   public static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
+  /**
+   * The header by which a coordinator relates an agent's session stream and leader watch to each
+   * other, although they use different connections. Its value is random, and lasts as long as the
+   * agent's runtime. The sender promises to restart the watch whenever it has loaded new
+   * credentials.
+   */
+  public static final Metadata.Key<String> PROCESS =
+      Metadata.Key.of("baton-process", Metadata.ASCII_STRING_MARSHALLER);
+
   /** The prefix of a token in the {@link #AUTHORIZATION} header. */
   public static final String BEARER = "Bearer ";
 

@@ -4,16 +4,25 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.security.cert.CertPathBuilder;
+import java.security.cert.CertStore;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.CollectionCertStoreParameters;
+import java.security.cert.PKIXBuilderParameters;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -103,6 +112,30 @@ public final class Keys {
   public String ownName() throws CertificateException {
     verify(chain.toArray(X509Certificate[]::new));
     return name(chain.get(0));
+  }
+
+  /**
+   * Returns whether a trusted CA has issued the chain, and the chain was valid at the given time.
+   */
+  public boolean trustedAt(List<X509Certificate> shown, Instant time) {
+    try {
+      X509CertSelector leaf = new X509CertSelector();
+      leaf.setCertificate(shown.get(0));
+      PKIXBuilderParameters parameters =
+          new PKIXBuilderParameters(
+              Arrays.stream(trust.getAcceptedIssuers())
+                  .map(ca -> new TrustAnchor(ca, null))
+                  .collect(Collectors.toSet()),
+              leaf);
+      parameters.setDate(Date.from(time));
+      parameters.setRevocationEnabled(false);
+      parameters.addCertStore(
+          CertStore.getInstance("Collection", new CollectionCertStoreParameters(shown)));
+      var unused = CertPathBuilder.getInstance("PKIX").build(parameters);
+      return true;
+    } catch (GeneralSecurityException untrusted) {
+      return false;
+    }
   }
 
   private void verify(X509Certificate... shown) throws CertificateException {

@@ -51,6 +51,33 @@ public final class TrialHandshake {
     }
   }
 
+  /**
+   * Returns whether a client that connects to the host would reject the certificate only because it
+   * is not valid for that name or address.
+   */
+  public static boolean lacksHost(Keys keys, String host) {
+    return !connects(keys, host, "HTTPS") && connects(keys, host, "");
+  }
+
+  private static boolean connects(Keys keys, String host, String identification) {
+    Deque<Object> resources = new ArrayDeque<>();
+    try {
+      SslContext context = ClientContext.builder(keys).build();
+      resources.push(context);
+      SSLEngine client = context.newEngine(UnpooledByteBufAllocator.DEFAULT, host, 1);
+      resources.push(client);
+      run(
+          client,
+          engine(GrpcSslContexts.configure(TlsOrPlain.server(keys)), resources),
+          identification);
+      return true;
+    } catch (SSLException | IllegalArgumentException rejected) {
+      return false;
+    } finally {
+      resources.forEach(ReferenceCountUtil::release);
+    }
+  }
+
   /** Returns whether the key has one of the usual types and sizes. */
   static boolean isCommon(PublicKey key) {
     return (key instanceof ECKey ec
@@ -74,8 +101,13 @@ public final class TrialHandshake {
    * @throws SSLException if either side rejects the handshake
    */
   public static void run(SSLEngine client, SSLEngine server) throws SSLException {
+    run(client, server, "");
+  }
+
+  private static void run(SSLEngine client, SSLEngine server, String identification)
+      throws SSLException {
     SSLParameters parameters = client.getSSLParameters();
-    parameters.setEndpointIdentificationAlgorithm("");
+    parameters.setEndpointIdentificationAlgorithm(identification);
     client.setSSLParameters(parameters);
     ByteBuffer toServer = ByteBuffer.allocate(BUFFER_BYTES);
     ByteBuffer toClient = ByteBuffer.allocate(BUFFER_BYTES);

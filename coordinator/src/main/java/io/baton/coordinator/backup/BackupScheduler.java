@@ -1,9 +1,11 @@
 package io.baton.coordinator.backup;
 
 import io.baton.coordinator.config.BackupConfig;
+import io.baton.coordinator.disk.FileErrors;
 import io.baton.coordinator.service.BackupSource;
 import io.baton.tls.PrivateFile;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -12,10 +14,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -24,19 +26,22 @@ import org.slf4j.LoggerFactory;
 /**
  * Periodically writes a backup to a directory if the state has changed, and deletes the oldest
  * backups. The time of the last backup is taken from the file names, so restarts do not affect the
- * schedule. A failed backup is logged and retried. All work runs on a dedicated thread.
+ * schedule. A failed backup is recorded and retried. All work runs on a dedicated thread.
  */
 public final class BackupScheduler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BackupScheduler.class);
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
   private static final long MAX_CHECK_INTERVAL_MILLIS = 60_000;
+  private static final long MIN_RETRY_MILLIS = 3_000;
+  private static final long RETRY_FACTOR = 20;
 
   private final BackupConfig config;
   private final String prefix;
   private final OnlineBackupSource backups;
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "baton-backup"));
+      new ScheduledThreadPoolExecutor(
+          1, work -> new Thread(work, "baton-backup"), new ThreadPoolExecutor.DiscardPolicy());
   private long savedRevision;
 
   /**
@@ -48,24 +53,52 @@ public final class BackupScheduler implements AutoCloseable {
     this.backups = backups;
   }
 
-  /**
-   * Starts the schedule.
-   *
-   * @param onBackedUp receives the latest time at which the state is known to be backed up
-   */
-  public void start(Consumer<Instant> onBackedUp) {
-    long millis = Math.min(MAX_CHECK_INTERVAL_MILLIS, config.interval().toMillis());
-    var unused =
-        thread.scheduleWithFixedDelay(
-            () -> checkSchedule(onBackedUp), millis, millis, TimeUnit.MILLISECONDS);
+  /** Starts the schedule, and checks at once that the directory is writable. */
+  public void start(BackupOutcomes outcomes) {
+    thread.execute(
+        () -> {
+          var unused = checkDirectory(outcomes);
+          scheduleCheck(outcomes, 0);
+        });
   }
 
-  private void checkSchedule(Consumer<Instant> onBackedUp) {
-    try {
-      saveIfDue(Instant.now()).ifPresent(onBackedUp);
-    } catch (IOException | RuntimeException e) {
-      LOG.warn("failed to write a backup to {}: {}", config.directory(), e.toString());
+  /** A failure is retried soon, so that a repair shows, unless the attempts are expensive. */
+  private void scheduleCheck(BackupOutcomes outcomes, long lastAttemptMillis) {
+    long millis = Math.min(MAX_CHECK_INTERVAL_MILLIS, config.interval().toMillis());
+    if (outcomes.failure().isPresent()) {
+      millis = Math.min(millis, Math.max(MIN_RETRY_MILLIS, RETRY_FACTOR * lastAttemptMillis));
     }
+    var unused = thread.schedule(() -> checkSchedule(outcomes), millis, TimeUnit.MILLISECONDS);
+  }
+
+  private boolean checkDirectory(BackupOutcomes outcomes) {
+    Optional<String> obstacle = BackupDirectory.obstacle(config.directory());
+    obstacle.ifPresent(cause -> outcomes.failed(cause, true));
+    return obstacle.isEmpty();
+  }
+
+  private void checkSchedule(BackupOutcomes outcomes) {
+    long startNanos = System.nanoTime();
+    try {
+      if (checkDirectory(outcomes)) {
+        saveIfDue(Instant.now()).ifPresent(outcomes::succeeded);
+      }
+    } catch (IOException | RuntimeException e) {
+      if (!thread.isShutdown()) {
+        outcomes.failed(cause(e), false);
+      }
+    }
+    scheduleCheck(outcomes, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
+  }
+
+  /** Omits the name of the temporary file, which differs with each attempt. */
+  private String cause(Exception failure) {
+    if (failure instanceof FileSystemException file && file.getReason() != null) {
+      return file.getReason();
+    }
+    return failure instanceof IOException io
+        ? FileErrors.format(config.directory(), io)
+        : failure.toString();
   }
 
   /**

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -66,6 +67,16 @@ public final class DataDirectory implements Closeable {
   /** Returns whether the directory contains files that a restore would have to move aside. */
   public static boolean holdsData(Path path) throws IOException {
     return Files.isDirectory(path) && !listData(path).isEmpty();
+  }
+
+  /** Returns false if the directory has certainly never belonged to a Raft group. */
+  public static boolean mayHaveJoined(Path path) {
+    try {
+      return DirectoryMarker.decode(InputLimit.SMALL_FILE.read(path.resolve(MARKER))).phase()
+          != DirectoryMarker.Phase.EMPTY;
+    } catch (IOException e) {
+      return !(e instanceof NoSuchFileException);
+    }
   }
 
   /** Returns whether a coordinator has ever used the directory. */

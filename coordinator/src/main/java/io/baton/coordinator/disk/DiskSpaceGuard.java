@@ -4,6 +4,7 @@ import io.baton.coordinator.service.FaultHandler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -118,6 +119,16 @@ public final class DiskSpaceGuard implements AutoCloseable {
     } catch (IOException e) {
       throw faults.fatal("disk: cannot determine the free space", e);
     }
+  }
+
+  public Bounds bounds() {
+    return bounds;
+  }
+
+  /** Returns the free space at the last check, if there was one. May be called from any thread. */
+  public OptionalLong freeBytes() {
+    long bytes = free;
+    return bytes == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(bytes);
   }
 
   /** Returns the level at the last check. May be called from any thread. */

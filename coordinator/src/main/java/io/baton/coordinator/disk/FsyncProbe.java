@@ -34,8 +34,7 @@ public final class FsyncProbe {
 
   /** Runs the probe in a directory. Blocks without a timeout if the disk stalls. */
   public static Diagnostics.Disk measure(Path directory) {
-    try (FileChannel file =
-        FileChannel.open(directory.resolve("baton.trial"), CREATE, WRITE, DELETE_ON_CLOSE)) {
+    try (FileChannel file = open(directory)) {
       List<Long> micros = new ArrayList<>();
       long startNanos = System.nanoTime();
       while (micros.size() < WRITES
@@ -47,6 +46,17 @@ public final class FsyncProbe {
     } catch (IOException e) {
       return new Diagnostics.Disk(List.of(), FileErrors.format(directory, e), OptionalLong.empty());
     }
+  }
+
+  /** Returns the duration of a single write in nanoseconds. Blocks if the disk stalls. */
+  static long measureOnce(Path directory) throws IOException {
+    try (FileChannel file = open(directory)) {
+      return write(file);
+    }
+  }
+
+  private static FileChannel open(Path directory) throws IOException {
+    return FileChannel.open(directory.resolve("baton.trial"), CREATE, WRITE, DELETE_ON_CLOSE);
   }
 
   private static long write(FileChannel file) throws IOException {

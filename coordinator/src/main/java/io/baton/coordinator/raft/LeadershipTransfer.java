@@ -2,6 +2,7 @@ package io.baton.coordinator.raft;
 
 import static io.baton.coordinator.raft.MembershipSteps.rejection;
 
+import io.baton.coordinator.raft.fitness.Fitness;
 import io.baton.coordinator.service.LogStatus.PeerStatus;
 import io.baton.coordinator.service.VoterChanges.MembershipException;
 import io.baton.coordinator.state.command.Outcome.Code;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.apache.ratis.protocol.RaftPeer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,13 +32,22 @@ record LeadershipTransfer(RaftConfig config, RatisLog log, PeerClients peers) {
     if (target.equals(config.self())) {
       return;
     }
-    RaftPeer successor = choose(target);
+    Fitness own = peers.ownFitness();
+    transfer(
+        choose(target, peer -> peer.obstacleToTransferFrom(own)),
+        target,
+        "requested by " + actor.name() + (actor.reason().isEmpty() ? "" : ": " + actor.reason()));
+  }
+
+  /** Transfers leadership to the best voter that is fitter than this coordinator. */
+  void relieve(Fitness own, String reason) throws MembershipException {
+    transfer(choose("", peer -> peer.obstacleToRelieving(own)), "", "because " + reason);
+  }
+
+  private void transfer(RaftPeer successor, String target, String reason)
+      throws MembershipException {
     String name = RaftPeers.name(successor.getId());
-    LOG.info(
-        "transferring leadership to {}, requested by {}{}",
-        name,
-        actor.name(),
-        actor.reason().isEmpty() ? "" : ": " + actor.reason());
+    LOG.info("transferring leadership to {}, {}", name, reason);
     // Ratis also reports a failure if the successor wins just after the timeout.
     var unused = MembershipSteps.await(log.transfer(successor.getId()));
     String leader = awaitLeader();
@@ -49,7 +60,8 @@ record LeadershipTransfer(RaftConfig config, RatisLog log, PeerClients peers) {
     }
   }
 
-  private RaftPeer choose(String target) throws MembershipException {
+  private RaftPeer choose(String target, Function<Fitness, Optional<String>> unfit)
+      throws MembershipException {
     List<RaftPeer> voters = log.voters();
     if (!target.isEmpty() && RaftPeers.find(voters, target).isEmpty()) {
       throw rejection(Code.NOT_FOUND, "to", "coordinator " + target + " is not a voter");
@@ -59,7 +71,7 @@ record LeadershipTransfer(RaftConfig config, RatisLog log, PeerClients peers) {
     for (PeerStatus peer : log.successors()) {
       Optional<RaftPeer> voter = RaftPeers.find(voters, peer.id());
       if (voter.isPresent() && (target.isEmpty() || target.equals(peer.id()))) {
-        Optional<String> obstacle = obstacle(peer, voter.get(), committed);
+        Optional<String> obstacle = obstacle(peer, voter.get(), committed, unfit);
         if (obstacle.isEmpty()) {
           return voter.get();
         }
@@ -69,13 +81,15 @@ record LeadershipTransfer(RaftConfig config, RatisLog log, PeerClients peers) {
     throw rejection(Code.PRECONDITION, "to", "cannot transfer leadership: " + obstacles);
   }
 
-  private Optional<String> obstacle(PeerStatus peer, RaftPeer voter, long committed) {
+  private Optional<String> obstacle(
+      PeerStatus peer, RaftPeer voter, long committed, Function<Fitness, Optional<String>> unfit) {
     if (!SuccessorRanking.isResponding(peer, config.elections())
         || peers.describe(peer.id(), voter.getClientAddress()).isEmpty()) {
       return Optional.of("does not respond");
     }
-    if (peers.avoidsLeadership(peer.id())) {
-      return Optional.of("has node.avoid-leadership set");
+    Optional<String> unfitness = unfit.apply(peers.fitness(peer.id()));
+    if (unfitness.isPresent()) {
+      return unfitness;
     }
     if (log.status().hasDiverged(peer.id())) {
       return Optional.of("has a state that differs from the majority's");

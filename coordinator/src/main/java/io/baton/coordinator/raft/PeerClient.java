@@ -1,6 +1,7 @@
 package io.baton.coordinator.raft;
 
 import com.google.common.base.Throwables;
+import com.google.protobuf.ByteString;
 import io.baton.coordinator.service.SnapshotStore;
 import io.baton.coordinator.service.SnapshotStore.Position;
 import io.baton.internal.v1.AdmitReply;
@@ -19,6 +20,7 @@ import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.BlockingClientCall;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -52,7 +54,18 @@ final class PeerClient {
    * machine that has lost power and restarted looks open until the first request fails on it.
    */
   Description describe(String coordinatorId) throws IOException {
-    DescribeRequest request = DescribeRequest.newBuilder().setAbout(coordinatorId).build();
+    return describe(coordinatorId, List.of());
+  }
+
+  /**
+   * Requests the peer's description, and passes on the coordinators' reports on their condition.
+   */
+  Description describe(String coordinatorId, List<byte[]> reports) throws IOException {
+    DescribeRequest request =
+        DescribeRequest.newBuilder()
+            .setAbout(coordinatorId)
+            .addAllConditions(reports.stream().map(ByteString::copyFrom).toList())
+            .build();
     PeerBlockingStub withTimeout = stubWithTimeout();
     for (boolean retried = false; ; retried = true) {
       try {

@@ -1,5 +1,8 @@
 package io.baton.coordinator.raft;
 
+import io.baton.coordinator.raft.fitness.ConditionExchange;
+import io.baton.coordinator.raft.fitness.Fitness;
+import io.baton.coordinator.raft.fitness.FitnessCodec;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.internal.v1.Description;
 import io.baton.internal.v1.PeerGrpc;
@@ -28,7 +31,8 @@ public final class PeerClients implements AutoCloseable {
   private final TrustSettings trust;
   private final Dialer dialer;
   private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
-  private final Map<String, Boolean> avoidsLeadership = new ConcurrentHashMap<>();
+  private final Map<String, Fitness> fitness = new ConcurrentHashMap<>();
+  private volatile ConditionExchange conditions = ConditionExchange.NONE;
 
   /**
    * Creates the pool. Channels are opened on demand, and use this coordinator's address overrides
@@ -73,20 +77,39 @@ public final class PeerClients implements AutoCloseable {
         || status.getCode() == Status.Code.PERMISSION_DENIED;
   }
 
+  /** Sets the source of this coordinator's condition, which also receives those of its peers. */
+  public void setConditions(ConditionExchange exchange) {
+    conditions = exchange;
+  }
+
+  ConditionExchange conditions() {
+    return conditions;
+  }
+
   /** Returns a peer's description, or empty if the request fails. */
   Optional<Description> describe(String id, String advertised) {
+    return describe(id, advertised, List.of());
+  }
+
+  /** Returns a peer's description, and passes the given reports on to it. */
+  Optional<Description> describe(String id, String advertised, List<byte[]> reports) {
     try {
-      Description description = at(id, advertised).describe(config.self());
-      avoidsLeadership.put(id, description.getAvoidsLeadership());
+      Description description = at(id, advertised).describe(config.self(), reports);
+      fitness.put(id, FitnessCodec.decode(description));
+      conditions.onPeerReport(id, description.getCondition().toByteArray());
       return Optional.of(description);
     } catch (IOException unreachable) {
       return Optional.empty();
     }
   }
 
-  /** Returns whether the peer's latest description said that it avoids leadership. */
-  boolean avoidsLeadership(String id) {
-    return avoidsLeadership.getOrDefault(id, false);
+  /** Returns the peer's fitness to lead, according to its latest description. */
+  Fitness fitness(String id) {
+    return fitness.getOrDefault(id, Fitness.FIT);
+  }
+
+  Fitness ownFitness() {
+    return conditions.diskFitness().withAvoidance(config.preferences().avoidLeadership());
   }
 
   PeerClient to(RaftConfig.Addresses peer) {

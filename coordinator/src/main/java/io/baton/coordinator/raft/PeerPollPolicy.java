@@ -3,8 +3,9 @@ package io.baton.coordinator.raft;
 import io.baton.coordinator.service.LogStatus;
 
 /**
- * Decides whether the leader must poll its peers. A peer's description changes only when the peer
- * restarts, which Raft's heartbeats reveal, so a stable cluster is rarely polled. Not thread-safe.
+ * Decides whether the leader must poll its peers. What is urgent in a peer's description changes
+ * only when the peer restarts, which Raft's heartbeats reveal, so a stable cluster is rarely
+ * polled. Not thread-safe.
  */
 final class PeerPollPolicy {
   /** The number of complete polls after a change, which gives a restarted peer time to load. */

@@ -9,9 +9,10 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftPeer;
 
 /**
- * Polls the other coordinators while this coordinator is the leader, to find those that want to
- * rejoin, and to compare their applied revisions. No peer can be ahead of the leader, unless a
- * majority of the data directories were rolled back to older copies.
+ * Polls the other coordinators while this coordinator is the leader: to find those that want to
+ * rejoin, to collect their conditions, and to compare their applied revisions. No peer can be ahead
+ * of the leader, unless a majority of the data directories were rolled back to older copies. A
+ * stable cluster is polled at every interval only while clients read its status.
  */
 public final class PeerPoller implements AutoCloseable {
   private static final long POLL_INTERVAL_SECONDS = 2;
@@ -38,8 +39,11 @@ public final class PeerPoller implements AutoCloseable {
   }
 
   private void poll(RatisLog log, PeerClients peers, AutomaticRejoin rejoin, Listener listener) {
-    if (!log.division().getInfo().isLeader()
-        || !policy.shouldPoll(log.status(), log.division().getRaftConf().getLogEntryIndex())) {
+    if (!log.division().getInfo().isLeader()) {
+      return;
+    }
+    boolean due = policy.shouldPoll(log.status(), log.division().getRaftConf().getLogEntryIndex());
+    if (!peers.conditions().takeDemand() && !due) {
       return;
     }
     Map<VoterId, Description> responses = new HashMap<>();
@@ -47,7 +51,7 @@ public final class PeerPoller implements AutoCloseable {
       if (!peer.getId().equals(log.division().getId())) {
         VoterId voter = RaftPeers.voterId(peer);
         peers
-            .describe(voter.name(), peer.getClientAddress())
+            .describe(voter.name(), peer.getClientAddress(), peers.conditions().allReports())
             .ifPresent(response -> responses.put(voter, response));
       }
     }

@@ -5,6 +5,8 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.raft.digest.StateComparison;
+import io.baton.coordinator.raft.fitness.ConditionExchange;
+import io.baton.coordinator.raft.fitness.FitnessCodec;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.service.SnapshotStore;
 import io.baton.coordinator.state.model.CoordinatorInfo;
@@ -65,6 +67,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(MAX_QUEUED_SENDS),
           DaemonThreads.named("raft-send"));
+  private volatile ConditionExchange conditions = ConditionExchange.NONE;
   private volatile CoordinatorRegistry registry = CoordinatorRegistry.NONE;
   private volatile Function<String, Testimony> peerDownCheck =
       peerId -> Testimony.getDefaultInstance();
@@ -86,6 +89,11 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   /** Sets the registry that {@link #describe} reads from the replicated state. */
   public void setRegistry(CoordinatorRegistry source) {
     registry = source;
+  }
+
+  /** Sets the source of the condition that {@link #describe} reports. */
+  public void setConditions(ConditionExchange exchange) {
+    conditions = exchange;
   }
 
   /**
@@ -126,6 +134,10 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
 
   @Override
   public void describe(DescribeRequest request, StreamObserver<Description> observer) {
+    if (request.getConditionsCount() > 0) {
+      conditions.onLeaderReports(
+          request.getConditionsList().stream().map(ByteString::toByteArray).toList());
+    }
     var unused =
         registry
             .lookUp(request.getAbout())
@@ -150,7 +162,9 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         .setClusterId(entry.clusterId())
         .setRevision(entry.revision())
         .setRequiresTls(trust.requiresAuthentication())
-        .setBackup(directory.restoredFrom());
+        .setBackup(directory.restoredFrom())
+        .setCondition(ByteString.copyFrom(conditions.ownReport()));
+    FitnessCodec.encode(conditions.diskFitness(), description);
     Optional<CoordinatorInfo> registered = entry.coordinator();
     if (registered.isPresent()) {
       description

@@ -121,11 +121,11 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   }
 
   /**
-   * Sets a listener for the duration of each log fsync, in nanoseconds. Must be called before
+   * Adds a listener for the duration of each log fsync, in nanoseconds. Must be called before
    * {@link #start}.
    */
-  public void onSync(LongConsumer listener) {
-    syncListener = listener;
+  public synchronized void onSync(LongConsumer listener) {
+    syncListener = syncListener.andThen(listener);
   }
 
   /**
@@ -331,8 +331,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
 
   /** Returns the other voters, with the best successor of this leader first. */
   List<LogStatus.PeerStatus> successors() {
-    return SuccessorRanking.bestFirst(
-        status().peers(), config.elections(), peers::avoidsLeadership);
+    return SuccessorRanking.bestFirst(status().peers(), config.elections(), peers::fitness);
   }
 
   private void transferInBackground(@Nullable RaftPeerId next) {

@@ -1,24 +1,23 @@
 package io.baton.coordinator.raft;
 
+import io.baton.coordinator.raft.fitness.Fitness;
 import io.baton.coordinator.service.LogStatus.PeerStatus;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /** Ranks the voters to which a leader can transfer its leadership. */
 final class SuccessorRanking {
   private SuccessorRanking() {}
 
-  /**
-   * Prefers voters that are replicating, then those that are willing to lead, then the longest log.
-   */
+  /** Prefers voters that are replicating, then those that are fit to lead, then the longest log. */
   static List<PeerStatus> bestFirst(
-      List<PeerStatus> peers, RaftConfig.Elections elections, Predicate<String> avoidsLeadership) {
+      List<PeerStatus> peers, RaftConfig.Elections elections, Function<String, Fitness> fitness) {
     return peers.stream()
         .filter(PeerStatus::voter)
         .sorted(
             Comparator.comparing((PeerStatus peer) -> !isReplicating(peer, elections))
-                .thenComparing(peer -> avoidsLeadership.test(peer.id()))
+                .thenComparing(peer -> fitness.apply(peer.id()).rank())
                 .thenComparing(PeerStatus::matchIndex, Comparator.reverseOrder())
                 .thenComparingLong(PeerStatus::silentMillis)
                 .thenComparing(PeerStatus::id))

@@ -147,7 +147,7 @@ public final class GrpcErrors {
       return detail(
           ErrorCode.ERROR_CODE_READ_ONLY,
           "",
-          "the coordinator leader is low on disk space and rejects all changes; free some space");
+          "the coordinator leader is low on disk space, and rejects changes and new sessions until it has handed over to a coordinator with room; if none has any, free some space (see baton status)");
     } else if (failure instanceof RequestFailure.OutcomeUnknown) {
       return detail(
           ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN,

@@ -87,4 +87,18 @@ final class BackupsTest {
             "n1-c-19700101T020000Z.backup",
             "n1-c-19700101T030000Z.backup");
   }
+
+  @Test
+  void aFailureOutlastsARestartUntilABackupSucceeds(@TempDir Path data) throws IOException {
+    BackupConfig config = new BackupConfig(data.resolve("backups"), Duration.ofSeconds(1), 2);
+    new BackupOutcomes(config, data).failed("No space left on device", false);
+
+    BackupOutcomes restarted = new BackupOutcomes(config, data);
+    assertThat(restarted.failure().orElseThrow().cause()).isEqualTo("No space left on device");
+    assertThat(new BackupOutcomes(new BackupConfig(data, config.interval(), 2), data).failure())
+        .isEmpty();
+
+    restarted.succeeded(Instant.now());
+    assertThat(new BackupOutcomes(config, data).failure()).isEmpty();
+  }
 }

@@ -2,6 +2,7 @@ package io.baton.coordinator.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.raft.fitness.Fitness;
 import io.baton.coordinator.service.LogStatus.PeerStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,11 @@ class SuccessorRankingTest {
             new PeerStatus("lagging", "", true, 90, 1),
             new PeerStatus("current", "", true, 100, 9));
 
-    assertThat(SuccessorRanking.bestFirst(peers, RaftConfig.Elections.DEFAULT, "witness"::equals))
+    assertThat(
+            SuccessorRanking.bestFirst(
+                peers,
+                RaftConfig.Elections.DEFAULT,
+                id -> Fitness.FIT.withAvoidance(id.equals("witness"))))
         .extracting(PeerStatus::id)
         .containsExactly("current", "lagging", "witness", "silent");
   }

@@ -1,11 +1,10 @@
 package io.baton.cli.doctor;
 
 import io.baton.health.problem.Area;
+import io.baton.health.problem.CertificateRules;
 import io.baton.health.problem.Problem;
-import io.baton.health.problem.ProblemCode;
-import io.baton.health.problem.Remedy;
-import io.baton.operator.internal.TimeFormats;
-import java.time.Duration;
+import io.baton.proto.v1.CertificateValidity;
+import io.baton.tls.ValidityPeriod;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -20,14 +19,6 @@ import java.util.function.BiConsumer;
 
 /** Checks the validity periods of the certificates of the CLI, the coordinators and their CAs. */
 final class CertificateCheck {
-  private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(30);
-
-  /**
-   * Expiry is reported only in the last quarter of a certificate's lifetime. Short-lived
-   * certificates are renewed automatically, usually when a third of their lifetime remains.
-   */
-  private static final int LIFETIME_DIVISOR = 4;
-
   private CertificateCheck() {}
 
   static CheckReport of(ClusterFacts facts) {
@@ -71,55 +62,18 @@ final class CertificateCheck {
 
   private static Optional<Problem> checkValidity(
       CertificateFacts certificate, Set<String> holders, Instant now) {
-    String name = certificate.name();
-    String subject =
-        "the %s %s, used by %s,"
-            .formatted(
-                certificate.authority() ? "CA certificate" : "certificate",
-                name,
-                String.join(", ", holders));
-    Duration remaining = Duration.between(now, certificate.until());
-    if (now.isBefore(certificate.from())) {
-      return Optional.of(
-          Problem.of(
-              ProblemCode.CERTIFICATE_EARLY,
-              name,
-              subject + " is not valid before " + toSeconds(certificate.from()),
-              Remedy.advice(
-                  "run NTP on this machine and on the machine that issued the certificate")));
-    }
-    if (remaining.isNegative()) {
-      return Optional.of(
-          Problem.of(
-              ProblemCode.CERTIFICATE_EXPIRED,
-              name,
-              subject + " expired at " + toSeconds(certificate.until()) + ": new connections fail",
-              Remedy.advice(renewalAdvice(certificate))));
-    }
-    Duration warningWindow =
-        Duration.between(certificate.from(), certificate.until()).dividedBy(LIFETIME_DIVISOR);
-    if (remaining.compareTo(EXPIRY_WARNING_PERIOD) < 0 && remaining.compareTo(warningWindow) < 0) {
-      return Optional.of(
-          Problem.of(
-              ProblemCode.CERTIFICATE_ENDING,
-              name,
-              "%s expires in %s, at %s"
-                  .formatted(
-                      subject,
-                      TimeFormats.span(remaining.toMillis()),
-                      toSeconds(certificate.until())),
-              Remedy.advice(renewalAdvice(certificate))));
-    }
-    return Optional.empty();
-  }
-
-  private static String renewalAdvice(CertificateFacts certificate) {
-    return certificate.authority()
-        ? "create a new CA (baton certs init --ca DIR), add it to every ca.crt, and reissue all"
-            + " certificates from it"
-        : "baton certs issue "
-            + certificate.name()
-            + ", then copy the new files over the old ones; no restart is needed";
+    CertificateValidity validity =
+        CertificateValidity.newBuilder()
+            .setName(certificate.name())
+            .setAuthority(certificate.authority())
+            .setNotBeforeMillis(certificate.from().toEpochMilli())
+            .setNotAfterMillis(certificate.until().toEpochMilli())
+            .setRenewByMillis(
+                new ValidityPeriod(certificate.from(), certificate.until())
+                    .renewBy()
+                    .toEpochMilli())
+            .build();
+    return CertificateRules.check(validity, String.join(", ", holders), now.toEpochMilli());
   }
 
   private static Instant toSeconds(Instant moment) {

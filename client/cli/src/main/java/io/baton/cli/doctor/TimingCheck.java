@@ -1,5 +1,6 @@
 package io.baton.cli.doctor;
 
+import io.baton.health.AmountText;
 import io.baton.health.problem.Area;
 import io.baton.health.problem.Problem;
 import io.baton.health.problem.ProblemCode;
@@ -37,7 +38,7 @@ final class TimingCheck {
               .sorted(Comparator.comparingLong(TimingCheck::ttl))
               .toList();
       long renewalMicros = MeasurementFormat.median(facts.roundMicros());
-      measured.add("a renewal from here takes " + MeasurementFormat.micros(renewalMicros));
+      measured.add("a renewal from here takes " + AmountText.micros(renewalMicros));
       groups.stream()
           .findFirst()
           .ifPresent(
@@ -50,8 +51,7 @@ final class TimingCheck {
         .max(Comparator.comparingLong(RoundTrip::micros))
         .ifPresent(
             longest ->
-                measured.add(
-                    "between coordinators up to " + MeasurementFormat.micros(longest.micros())));
+                measured.add("between coordinators up to " + AmountText.micros(longest.micros())));
     roundTrips.stream()
         .filter(trip -> trip.micros() > trip.electionMinMillis() * 1_000 / 2)
         .max(Comparator.comparingLong(RoundTrip::micros))
@@ -97,8 +97,7 @@ final class TimingCheck {
             ProblemCode.TTL_TIGHT,
             first.getName(),
             "a renewal from here takes %s, and the TTL of %s is too short for %d in a row: an active member with this latency can lose its lease after one brief delay"
-                .formatted(
-                    MeasurementFormat.micros(renewalMicros), describe(checkMargin), RENEWALS),
+                .formatted(AmountText.micros(renewalMicros), describe(checkMargin), RENEWALS),
             Remedy.advice(
                 sufficientTtl.isPresent()
                     ? setTtlAdvice(checkMargin, sufficientTtl.getAsLong()) + "; or " + latencyAdvice
@@ -116,7 +115,7 @@ final class TimingCheck {
   }
 
   private static String describe(List<Group> groups) {
-    return MeasurementFormat.abbreviate(
+    return AmountText.abbreviate(
         groups.stream()
             .map(each -> each.getName() + " (" + TimeFormats.setting(ttl(each)) + ")")
             .toList());
@@ -162,7 +161,7 @@ final class TimingCheck {
             .formatted(
                 trip.from(),
                 trip.to(),
-                MeasurementFormat.micros(trip.micros()),
+                AmountText.micros(trip.micros()),
                 TimeFormats.setting(trip.electionMinMillis())),
         Remedy.advice(
             "set timing.election-timeout to %s..%s on all coordinators, which raises the safe TTL; or move them closer together"

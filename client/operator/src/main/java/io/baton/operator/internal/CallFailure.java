@@ -196,7 +196,7 @@ public record CallFailure(
               ExitCode.FAILED,
               "the cluster is read-only because a disk is nearly full ("
                   + endpoint
-                  + "); free up disk space");
+                  + "); it hands over within seconds if another coordinator has room, so retry, or free up disk space");
       case ERROR_CODE_LIMIT -> new CommandFailure(ExitCode.FAILED, messageWithField());
       case ERROR_CODE_UNAUTHENTICATED, ERROR_CODE_DENIED, ERROR_CODE_UNSPECIFIED, UNRECOGNIZED ->
           failureFromStatus();

@@ -21,18 +21,6 @@ final class ClusterRules {
                   + " of the groups",
               Remedy.command("baton recover --help")));
     }
-    if (status.getReadOnly()) {
-      String id = status.getAnsweredBy();
-      found.accept(
-          Problem.of(
-              ProblemCode.DISK_FULL,
-              id,
-              "read-only: the disk of " + id + " is nearly full",
-              Remedy.advice(
-                  "free up disk space on "
-                      + id
-                      + ", but do not delete anything in its data directory")));
-    }
     if (status.hasPaused()) {
       found.accept(
           Problem.of(

@@ -164,28 +164,61 @@ public enum ProblemCode {
 
   // Disks
 
-  /** A coordinator's free space is below {@code advanced.disk-watermark}. */
+  /**
+   * A coordinator's free space is below {@code advanced.disk-watermark}. As the leader, it hands
+   * over to one with room, and rejects changes if there is none.
+   */
   DISK_FULL(Area.DISKS, Severity.WARNING),
   /** A coordinator's free space is below twice the watermark. */
-  DISK_LOW(Area.DISKS, Severity.WARNING, Source.DOCTOR),
-  /** The median of five writes with fsync is above 50 ms. */
-  DISK_SLOW(Area.DISKS, Severity.WARNING, Source.DOCTOR),
-  /** A write with fsync does not complete within 3 s. */
-  DISK_STALLED(Area.DISKS, Severity.WARNING, Source.DOCTOR),
-  /** A coordinator cannot write a file in its data directory. */
-  DISK_FAILING(Area.DISKS, Severity.WARNING, Source.DOCTOR),
+  DISK_LOW(Area.DISKS, Severity.WARNING),
+  /**
+   * Three quarters of a coordinator's fsyncs have taken more than 50 ms for 15 s, or the median of
+   * the five that {@code baton doctor} requests does.
+   */
+  DISK_SLOW(Area.DISKS, Severity.WARNING),
+  /** A write with fsync does not complete within 5 s, or within 3 s for {@code baton doctor}. */
+  DISK_STALLED(Area.DISKS, Severity.WARNING),
+  /** A coordinator cannot write a file in its data directory. It tests that every 30 s. */
+  DISK_FAILING(Area.DISKS, Severity.WARNING),
+  /**
+   * A coordinator's latest scheduled backup failed, or it may not write to {@code backup.dir}. The
+   * problem outlasts a restart, and ends when a backup succeeds.
+   */
+  BACKUP_FAILED(Area.DISKS, Severity.WARNING),
+  /** A coordinator has completed no scheduled backup for two intervals and 3 min. */
+  BACKUP_OVERDUE(Area.DISKS, Severity.WARNING),
 
   // Certificates
 
-  /** A certificate expires within 30 days, and is in the last quarter of its lifetime. */
-  CERTIFICATE_ENDING(Area.CERTIFICATES, Severity.WARNING, Source.DOCTOR),
-  /** A certificate has expired. */
-  CERTIFICATE_EXPIRED(Area.CERTIFICATES, Severity.WARNING, Source.DOCTOR),
-  /** A certificate is not valid yet. */
-  CERTIFICATE_EARLY(Area.CERTIFICATES, Severity.WARNING, Source.DOCTOR),
+  /**
+   * The certificate of a coordinator, a trusted CA or a connected member expires within 30 days,
+   * and is in the last quarter of its lifetime. It is a note if a member before 0.4.0 may have
+   * renewed a short-lived certificate unseen.
+   */
+  CERTIFICATE_ENDING(Area.CERTIFICATES, Severity.WARNING),
+  /** Such a certificate has expired. Open connections still work. */
+  CERTIFICATE_EXPIRED(Area.CERTIFICATES, Severity.WARNING),
+  /** Such a certificate is not valid yet. */
+  CERTIFICATE_EARLY(Area.CERTIFICATES, Severity.WARNING),
 
   // Credentials
 
+  /**
+   * A coordinator refuses the credentials of an agent that has an outdated certificate from a
+   * trusted CA, or whose process authenticated within the last hour. The problem ends when the
+   * agent is accepted, or 2 min after its last attempt.
+   */
+  MEMBER_REFUSED(Area.CREDENTIALS, Severity.WARNING),
+  /**
+   * An agent's account does not allow its group or its member id. The problem ends when the agent
+   * is accepted, or 2 min after its last attempt.
+   */
+  MEMBER_DENIED(Area.CREDENTIALS, Severity.WARNING),
+  /**
+   * A client tries to act as an agent with an unknown token, an untrusted certificate or no
+   * credentials. Anyone who reaches the port can cause this.
+   */
+  CLIENT_REFUSED(Area.CREDENTIALS, Severity.NOTE),
   /** A coordinator rejects the CLI's certificate or token. */
   CREDENTIALS_REFUSED(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
   /** The CLI's account may not read the cluster's status. */

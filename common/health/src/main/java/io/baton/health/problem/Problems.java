@@ -30,6 +30,10 @@ public final class Problems {
   private static final List<ClusterRule> CLUSTER_RULES =
       List.of(
           ClusterRules::check, //
+          DiskRules::check,
+          BackupRules::check,
+          CertificateRules::check,
+          RefusalRules::check,
           DrainRules::checkCluster,
           OldTokenRule::check,
           CrashLoopRule::check);

@@ -21,8 +21,10 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerTransportFilter;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.security.cert.CertificateException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -64,7 +66,7 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
   private volatile boolean caughtUp;
   private volatile AccessIndex index = AccessIndex.of(AccessControl.NONE);
 
-  private record VerificationFailure(ErrorDetail why, long atNanos) {}
+  private record VerificationFailure(ErrorDetail why, CredentialFault fault, long atNanos) {}
 
   /** The authentication and quota state of one connection. */
   private static final class ConnectionState {
@@ -182,8 +184,13 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
    */
   private Caller admit(Attributes connection, Metadata headers, String method) {
     ConnectionState state = Objects.requireNonNull(connection.get(CONNECTION_STATE));
+    AgentCall agent = AgentCall.of(method, headers);
+    boolean ofAgent = !agent.equals(AgentCall.NONE);
     try {
-      Caller caller = authenticate(state, connection, headers, method);
+      Caller caller = authenticate(state, connection, headers, method).withAgent(agent);
+      if (ofAgent && caller.isAuthenticated()) {
+        clients.refusals().authenticated(caller);
+      }
       Optional<ErrorDetail> why =
           Permissions.checkCaller(access(), trust.requiresAuthentication(), caller, method);
       if (why.isPresent()) {
@@ -191,8 +198,24 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
       }
       return caller;
     } catch (StatusRuntimeException rejection) {
+      if (ofAgent && rejection.getStatus().getCode() == Status.Code.UNAUTHENTICATED) {
+        clients
+            .refusals()
+            .unauthenticated(state.anonymous.withAgent(agent), fault(state, headers), access());
+      }
       throw quotas.count("!" + state.anonymous.address()).map(GrpcErrors::of).orElse(rejection);
     }
+  }
+
+  private static CredentialFault fault(ConnectionState state, Metadata headers) {
+    Caller certified = state.certified;
+    VerificationFailure failure = state.lastFailure;
+    if (certified == null) {
+      return failure == null ? CredentialFault.MISSING : failure.fault();
+    }
+    return headers.containsKey(Dialer.AUTHORIZATION)
+        ? CredentialFault.ofToken(certified)
+        : CredentialFault.MISSING;
   }
 
   private Caller authenticate(
@@ -243,7 +266,10 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
                 .orElse(state.anonymous);
       } catch (CertificateException e) {
         ErrorDetail why = Permissions.unauthenticated(String.valueOf(e.getMessage()));
-        state.lastFailure = new VerificationFailure(why, System.nanoTime());
+        CredentialFault fault =
+            CredentialFault.ofCertificate(
+                trust.credentials().keys(), List.of(Keys.peerCertificates(tls)), Instant.now());
+        state.lastFailure = new VerificationFailure(why, fault, System.nanoTime());
         throw reject(state.anonymous, method, why);
       }
       state.certified = known;
@@ -327,9 +353,15 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
    * returns a retryable error to agents instead.
    */
   StatusRuntimeException denied(Caller caller, String method, ErrorDetail why) {
-    return !caughtUp && caller.isAuthenticated() && Permissions.isAgentMethod(method)
-        ? notCaughtUp()
-        : reject(caller, method, why);
+    if (!caughtUp && caller.isAuthenticated() && Permissions.isAgentMethod(method)) {
+      return notCaughtUp();
+    }
+    if (method.equals(AgentCall.SESSION) && why.getCode() == ErrorCode.ERROR_CODE_DENIED) {
+      clients.refusals().denied(caller, "", "");
+    } else if (method.equals(AgentCall.SESSION) && caller.isAuthenticated()) {
+      clients.refusals().unauthenticated(caller, CredentialFault.ofToken(caller), access());
+    }
+    return reject(caller, method, why);
   }
 
   /** Writes a rejected action to the audit log, and returns the error for the caller. */

@@ -61,14 +61,14 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
       @Override
       public void onCancel() {
-        auth.clients().callEnded(AuthorizedCall.this);
+        auth.clients().callEnded(AuthorizedCall.this, caller);
         onEnd.run();
         super.onCancel();
       }
 
       @Override
       public void onComplete() {
-        auth.clients().callEnded(AuthorizedCall.this);
+        auth.clients().callEnded(AuthorizedCall.this, caller);
         onEnd.run();
         if (isDenied()) {
           super.onCancel();

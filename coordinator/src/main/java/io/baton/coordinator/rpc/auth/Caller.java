@@ -21,7 +21,18 @@ public record Caller(
     String tokenHash,
     boolean coordinator,
     String address,
-    List<X509Certificate> certificates) {
+    List<X509Certificate> certificates,
+    AgentCall agent) {
+  /** Creates the caller of a method that is not an agent's. */
+  public Caller(
+      String name,
+      String tokenHash,
+      boolean coordinator,
+      String address,
+      List<X509Certificate> certificates) {
+    this(name, tokenHash, coordinator, address, certificates, AgentCall.NONE);
+  }
+
   /** Creates a caller whose certificates are not known. */
   public Caller(String name, String tokenHash, boolean coordinator, String address) {
     this(name, tokenHash, coordinator, address, List.of());
@@ -29,6 +40,10 @@ public record Caller(
 
   static Caller anonymous(String address) {
     return new Caller("", "", false, address);
+  }
+
+  Caller withAgent(AgentCall call) {
+    return new Caller(name, tokenHash, coordinator, address, certificates, call);
   }
 
   public boolean isAuthenticated() {

@@ -1,7 +1,9 @@
 package io.baton.coordinator.rpc.auth;
 
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Session;
 import io.baton.proto.v1.WatchGroupRequest;
+import io.baton.proto.v1.WatchLeaderRequest;
 import io.baton.proto.v1.WatchRequest;
 import io.baton.proto.v1.WatchServiceGrpc;
 import java.util.HashMap;
@@ -22,6 +24,8 @@ public final class ConnectedClients {
 
   private final Map<Long, Caller> sessions = new HashMap<>();
   private final Map<Object, Watcher> watches = new ConcurrentHashMap<>();
+  private final AgentProcesses processes = new AgentProcesses();
+  private final Refusals refusals = new Refusals(processes, System::nanoTime);
 
   /**
    * A client with an open watch, such as a proxy or a status page.
@@ -59,6 +63,14 @@ public final class ConnectedClients {
     return Optional.ofNullable(sessions.get(session));
   }
 
+  public AgentProcesses processes() {
+    return processes;
+  }
+
+  public Refusals refusals() {
+    return refusals;
+  }
+
   /** Returns the distinct clients that have an open watch, in no particular order. */
   public List<Watcher> watchers() {
     return watches.values().stream().distinct().toList();
@@ -70,6 +82,8 @@ public final class ConnectedClients {
       sessions.keySet().removeIf(id -> state.session(id) == null);
     }
     sessions.put(session, caller);
+    Session opened = state.session(session);
+    refusals.allowed(caller, opened == null ? List.of() : opened.groups());
   }
 
   /** Records an authorized call if it is a watch. */
@@ -78,10 +92,13 @@ public final class ConnectedClients {
       watches.put(call, new Watcher(caller, false, watch.getGroup()));
     } else if (request instanceof WatchRequest watch) {
       watches.put(call, new Watcher(caller, true, watch.getGroup()));
+    } else if (request instanceof WatchLeaderRequest) {
+      processes.watchStarted(caller);
     }
   }
 
-  void callEnded(Object call) {
+  void callEnded(Object call, Caller caller) {
+    processes.watchEnded(caller);
     watches.remove(call);
   }
 }

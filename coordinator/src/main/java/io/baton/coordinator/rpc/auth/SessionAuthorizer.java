@@ -9,6 +9,7 @@ import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.RollbackDetector;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.Outcome;
@@ -113,14 +114,34 @@ public final class SessionAuthorizer {
     }
     Optional<ErrorDetail> why =
         LocalRead.of(
-            api,
-            view -> Permissions.checkMemberships(access, caller, view.state().session(id)),
-            Optional.empty());
+            api, view -> checkMemberships(access, view.state().session(id)), Optional.empty());
     if (why.isEmpty()) {
       checkedAccess = access;
       checkedSession = id;
     }
     return why.map(detail -> auth.reject(caller, "speak for session " + id, detail));
+  }
+
+  private Optional<ErrorDetail> checkMemberships(AccessControl access, @Nullable Session session) {
+    Optional<ErrorDetail> why = Permissions.checkMemberships(access, caller, session);
+    if (why.isPresent() && session != null) {
+      session
+          .memberships()
+          .forEach(
+              (group, member) -> {
+                var unused = checkMember(access, group, member);
+              });
+    }
+    return why;
+  }
+
+  /** Checks one membership, and records a denial for the status. */
+  private Optional<ErrorDetail> checkMember(AccessControl access, String group, String member) {
+    Optional<ErrorDetail> why = Permissions.checkMember(access, caller, group, member);
+    if (why.isPresent()) {
+      auth.clients().refusals().denied(caller, group, member);
+    }
+    return why;
   }
 
   /**
@@ -131,7 +152,7 @@ public final class SessionAuthorizer {
   public Outcome.@Nullable Rejected checkJoin(FromAgent.Join join) {
     String action = "join " + join.group() + " as " + join.member();
     Optional<Outcome.Rejected> why =
-        Permissions.checkMember(auth.access(), caller, join.group(), join.member())
+        checkMember(auth.access(), join.group(), join.member())
             .map(denied -> new Outcome.Rejected(Outcome.Code.DENIED, "", denied.getMessage()))
             .or(
                 () ->
@@ -141,6 +162,7 @@ public final class SessionAuthorizer {
                         Optional.empty()));
     if (why.isEmpty()) {
       audit(action, join.group());
+      auth.clients().refusals().allowed(caller, List.of(join.group()));
       return null;
     }
     var unused = auth.reject(caller, action, GrpcErrors.detail(why.get()));

@@ -15,6 +15,7 @@ import io.baton.agent.internal.protocol.LockClaim;
 import io.baton.agent.internal.protocol.OfferedPeers;
 import io.baton.agent.internal.protocol.PeerMember;
 import io.baton.agent.internal.protocol.StreamCloseReason;
+import io.baton.agent.internal.protocol.StreamCloseReason.Broken;
 import io.baton.proto.v1.Ack;
 import io.baton.proto.v1.Assignment;
 import io.baton.proto.v1.Check;
@@ -34,7 +35,9 @@ import io.baton.proto.v1.SessionGone;
 import io.baton.proto.v1.Welcome;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.util.List;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -276,7 +279,8 @@ public final class InboundCodec {
       String text = StatusText.ofCoordinator(status);
       return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
           ? new StreamCloseReason.Overloaded(new AgentProblem(ProblemCode.UNAVAILABLE, text))
-          : new StreamCloseReason.Broken(text);
+          : new Broken(
+              isTlsFailure(status.getCause()) ? Broken.Kind.TLS : Broken.Kind.UNREACHABLE, text);
     }
     return switch (detail.getCode()) {
       case ERROR_CODE_NOT_LEADER -> new StreamCloseReason.NotLeader(hint(detail.getLeader()));
@@ -291,8 +295,16 @@ public final class InboundCodec {
       case ERROR_CODE_INVALID -> new StreamCloseReason.Refused(ProblemCodec.of(detail), "");
       case ERROR_CODE_OVERLOADED, ERROR_CODE_LIMIT, ERROR_CODE_DENIED, ERROR_CODE_UNAUTHENTICATED ->
           new StreamCloseReason.Overloaded(ProblemCodec.of(detail));
-      default -> new StreamCloseReason.Broken(describe(detail));
+      case ERROR_CODE_READ_ONLY -> new Broken(Broken.Kind.READ_ONLY, detail.getMessage());
+      default -> new Broken(describe(detail));
     };
+  }
+
+  /** A handshake that merely times out shows a busy or absent coordinator. */
+  private static boolean isTlsFailure(@Nullable Throwable cause) {
+    return cause != null
+        && !(cause instanceof SslHandshakeTimeoutException)
+        && (cause instanceof SSLException || isTlsFailure(cause.getCause()));
   }
 
   private static KnownLeader hint(LeaderAddress leader) {

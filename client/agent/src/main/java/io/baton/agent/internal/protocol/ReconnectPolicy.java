@@ -1,8 +1,10 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.ProblemCode;
-import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -42,13 +44,32 @@ final class ReconnectPolicy {
     }
   }
 
+  /** What made an attempt fail. */
+  enum FailureKind {
+    UNREACHABLE,
+    /** The attempt reached a coordinator that is not the leader. */
+    REDIRECTED,
+    TLS,
+    READ_ONLY,
+    /** A coordinator is overloaded, or denies access. The problem's code has the details. */
+    REJECTED;
+
+    /** Returns whether the cause says no more than that some coordinator is missing. */
+    boolean isOutage() {
+      return this == UNREACHABLE || this == REDIRECTED;
+    }
+  }
+
+  private record Failure(ProblemCode code, FailureKind cause) {}
+
   private final RandomGenerator random;
   private int failures;
   private int overloads;
   private long overloadedAt = NanoTimes.DISTANT_PAST;
   private boolean problemOpen;
-  private @Nullable ProblemCode reported;
-  private final Map<ProblemCode, Integer> otherFailures = new EnumMap<>(ProblemCode.class);
+  private @Nullable Failure reported;
+  private final Map<Failure, Integer> otherFailures = new HashMap<>();
+  private final Set<FailureKind> reportedKinds = EnumSet.noneOf(FailureKind.class);
 
   ReconnectPolicy(RandomGenerator random) {
     this.random = random;
@@ -104,16 +125,19 @@ final class ReconnectPolicy {
   /**
    * Returns true when enough attempts have failed to report a problem, and again if a problem of
    * another kind has replaced it. The recovery is reported only if the problem was.
-   *
-   * @param redirected whether the last attempt reached a coordinator that is not the leader
    */
-  boolean shouldReport(ProblemCode code, boolean redirected) {
+  boolean shouldReport(ProblemCode code, FailureKind cause) {
+    Failure failure = new Failure(code, cause);
     boolean due =
         reported == null
-            ? failures >= (redirected ? REPORT_AFTER_REDIRECTS : REPORT_AFTER_ATTEMPTS)
-            : replacesReported(code);
+            ? failures
+                >= (cause == FailureKind.REDIRECTED
+                    ? REPORT_AFTER_REDIRECTS
+                    : REPORT_AFTER_ATTEMPTS)
+            : replaces(reported, failure);
     if (due) {
-      reported = code;
+      reported = failure;
+      reportedKinds.add(cause);
       otherFailures.clear();
       problemOpen = true;
     }
@@ -121,19 +145,26 @@ final class ReconnectPolicy {
   }
 
   /**
-   * Counts a failure. If some coordinators are down and the others reject the agent, the two kinds
-   * of failure alternate, and the rejection prevails.
+   * Counts a failure. Coordinators that fail in different ways alternate, so each cause is reported
+   * once. After that, a failure replaces the reported one only if that one has stopped occurring.
    */
-  private boolean replacesReported(ProblemCode code) {
-    boolean outage = code == ProblemCode.UNAVAILABLE;
-    if (code != reported) {
-      return otherFailures.merge(code, 1, Integer::sum)
-          >= (outage ? REPORT_AFTER_REDIRECTS : REPORT_AFTER_ATTEMPTS);
+  private boolean replaces(Failure current, Failure failure) {
+    FailureKind cause = failure.cause();
+    if (failure.equals(current)) {
+      otherFailures.keySet().removeIf(other -> !isNews(other, current));
+      return false;
     }
-    if (!outage) {
-      otherFailures.clear();
-    }
-    return false;
+    return otherFailures.merge(failure, 1, Integer::sum)
+        >= (cause.isOutage() || !isNews(failure, current)
+            ? REPORT_AFTER_REDIRECTS
+            : REPORT_AFTER_ATTEMPTS);
+  }
+
+  /** A rejection prevails over an outage, because some coordinators may just be down. */
+  private boolean isNews(Failure failure, Failure current) {
+    return failure.cause().isOutage() == current.cause().isOutage()
+        ? !reportedKinds.contains(failure.cause())
+        : current.cause().isOutage();
   }
 
   /** Records that a stream works, and returns whether that resolves a reported problem. */
@@ -142,6 +173,7 @@ final class ReconnectPolicy {
     failures = 0;
     problemOpen = false;
     reported = null;
+    reportedKinds.clear();
     return resolved;
   }
 

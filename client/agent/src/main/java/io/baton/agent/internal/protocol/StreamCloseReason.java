@@ -32,5 +32,20 @@ public sealed interface StreamCloseReason {
   /**
    * The connection failed, or the stream was closed for another reason that a retry may resolve.
    */
-  record Broken(String message) implements StreamCloseReason {}
+  record Broken(Kind kind, String message) implements StreamCloseReason {
+
+    /** Creates the failure of a connection. */
+    public Broken(String message) {
+      this(Kind.UNREACHABLE, message);
+    }
+
+    /** The causes that an operator must tell apart. */
+    public enum Kind {
+      UNREACHABLE,
+      /** The coordinator responds, but the TLS handshake fails. */
+      TLS,
+      /** The leader responds, but is too low on disk space to open a session. */
+      READ_ONLY
+    }
+  }
 }

@@ -3,6 +3,7 @@ package io.baton.agent.internal.protocol;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.OutboundMessage.KeepAlive;
+import io.baton.agent.internal.protocol.ReconnectPolicy.FailureKind;
 import java.util.List;
 import java.util.Map;
 
@@ -175,11 +176,30 @@ final class StreamState {
         stagger.onLeaderLost(notLeader.hint(), now);
       }
       scheduleReconnect(now, stake);
-      reportIfPersistent(outage(notLeaderMessage(notLeader.hint().address())), true);
+      reportIfPersistent(
+          outage(notLeaderMessage(notLeader.hint().address())), FailureKind.REDIRECTED);
     } else if (closeReason instanceof StreamCloseReason.Overloaded overloaded) {
       overloaded(now, stake, overloaded.problem());
     } else if (closeReason instanceof StreamCloseReason.Broken broken) {
-      retry(now, stake, unreachableMessage(broken.message()));
+      scheduleReconnect(now, stake);
+      reportBroken(broken);
+    }
+  }
+
+  private void reportBroken(StreamCloseReason.Broken broken) {
+    String error = broken.message();
+    switch (broken.kind()) {
+      case UNREACHABLE ->
+          reportIfPersistent(outage(unreachableMessage(error)), FailureKind.UNREACHABLE);
+      case READ_ONLY ->
+          reportIfPersistent(
+              outage(error + " (reported by " + address + ")"), FailureKind.READ_ONLY);
+      case TLS ->
+          reportIfPersistent(
+              outage(
+                  "the TLS handshake with %s fails; check ca.crt, and the coordinator's certificate: %s"
+                      .formatted(address, error)),
+              FailureKind.TLS);
     }
   }
 
@@ -196,7 +216,8 @@ final class StreamState {
 
   private void overloaded(long now, ReconnectPolicy.LossAtRisk stake, AgentProblem problem) {
     openAt = now + retries.delayAfterOverload(now, stake);
-    reportIfPersistent(problem.withMessage(address + ": " + problem.message()), false);
+    reportIfPersistent(
+        problem.withMessage(address + ": " + problem.message()), FailureKind.REJECTED);
   }
 
   private static AgentProblem outage(String message) {
@@ -232,7 +253,7 @@ final class StreamState {
 
   private void retry(long now, ReconnectPolicy.LossAtRisk stake, String reason) {
     scheduleReconnect(now, stake);
-    reportIfPersistent(outage(reason), false);
+    reportIfPersistent(outage(reason), FailureKind.UNREACHABLE);
   }
 
   private void scheduleReconnect(long now, ReconnectPolicy.LossAtRisk stake) {
@@ -248,8 +269,8 @@ final class StreamState {
             .formatted(address, leader);
   }
 
-  private void reportIfPersistent(AgentProblem reason, boolean redirected) {
-    if (retries.shouldReport(reason.code(), redirected)) {
+  private void reportIfPersistent(AgentProblem reason, FailureKind cause) {
+    if (retries.shouldReport(reason.code(), cause)) {
       context.effects().reportProblem(null, reason);
     }
   }

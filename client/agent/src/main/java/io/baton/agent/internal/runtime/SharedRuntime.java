@@ -78,7 +78,9 @@ public class SharedRuntime implements AutoCloseable {
         new DeadlineWatchdog(clock, log).start(),
         threads,
         new CoordinatorChannels(
-            threads.io(), threads.blocking(), credentials.startReloading(log::info, log::warn)),
+            threads.io(),
+            threads.blocking(),
+            credentials.warningOfExpiry().startReloading(log::info, log::warn)),
         (closed, millis) -> {
           boolean unused = closed.await(millis, TimeUnit.MILLISECONDS);
         });
@@ -113,6 +115,7 @@ public class SharedRuntime implements AutoCloseable {
     this.channels =
         network == null ? new CoordinatorChannels(threads.io(), threads.blocking()) : network;
     this.leaderWatches = new LeaderWatches(channels, threads.io());
+    channels.credentials().onRenewal(leaderWatches::reconnect);
     this.closeWaiter = closeWaiter;
   }
 

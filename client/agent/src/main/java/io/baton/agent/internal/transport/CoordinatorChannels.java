@@ -5,6 +5,7 @@ import io.baton.tls.Dialer;
 import io.baton.tls.HostPort;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.buffer.UnpooledByteBufAllocator;
@@ -18,10 +19,12 @@ import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps one gRPC channel per coordinator, which all streams of the runtime share. */
 public class CoordinatorChannels implements AutoCloseable {
@@ -64,6 +67,7 @@ public class CoordinatorChannels implements AutoCloseable {
   private final Dialer dialer;
   private final Set<ManagedChannel> plaintextChannels = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
+  private @Nullable String processId;
 
   /** Creates channels that use plaintext. */
   public CoordinatorChannels(Executor executor, Executor resolverExecutor) {
@@ -106,6 +110,18 @@ public class CoordinatorChannels implements AutoCloseable {
       channel.enterIdle();
     }
     return channel;
+  }
+
+  /** Returns the headers of a session stream or a leader watch. */
+  synchronized Metadata agentHeaders() {
+    Metadata headers = new Metadata();
+    if (credentials.isSecure()) {
+      if (processId == null) {
+        processId = UUID.randomUUID().toString();
+      }
+      headers.put(Dialer.PROCESS, processId);
+    }
+    return headers;
   }
 
   /**

@@ -18,7 +18,8 @@ public final class GrpcTransport implements SessionTransport {
   @Override
   public void open(long number, String address, OutboundMessage.Open open) {
     closeCurrent();
-    stream = SessionStream.open(number, channels.channelTo(address), receiver);
+    stream =
+        SessionStream.open(number, channels.channelTo(address), channels.agentHeaders(), receiver);
     streamAddress = address;
     stream.send(open);
   }

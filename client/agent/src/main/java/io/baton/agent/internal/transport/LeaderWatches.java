@@ -73,6 +73,19 @@ public final class LeaderWatches implements AutoCloseable {
     subscribe(listener, Set.of());
   }
 
+  /**
+   * Restarts every watch on a new connection, which shows renewed credentials to the coordinators.
+   * Session streams stay on their connections, so unusable credentials put no lease at risk.
+   */
+  public synchronized void reconnect() {
+    for (Watch watch : watches.values()) {
+      watch.cancel();
+      watch.backoff.reset();
+      channels.drop(watch.address);
+      watch.start();
+    }
+  }
+
   /** Returns whether there are no subscriptions. */
   public synchronized boolean isEmpty() {
     return watches.isEmpty();
@@ -135,7 +148,7 @@ public final class LeaderWatches implements AutoCloseable {
               .channelTo(address)
               .newCall(SessionServiceGrpc.getWatchLeaderMethod(), CallOptions.DEFAULT);
       call = next;
-      next.start(new HintListener(this, next), new Metadata());
+      next.start(new HintListener(this, next), channels.agentHeaders());
       next.request(1);
       next.sendMessage(WatchLeaderRequest.getDefaultInstance());
       next.halfClose();

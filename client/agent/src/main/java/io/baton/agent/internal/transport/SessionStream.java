@@ -41,11 +41,11 @@ public final class SessionStream {
     this.call = call;
   }
 
-  static SessionStream open(long number, Channel channel, Receiver receiver) {
+  static SessionStream open(long number, Channel channel, Metadata headers, Receiver receiver) {
     SessionStream stream =
         new SessionStream(
             number, channel.newCall(SessionServiceGrpc.getSessionMethod(), CallOptions.DEFAULT));
-    stream.call.start(stream.new Listener(receiver), new Metadata());
+    stream.call.start(stream.new Listener(receiver), headers);
     stream.call.request(2 * REQUEST_BATCH);
     return stream;
   }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
 import io.baton.agent.ProblemCode;
+import io.baton.agent.internal.protocol.ReconnectPolicy.FailureKind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -546,12 +547,33 @@ class StreamTest {
       boolean rejected = attempt >= 10 && attempt < 100 && attempt % 2 == 0;
       ProblemCode code = rejected ? ProblemCode.DENIED : ProblemCode.UNAVAILABLE;
       long unused = policy.nextDelay(ReconnectPolicy.LossAtRisk.NOTHING);
-      if (policy.shouldReport(code, false)) {
+      if (policy.shouldReport(code, rejected ? FailureKind.REJECTED : FailureKind.UNREACHABLE)) {
         reported.add(code);
       }
     }
 
     assertThat(reported)
         .containsExactly(ProblemCode.UNAVAILABLE, ProblemCode.DENIED, ProblemCode.UNAVAILABLE);
+  }
+
+  @Test
+  void eachNewKindOfCauseIsReportedOnceDuringAnOutage() {
+    ReconnectPolicy policy = new ReconnectPolicy(new SplittableRandom(1));
+    List<FailureKind> causes =
+        List.of(
+            FailureKind.UNREACHABLE,
+            FailureKind.REDIRECTED,
+            FailureKind.TLS,
+            FailureKind.READ_ONLY);
+    List<FailureKind> reported = new ArrayList<>();
+    for (int attempt = 0; attempt < 1_000; attempt++) {
+      FailureKind cause = causes.get(attempt % Math.min(causes.size(), 1 + attempt / 200));
+      long unused = policy.nextDelay(ReconnectPolicy.LossAtRisk.NOTHING);
+      if (policy.shouldReport(ProblemCode.UNAVAILABLE, cause)) {
+        reported.add(cause);
+      }
+    }
+
+    assertThat(reported).isEqualTo(causes);
   }
 }

@@ -7,6 +7,7 @@ import io.baton.run.RunSettings;
 import io.baton.run.Supervisor;
 import io.baton.run.os.Signal;
 import io.baton.run.recipe.RecipeLocator;
+import io.baton.tls.Credentials;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -183,7 +184,11 @@ public final class RunCommand implements Callable<Integer> {
       if (units.install || units.uninstall) {
         units.setUp(context, group, parsed);
       } else {
-        supervise();
+        // The agent's own log is off, so warnings about the credentials need a reader of their own.
+        Credentials credentials = context.credentials().warningOfExpiry();
+        try (credentials) {
+          supervise();
+        }
       }
     } catch (IOException
         | UncheckedIOException

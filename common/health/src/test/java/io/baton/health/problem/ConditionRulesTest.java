@@ -1,0 +1,105 @@
+package io.baton.health.problem;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.proto.v1.AgentPermissions;
+import io.baton.proto.v1.BackupCondition;
+import io.baton.proto.v1.CertificateValidity;
+import io.baton.proto.v1.CoordinatorCondition;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.RefusalCause;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests the rules for the facts that coordinators observe, where real processes would need days.
+ */
+final class ConditionRulesTest {
+  private static final long DAY = Duration.ofDays(1).toMillis();
+  private static final long NOW = 1_000 * DAY;
+
+  private final GetStatusResponse.Builder status =
+      GetStatusResponse.newBuilder()
+          .setAtMillis(NOW)
+          .setLeaderId("n1")
+          .addGroups(Group.newBuilder().setName("web"));
+
+  private List<Problem> problems(Area area) {
+    return Problems.of(ProblemFacts.of(status.build(), List.of())).all().stream()
+        .filter(problem -> problem.code().area() == area)
+        .toList();
+  }
+
+  private Severity ofMemberCertificate(
+      int lifetimeDays, long confirmedMillis, boolean showsRenewal) {
+    status
+        .clearMemberCertificates()
+        .addMemberCertificatesBuilder()
+        .addGroups("web")
+        .setConfirmedMillis(confirmedMillis)
+        .setShowsRenewal(showsRenewal)
+        .setCertificate(
+            CertificateValidity.newBuilder()
+                .setName("shop")
+                .setNotBeforeMillis(NOW - lifetimeDays * DAY)
+                .setRenewByMillis(NOW - 10 * DAY)
+                .setNotAfterMillis(NOW - 1));
+    Problem problem = problems(Area.CERTIFICATES).get(0);
+    assertThat(problem.key()).isEqualTo(new Problem.Key("certificate-expired", "web", "shop"));
+    return problem.severity();
+  }
+
+  @Test
+  void anOlderAgentsCertificateIsANoteIfItMayHaveBeenRenewedAutomatically() {
+    assertThat(ofMemberCertificate(90, NOW, true)).isEqualTo(Severity.WARNING);
+    assertThat(ofMemberCertificate(90, NOW - 50 * DAY, false)).isEqualTo(Severity.NOTE);
+    assertThat(ofMemberCertificate(90, NOW - DAY, false)).isEqualTo(Severity.WARNING);
+    assertThat(ofMemberCertificate(365, NOW - 50 * DAY, false)).isEqualTo(Severity.WARNING);
+  }
+
+  @Test
+  void aBackupIsOverdueByItsCoordinatorsOwnClock() {
+    CoordinatorCondition.Builder condition =
+        status
+            .addConditionsBuilder()
+            .setCoordinatorId("n2")
+            .setBackup(BackupCondition.newBuilder().setIntervalMillis(DAY).setStartedMillis(DAY));
+    condition.setAtMillis(3 * DAY);
+    assertThat(problems(Area.DISKS)).isEmpty();
+    condition.setAtMillis(4 * DAY);
+    assertThat(problems(Area.DISKS))
+        .extracting(Problem::code)
+        .containsExactly(ProblemCode.BACKUP_OVERDUE);
+  }
+
+  @Test
+  void anOlderLeaderStillReportsItsFullDisk() {
+    status.setReadOnly(true).setAnsweredBy("n1");
+    assertThat(problems(Area.DISKS))
+        .extracting(Problem::key)
+        .containsExactly(new Problem.Key("disk-full", "", "n1"));
+  }
+
+  @Test
+  void aDenialForAMissingGroupIsTheClustersAndItsCommandIsSafeToPaste() {
+    status
+        .addRefusalsBuilder()
+        .setCause(RefusalCause.REFUSAL_CAUSE_DENIED)
+        .setKnown(true)
+        .setClient("a b")
+        .addGroups("missing")
+        .setNeeded(
+            AgentPermissions.newBuilder()
+                .setAccount("a b")
+                .addGroups("w*")
+                .addGroups("missing")
+                .setMembers("*"));
+
+    Problem problem = problems(Area.CREDENTIALS).get(0);
+    assertThat(problem.group()).isEmpty();
+    assertThat(problem.remedy().command())
+        .isEqualTo("baton access grant NAME agent --groups 'w*,missing' --members '*'");
+  }
+}

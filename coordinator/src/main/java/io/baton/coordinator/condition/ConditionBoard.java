@@ -1,0 +1,146 @@
+package io.baton.coordinator.condition;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.baton.coordinator.raft.fitness.ConditionExchange;
+import io.baton.coordinator.raft.fitness.Fitness;
+import io.baton.coordinator.rpc.auth.ConnectedClients;
+import io.baton.coordinator.rpc.auth.GroupScope;
+import io.baton.coordinator.rpc.query.StatusFacts;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.proto.v1.Coordinator;
+import io.baton.proto.v1.CoordinatorCondition;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Refusal;
+import io.baton.proto.v1.RefusalCause;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Holds the latest report of every coordinator, and adds them to the status. The report of a
+ * coordinator that has stopped stays, because it may tell why. Thread-safe.
+ */
+public final class ConditionBoard implements ConditionExchange, StatusFacts {
+  private static final int MAX_PEERS = 16;
+
+  /** Refusals count only from a peer that has reported since the last two polls were due. */
+  private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(40);
+
+  private final OwnCondition own;
+  private final ConnectedClients clients;
+  private final Supplier<ClusterState> states;
+  private final Map<String, Report> peers = new LinkedHashMap<>();
+  private final AtomicBoolean demand = new AtomicBoolean();
+
+  private record Report(CoordinatorCondition condition, long receivedNanos) {}
+
+  /**
+   * Creates a board. {@code states} supplies the applied state, and is called on the core thread.
+   */
+  public ConditionBoard(OwnCondition own, ConnectedClients clients, Supplier<ClusterState> states) {
+    this.states = states;
+    this.own = own;
+    this.clients = clients;
+  }
+
+  @Override
+  public Fitness diskFitness() {
+    return own.fitness();
+  }
+
+  /** Leaves out denials: accounts are replicated, so the leader has its own, which end on time. */
+  @Override
+  public byte[] ownReport() {
+    List<Refusal> refusals =
+        clients.refusals().recent().stream()
+            .filter(each -> each.getCause() != RefusalCause.REFUSAL_CAUSE_DENIED)
+            .limit(RefusalView.MAX_REFUSALS)
+            .toList();
+    return own.describe().addAllRefusals(refusals).build().toByteArray();
+  }
+
+  @Override
+  public synchronized List<byte[]> allReports() {
+    return Stream.concat(
+            peers.values().stream().map(report -> report.condition().toBuilder().clearRefusals()),
+            Stream.of(own.describe()))
+        .map(condition -> condition.build().toByteArray())
+        .toList();
+  }
+
+  @Override
+  public synchronized void onPeerReport(String coordinator, byte[] report) {
+    peers.remove(coordinator);
+    parse(report)
+        .filter(each -> each.getCoordinatorId().equals(coordinator))
+        .ifPresent(this::store);
+  }
+
+  @Override
+  public synchronized void onLeaderReports(List<byte[]> reports) {
+    peers.clear();
+    reports.forEach(report -> parse(report).ifPresent(this::store));
+  }
+
+  private void store(CoordinatorCondition condition) {
+    if (peers.size() == MAX_PEERS) {
+      peers.remove(peers.keySet().iterator().next());
+    }
+    if (!condition.getCoordinatorId().equals(own.id())) {
+      peers.put(condition.getCoordinatorId(), new Report(condition, System.nanoTime()));
+    }
+  }
+
+  private static Optional<CoordinatorCondition> parse(byte[] report) {
+    try {
+      return Optional.of(CoordinatorCondition.parseFrom(report));
+    } catch (InvalidProtocolBufferException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public boolean takeDemand() {
+    return demand.getAndSet(false);
+  }
+
+  @Override
+  public void addTo(GetStatusResponse.Builder status, GroupScope scope) {
+    ClusterState state = states.get();
+    demand.set(true);
+    List<Refusal> refusals = new ArrayList<>();
+    for (Coordinator coordinator : status.getCoordinatorsList()) {
+      String id = coordinator.getId();
+      conditionOf(id)
+          .ifPresent(
+              condition -> {
+                condition
+                    .getRefusalsList()
+                    .forEach(each -> refusals.add(each.toBuilder().setCoordinatorId(id).build()));
+                status.addConditions(condition.clearRefusals());
+              });
+    }
+    status
+        .addAllRefusals(RefusalView.of(refusals, state, scope))
+        .addAllMemberCertificates(
+            MemberCertificates.due(state, clients, scope, status.getAtMillis()));
+  }
+
+  private synchronized Optional<CoordinatorCondition.Builder> conditionOf(String id) {
+    if (id.equals(own.id())) {
+      return Optional.of(own.describe().addAllRefusals(clients.refusals().recent()));
+    }
+    return Optional.ofNullable(peers.get(id))
+        .map(
+            report ->
+                System.nanoTime() - report.receivedNanos() < FRESH_NANOS
+                    ? report.condition().toBuilder()
+                    : report.condition().toBuilder().clearRefusals());
+  }
+}
