@@ -65,6 +65,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -376,14 +377,20 @@ final class CoordinatorServer {
               BootstrapPolicy.founders(directory.marker(), RaftWiring.coordinators(config)),
               directory.restoreVouchedBy()));
     }
-    return BootstrapPolicy.commands(
-        bootstrapLevel,
-        System.currentTimeMillis(),
-        directory.marker(),
-        UUID.randomUUID().toString(),
-        config.lease().maxTtl().toMillis(),
-        config.lease().defaultTtl().toMillis(),
-        RaftWiring.coordinators(config));
+    // After a restart, the founders' level is unknown. Every release with TLS supports level 2.
+    int minLevel = config.bootstrapAdmin().isPresent() ? FeatureLevel.SECOND : FeatureLevel.FIRST;
+    List<Command> commands =
+        new ArrayList<>(
+            BootstrapPolicy.commands(
+                Math.max(bootstrapLevel, minLevel),
+                System.currentTimeMillis(),
+                directory.marker(),
+                UUID.randomUUID().toString(),
+                config.lease().maxTtl().toMillis(),
+                config.lease().defaultTtl().toMillis(),
+                RaftWiring.coordinators(config)));
+    config.bootstrapAdmin().map(BootstrapPolicy::accessCommands).ifPresent(commands::addAll);
+    return commands;
   }
 
   private static String hash(ClusterState state) {

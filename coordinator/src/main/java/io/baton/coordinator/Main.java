@@ -84,14 +84,18 @@ public final class Main {
    * warnings.
    */
   private static void check(ConfigLoader.LoadedConfig loaded) throws IOException {
-    ServerConfig config = loaded.config();
     List<String> warnings = new ArrayList<>(loaded.warnings());
-    warnings.addAll(
-        StartupChecks.checkAddresses(config, RaftWiring.readTrust(config), InetAddress::getByName));
-    StartupChecks.checkBackupDirectory(config).ifPresent(warnings::add);
+    warnings.addAll(validate(loaded.config()));
+    StartupChecks.checkBackupDirectory(loaded.config()).ifPresent(warnings::add);
     loaded.effective().stream().map(TerminalText::escape).forEach(System.out::println);
     warnings.forEach(
         warning -> System.err.println("baton: warning: " + TerminalText.escape(warning)));
+  }
+
+  /** Checks the certificates and the addresses on this machine, and returns the warnings. */
+  static List<String> validate(ServerConfig config) throws IOException {
+    return StartupChecks.checkAddresses(
+        config, RaftWiring.readTrust(config), InetAddress::getByName);
   }
 
   static ConfigLoader.LoadedConfig load(ServerArguments arguments)

@@ -103,6 +103,11 @@ enum ConfigKey {
    * The maximum number of queued requests. Further requests are rejected with an overload error.
    */
   CORE_QUEUE("advanced.core-queue", "20000"),
+  /**
+   * The name of an admin account with which a new cluster starts. Access control is then enforced
+   * from the first moment. It requires TLS, and has no effect after bootstrap or in a restore.
+   */
+  BOOTSTRAP_ADMIN("bootstrap.admin", ""),
   /** The directory for scheduled backups. Without one, none are written. */
   BACKUP_DIR("backup.dir", ""),
   /** The time between scheduled backups. */

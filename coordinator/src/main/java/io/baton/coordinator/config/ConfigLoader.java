@@ -99,6 +99,7 @@ public final class ConfigLoader {
     Optional<BackupConfig> backup = backup();
     Optional<LogConfig> log = log();
     Optional<HookConfig> hooks = hooks();
+    Optional<String> admin = parseIfSet(ConfigKey.BOOTSTRAP_ADMIN, ConfigLoader::accountName);
     ClientLimits limits =
         new ClientLimits(
             limit(ConfigKey.MOST_CONNECTIONS),
@@ -138,7 +139,8 @@ public final class ConfigLoader {
                 backup,
                 limits,
                 log.orElseThrow(),
-                hooks.orElseThrow()));
+                hooks.orElseThrow(),
+                admin));
   }
 
   private Optional<TimingConfig> timing(String range) {
@@ -338,6 +340,13 @@ public final class ConfigLoader {
           "'" + text + "' is not a valid name: " + StateLimits.NAME_RULE);
     }
     return text;
+  }
+
+  private static String accountName(String text) {
+    if (!text.matches("[A-Za-z0-9][A-Za-z0-9._@:/ -]{0,252}")) {
+      throw new IllegalArgumentException("'" + text + "' is not the name in a certificate");
+    }
+    return text.strip();
   }
 
   private Path directory(String text) {

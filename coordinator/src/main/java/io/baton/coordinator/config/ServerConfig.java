@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param insecure whether ports may be externally reachable without TLS being required
  * @param coordinators all coordinators, including this one. The list defines the membership only at
  *     the first start; afterwards the replicated membership applies.
+ * @param bootstrapAdmin the admin account of a new cluster that enforces access control
  */
 public record ServerConfig(
     String cluster,
@@ -29,10 +30,16 @@ public record ServerConfig(
     Optional<BackupConfig> backup,
     ClientLimits limits,
     LogConfig log,
-    HookConfig hooks) {
+    HookConfig hooks,
+    Optional<String> bootstrapAdmin) {
   public ServerConfig {
     coordinators = List.copyOf(coordinators);
     CoordinatorEntry localEntry = entry(coordinators, node.id());
+    if (bootstrapAdmin.isPresent() && !requiresTls(tls)) {
+      throw new ConflictingSettingsException(
+          "bootstrap.admin: access control needs certificates and 'tls.mode: require'",
+          ConfigKey.BOOTSTRAP_ADMIN.path());
+    }
     if (!insecure && !requiresTls(tls)) {
       requireLoopback(localEntry, "api", localEntry.api().bind());
       requireLoopback(localEntry, "http", localEntry.http().bind());

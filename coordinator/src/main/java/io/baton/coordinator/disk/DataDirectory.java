@@ -150,9 +150,28 @@ public final class DataDirectory implements Closeable {
   private static DirectoryMarker readOrCreate(Path path, String cluster, String coordinator)
       throws IOException {
     Path file = path.resolve(MARKER);
-    if (!Files.exists(file)) {
-      return create(path, file, cluster, coordinator);
+    return Files.exists(file)
+        ? read(path, cluster, coordinator)
+        : create(path, file, cluster, coordinator);
+  }
+
+  /**
+   * Verifies that the directory is missing, empty, or this coordinator's. It may be in use.
+   *
+   * @throws UnusableDirectoryException if the coordinator would refuse to start from it
+   */
+  public static void requireUsableBy(Path path, String cluster, String coordinator)
+      throws IOException {
+    if (Files.exists(path.resolve(MARKER))) {
+      var unused = read(path, cluster, coordinator);
+    } else if (Files.exists(path)) {
+      requireNoData(path);
     }
+  }
+
+  private static DirectoryMarker read(Path path, String cluster, String coordinator)
+      throws IOException {
+    Path file = path.resolve(MARKER);
     DirectoryMarker marker;
     try {
       marker = DirectoryMarker.decode(InputLimit.SMALL_FILE.read(file));
@@ -170,8 +189,7 @@ public final class DataDirectory implements Closeable {
     return marker;
   }
 
-  private static DirectoryMarker create(Path path, Path file, String cluster, String coordinator)
-      throws IOException {
+  private static void requireNoData(Path path) throws IOException {
     try (Stream<Path> files = Files.list(path)) {
       List<String> foreign =
           files.map(f -> String.valueOf(f.getFileName())).filter(name -> isData(name)).toList();
@@ -186,6 +204,11 @@ public final class DataDirectory implements Closeable {
                 + rejoinAdvice());
       }
     }
+  }
+
+  private static DirectoryMarker create(Path path, Path file, String cluster, String coordinator)
+      throws IOException {
+    requireNoData(path);
     DirectoryMarker marker =
         new DirectoryMarker(
             cluster,

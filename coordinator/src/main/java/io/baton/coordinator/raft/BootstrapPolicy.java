@@ -1,8 +1,10 @@
 package io.baton.coordinator.raft;
 
 import io.baton.coordinator.disk.DirectoryMarker;
+import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.model.Account;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.internal.v1.Description;
@@ -106,6 +108,16 @@ public final class BootstrapPolicy {
     return first
         ? List.of(found)
         : List.of(found, new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
+  }
+
+  /**
+   * Returns the commands that make a new cluster enforce access control. They must be in the round
+   * that bootstraps it, at feature level 2 or higher.
+   */
+  public static List<Command> accessCommands(String admin) {
+    return List.of(
+        new AccessCommand.GrantAccess(new Account(admin, Account.Role.ADMIN, List.of(), "", "")),
+        new AccessCommand.EnforceAccess(true));
   }
 
   /** Returns the configured coordinators that are founders, with their directory ids. */

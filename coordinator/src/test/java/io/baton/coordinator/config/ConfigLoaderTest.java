@@ -66,6 +66,12 @@ class ConfigLoaderTest {
   }
 
   @Test
+  void aClusterCannotStartWithAccessControlUnlessItRequiresTls() {
+    assertThat(problems(VALID + "bootstrap: {admin: admin}"))
+        .anyMatch(problem -> problem.contains("bootstrap.admin: access control needs"));
+  }
+
+  @Test
   void readsAllSettingsFromTheFile() throws InvalidSettingsException {
     ServerConfig config = load(VALID, Map.of(), Map.of()).config();
 
