@@ -10,7 +10,7 @@ share_credentials() {
   # Leave the files alone that an administrator has given to another user or group.
   find "$BATON_CREDENTIALS/" -maxdepth 0 -user root -group root ! -perm -o=x -exec chmod o+x {} +
   find "$BATON_CREDENTIALS/" -maxdepth 1 -type f -user root -group root ! -perm -o=r \
-    \( -name ca.crt -o -name tls.crt -o -name tls.key -o -name token \) -exec chown -h -v "$USER" {} +
+    \( -name ca.crt -o -name tls.crt -o -name tls.key -o -name token -o -name endpoints \) -exec chown -h -v "$USER" {} +
 }
 
 # If the supervisor has died, systemd is about to kill the unit's other processes. Waits until the guard has killed the

@@ -9,6 +9,12 @@ import io.baton.cli.command.access.AccessTokenCommand;
 import io.baton.cli.command.access.CertsCommands;
 import io.baton.cli.command.access.CertsInitCommand;
 import io.baton.cli.command.access.CertsIssueCommand;
+import io.baton.cli.command.access.CertsRenewCommand;
+import io.baton.cli.command.bundle.BundleClusterCommand;
+import io.baton.cli.command.bundle.BundleCommands;
+import io.baton.cli.command.bundle.BundleCoordinatorCommand;
+import io.baton.cli.command.bundle.BundleServiceCommand;
+import io.baton.cli.command.bundle.InstallCommand;
 import io.baton.cli.command.cluster.ClusterCommands;
 import io.baton.cli.command.cluster.CoordinatorAddCommand;
 import io.baton.cli.command.cluster.CoordinatorCommands;
@@ -121,8 +127,8 @@ public final class BatonCommand implements Runnable {
       paramLabel = "HOST:PORT,...",
       scope = ScopeType.INHERIT,
       description =
-          "Coordinator addresses. One reachable coordinator is enough. Default: $BATON_ENDPOINTS or"
-              + " 127.0.0.1:7000.")
+          "Coordinator addresses. One reachable coordinator is enough. Default: $BATON_ENDPOINTS,"
+              + " those in $BATON_CREDENTIALS, or 127.0.0.1:7000.")
   String endpoints = "";
 
   @Option(
@@ -226,6 +232,8 @@ public final class BatonCommand implements Runnable {
       case "log-level" -> new LogLevelCommand(context);
       case "access" -> access(context);
       case "certs" -> certs(context);
+      case "bundle" -> bundle(context);
+      case "install" -> new InstallCommand(context);
       case "snapshot" -> snapshot(context);
       case "recover" -> new RecoverCommand(context);
       case "run" -> new RunCommand(context);
@@ -315,7 +323,15 @@ public final class BatonCommand implements Runnable {
   private static CommandLine certs(CliContext context) {
     return new CommandLine(new CertsCommands(), LongDurationConverter.factory(context.streams()))
         .addSubcommand("init", new CertsInitCommand(context))
-        .addSubcommand("issue", new CertsIssueCommand(context));
+        .addSubcommand("issue", new CertsIssueCommand(context))
+        .addSubcommand("renew", new CertsRenewCommand(context));
+  }
+
+  private static CommandLine bundle(CliContext context) {
+    return new CommandLine(new BundleCommands(), LongDurationConverter.factory(context.streams()))
+        .addSubcommand("cluster", new BundleClusterCommand(context))
+        .addSubcommand("service", new BundleServiceCommand(context))
+        .addSubcommand("coordinator", new BundleCoordinatorCommand(context));
   }
 
   private static CommandLine snapshot(CliContext context) {

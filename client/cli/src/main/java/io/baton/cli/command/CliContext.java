@@ -20,10 +20,14 @@ import io.baton.operator.internal.Endpoint;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.HelloResponse;
+import io.baton.tls.CredentialDirectory;
 import io.baton.tls.Credentials;
 import io.baton.tls.HostPort;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -104,7 +108,7 @@ public final class CliContext {
 
   /** Fails if no endpoints were specified, and no coordinator responds at the default address. */
   public void requireConfiguredOrReachable() {
-    if (options.endpoints.isEmpty() && !hasEnvironmentEndpoints()) {
+    if (configuredEndpoints().isEmpty()) {
       try (ClusterClient cluster = connect()) {
         var unused = cluster.hello();
       }
@@ -131,9 +135,22 @@ public final class CliContext {
 
   /** Returns the coordinator endpoints as a comma-separated list. */
   public String endpoints() {
-    return options.endpoints.isEmpty()
-        ? streams.environment().getOrDefault(ENDPOINTS, BatonCommand.DEFAULT_ENDPOINTS)
-        : options.endpoints;
+    return configuredEndpoints().orElse(BatonCommand.DEFAULT_ENDPOINTS);
+  }
+
+  private Optional<String> configuredEndpoints() {
+    if (!options.endpoints.isEmpty()) {
+      return Optional.of(options.endpoints);
+    }
+    String directory = streams.environment().getOrDefault(Credentials.VARIABLE, "");
+    if (hasEnvironmentEndpoints() || directory.isEmpty()) {
+      return Optional.ofNullable(streams.environment().get(ENDPOINTS));
+    }
+    try {
+      return CredentialDirectory.endpoints(Path.of(directory));
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCode.USAGE, e.getMessage() + "; see " + Credentials.VARIABLE);
+    }
   }
 
   /** Returns the public admin client, backed by the given connection. */

@@ -8,7 +8,7 @@ import java.util.List;
  * subcommands: one that is in no section cannot be run.
  */
 public enum HelpSection {
-  SET_UP("Set up a cluster", "server", "certs", "access"),
+  SET_UP("Set up a cluster", "bundle", "install", "server", "certs", "access"),
   DEFINE("Define groups", "group", "apply"),
   RUN("Run programs", "run", "once", "lock", "witness"),
   ROUTE("Route clients to the active member", "proxy", "lb"),

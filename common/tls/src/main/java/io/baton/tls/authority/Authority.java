@@ -1,6 +1,7 @@
 package io.baton.tls.authority;
 
 import io.baton.tls.CertifiedKey;
+import io.baton.tls.CredentialDirectory;
 import io.baton.tls.CredentialFiles;
 import io.baton.tls.Keys;
 import io.baton.tls.Pem;
@@ -24,6 +25,7 @@ import java.util.Collections;
 import java.util.Date;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -54,14 +56,17 @@ public final class Authority {
    */
   private static final Duration BACKDATED = Duration.ofDays(7);
 
+  private static final String NAME_PREFIX = "Baton authority ";
   private static final Pattern HOST = Pattern.compile("(\\*\\.)?[A-Za-z0-9][A-Za-z0-9.-]*");
   private static final SecureRandom RANDOM = new SecureRandom();
 
+  private final Path directory;
   private final String trustedPem;
   private final X509Certificate certificate;
   private final PrivateKey key;
 
   private Authority(Path directory) throws IOException, GeneralSecurityException {
+    this.directory = directory;
     List<X509Certificate> trusted =
         Pem.certificates(CredentialFiles.readPem(directory.resolve("ca.crt")));
     CertifiedKey own =
@@ -95,16 +100,62 @@ public final class Authority {
       throw new FileAlreadyExistsException(directory.toString());
     }
     KeyPair keyPair = keyPair();
-    X500Name name =
-        distinguishedName("Baton authority " + HexFormat.of().toHexDigits(RANDOM.nextInt()));
-    X509v3CertificateBuilder certificateBuilder =
-        certificateBuilder(name, name, keyPair, until)
-            .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
-            .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
+    X500Name name = distinguishedName(NAME_PREFIX + HexFormat.of().toHexDigits(RANDOM.nextInt()));
+    String own = selfSigned(name, keyPair, until);
     PrivateFile.write(
         directory.resolve("ca.key"), Pem.block("PRIVATE KEY", keyPair.getPrivate().getEncoded()));
-    PrivateFile.write(directory.resolve("ca.crt"), sign(certificateBuilder, keyPair.getPrivate()));
+    PrivateFile.write(directory.resolve("ca.crt"), own);
     return in(directory);
+  }
+
+  /** Returns the CA's own certificate. */
+  public X509Certificate certificate() {
+    return certificate;
+  }
+
+  /** Returns the certificates that are passed on as trusted, in PEM format. */
+  public String trusted() {
+    return trustedPem;
+  }
+
+  /** Returns whether {@link #create} has made this CA, so that {@link #extend} can renew it. */
+  public boolean canBeExtended() {
+    return certificate.getSubjectX500Principal().getName().startsWith("CN=" + NAME_PREFIX)
+        && certificate.getSubjectX500Principal().equals(certificate.getIssuerX500Principal());
+  }
+
+  /**
+   * Replaces the CA's own certificate with one that has another expiry time, even if it has already
+   * expired. The name and the key stay, so the old and the new certificate verify the same issued
+   * certificates, and can be exchanged in any order of machines.
+   *
+   * @return the renewed CA
+   * @throws IllegalStateException unless the CA {@linkplain #canBeExtended can be extended}
+   */
+  public Authority extend(Instant until) throws IOException, GeneralSecurityException {
+    if (!canBeExtended()) {
+      throw new IllegalStateException("the CA in " + directory + " was not created by Baton");
+    }
+    X500Name name = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
+    String renewed = selfSigned(name, new KeyPair(certificate.getPublicKey(), key), until);
+    String others = trustedPem.replace(Pem.block("CERTIFICATE", certificate.getEncoded()), "");
+    // The file may be a link to the one with the key.
+    Path file = directory.resolve("ca.crt");
+    String ownKey =
+        Files.isSameFile(file, directory.resolve("ca.key"))
+            ? Pem.block("PRIVATE KEY", key.getEncoded())
+            : "";
+    PrivateFile.write(file, renewed + others + ownKey);
+    return in(directory);
+  }
+
+  private static String selfSigned(X500Name name, KeyPair keyPair, Instant until)
+      throws IOException, GeneralSecurityException {
+    return sign(
+        certificateBuilder(name, name, keyPair, until)
+            .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+            .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign)),
+        keyPair.getPrivate());
   }
 
   /**
@@ -117,9 +168,20 @@ public final class Authority {
    */
   public Instant issue(String name, List<String> hosts, Instant until, Path targetDirectory)
       throws IOException, GeneralSecurityException {
+    var unused = CredentialDirectory.write(targetDirectory, issueFiles(name, hosts, until));
+    return expiry(until);
+  }
+
+  /** Returns the expiry time of a certificate that is requested until then. */
+  public Instant expiry(Instant until) {
+    return Collections.min(List.of(until, certificate.getNotAfter().toInstant()));
+  }
+
+  /** Issues a certificate like {@link #issue}, and returns the three files' contents by name. */
+  public Map<String, String> issueFiles(String name, List<String> hosts, Instant until)
+      throws IOException, GeneralSecurityException {
     certificate.checkValidity();
     KeyPair keyPair = keyPair();
-    Instant expiry = Collections.min(List.of(until, certificate.getNotAfter().toInstant()));
     KeyPurposeId[] purposes =
         hosts.isEmpty()
             ? new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth}
@@ -129,7 +191,7 @@ public final class Authority {
                 X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()),
                 distinguishedName(name),
                 keyPair,
-                expiry)
+                expiry(until))
             .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
             .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
             .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes))
@@ -144,13 +206,10 @@ public final class Authority {
           false,
           new GeneralNames(hosts.stream().map(Authority::host).toArray(GeneralName[]::new)));
     }
-    String issued = sign(certificateBuilder, key);
-    PrivateFile.write(
-        targetDirectory.resolve("tls.key"),
-        Pem.block("PRIVATE KEY", keyPair.getPrivate().getEncoded()));
-    PrivateFile.write(targetDirectory.resolve("tls.crt"), issued);
-    PrivateFile.write(targetDirectory.resolve("ca.crt"), trustedPem);
-    return expiry;
+    return Map.of(
+        CredentialDirectory.KEY, Pem.block("PRIVATE KEY", keyPair.getPrivate().getEncoded()),
+        CredentialDirectory.CERTIFICATE, sign(certificateBuilder, key),
+        CredentialDirectory.CA, trustedPem);
   }
 
   /**

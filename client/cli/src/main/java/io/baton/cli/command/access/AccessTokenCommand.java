@@ -52,7 +52,7 @@ public final class AccessTokenCommand extends AccessChangeCommand {
   boolean endOld;
 
   /** Parses a duration that may be zero, unlike those of other options. */
-  static final class KeepOldConverter implements ITypeConverter<Duration> {
+  public static final class KeepOldConverter implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
       try {

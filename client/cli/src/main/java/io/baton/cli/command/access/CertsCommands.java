@@ -15,6 +15,6 @@ public final class CertsCommands implements Runnable {
   @Override
   public void run() {
     throw new CommandLine.ParameterException(
-        spec.commandLine(), "missing subcommand: init or issue");
+        spec.commandLine(), "missing subcommand: init, issue or renew");
   }
 }

@@ -1,22 +1,21 @@
 package io.baton.cli.command.access;
 
+import io.baton.cli.bundle.CaDirectory;
+import io.baton.cli.bundle.Issuance;
 import io.baton.cli.command.CliContext;
-import io.baton.cli.command.LongDurationConverter;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.tls.authority.Authority;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -47,18 +46,7 @@ public final class CertsIssueCommand implements Runnable {
       description = "Directory for ca.crt, tls.crt and tls.key. Default: NAME.")
   @Nullable Path to;
 
-  @Option(
-      names = "--ca",
-      paramLabel = "DIR",
-      description = "Directory of the certificate authority. Default: ${DEFAULT-VALUE}.")
-  Path ca = Path.of("baton-ca");
-
-  @Option(
-      names = "--valid",
-      converter = LongDurationConverter.class,
-      paramLabel = "DURATION",
-      description = "Validity period of the certificate. Default: 365d.")
-  Duration valid = Duration.ofDays(365);
+  @Mixin CaOptions ca = new CaOptions();
 
   public CertsIssueCommand(CliContext context) {
     this.context = context;
@@ -70,38 +58,33 @@ public final class CertsIssueCommand implements Runnable {
       throw new CommandFailure(
           ExitCode.USAGE, "NAME must consist of 1 to 64 letters, digits, '.', '_', '@' and '-'");
     }
-    Path directory = to == null ? Path.of(name) : to;
-    try {
-      if (hosts.isEmpty()) {
-        hosts = Authority.hostsIn(directory, name);
-      }
-      if (name.startsWith("coordinator-") && hosts.isEmpty()) {
-        throw new CommandFailure(
-            ExitCode.USAGE,
-            "--host is required for a coordinator; list the hosts of its addresses");
-      }
-      Instant expiry = Authority.in(ca).issue(name, hosts, Instant.now().plus(valid), directory);
-      context.printText(
-          "Wrote the certificate for "
-              + name
-              + " to "
-              + directory
-              + ". It is valid until "
-              + expiry.truncatedTo(ChronoUnit.SECONDS)
-              + ".");
-    } catch (NoSuchFileException e) {
+    ca.attempt(() -> issue(to == null ? Path.of(name) : to));
+  }
+
+  private void issue(Path target) throws IOException, GeneralSecurityException {
+    if (hosts.isEmpty()) {
+      hosts = Authority.hostsIn(target, name);
+    }
+    if (name.startsWith("coordinator-") && hosts.isEmpty()) {
       throw new CommandFailure(
-          ExitCode.NOT_FOUND,
-          e.getFile()
-              + " is missing; specify the CA directory with --ca, or create a CA: baton certs"
-              + " init");
+          ExitCode.USAGE, "--host is required for a coordinator; list the hosts of its addresses");
+    }
+    CaDirectory directory = new CaDirectory(ca.directory());
+    Issuance issuance = directory.inDirectory(name, hosts, target);
+    Instant until = ca.until();
+    try {
+      directory.issue(issuance, until);
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(ExitCode.USAGE, "--host: " + e.getMessage());
-    } catch (IOException | GeneralSecurityException e) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
-          "cannot issue the certificate: "
-              + (e instanceof FileSystemException ? e.toString() : e.getMessage()));
     }
+    try {
+      directory.record(issuance);
+    } catch (IOException readOnly) {
+      context.notice("warning: baton certs renew may miss this certificate: " + readOnly);
+    }
+    context.printText(
+        "Wrote the certificate for %s to %s. It is valid until %s."
+            .formatted(
+                name, target, directory.authority().expiry(until).truncatedTo(ChronoUnit.SECONDS)));
   }
 }

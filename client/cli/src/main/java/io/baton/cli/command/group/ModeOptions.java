@@ -10,7 +10,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
 /** The options that set a new group's mode. */
-final class ModeOptions {
+public final class ModeOptions {
   @Option(
       names = "--mode",
       paramLabel = "MODE",
@@ -35,7 +35,7 @@ final class ModeOptions {
   }
 
   /** Returns the spec with the mode and the slots. Throws a usage error if they do not match. */
-  GroupSpec applyTo(GroupSpec spec) {
+  public GroupSpec applyTo(GroupSpec spec) {
     boolean needsSlots = mode == Mode.MODE_N_ACTIVE || mode == Mode.MODE_SHARDED;
     if (needsSlots && (slots == null || slots < 1)) {
       throw new CommandFailure(ExitCode.USAGE, "this mode needs --slots N, a whole number above 0");

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** The options that set fields of a group's spec. */
-final class SpecOptions {
+public final class SpecOptions {
   @Option(
       names = "--ttl",
       paramLabel = "DURATION",
@@ -172,7 +172,7 @@ final class SpecOptions {
     return spec().equals(GroupSpec.getDefaultInstance());
   }
 
-  GroupSpec spec() {
+  public GroupSpec spec() {
     GroupSpec.Builder spec = GroupSpec.newBuilder();
     if (onDemoteDeadline != OnDemoteDeadline.ON_DEMOTE_DEADLINE_UNSPECIFIED) {
       spec.setOnDemoteDeadline(onDemoteDeadline);

@@ -5,25 +5,39 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The text of the environment file that {@code --install} writes for {@code baton-run@GROUP}. */
-final class ServiceEnvironment {
-  private static final String HEADER =
-      "# Written by baton run --install, and deleted by --uninstall.\n";
+/**
+ * The text of the environment file of {@code baton-run@GROUP}, as {@code baton run --install} and
+ * {@code baton install} write it.
+ */
+public final class ServiceEnvironment {
+  /** The first line of a file that {@code baton run --uninstall} may delete. */
+  public static final String HEADER = "# Written by Baton, and deleted by baton run --uninstall.\n";
 
   private ServiceEnvironment() {}
 
   /** Returns the text, or throws if systemd would not pass a value on unchanged. */
   static String text(List<String> options, Map<String, String> variables) {
-    StringBuilder text = new StringBuilder(HEADER);
-    // systemd splits OPTIONS at spaces, unless they are within quotes.
-    text.append(
-        options.stream()
-            .map(ServiceEnvironment::requirePlain)
-            .map(option -> option.contains(" ") ? '"' + option + '"' : option)
-            .collect(Collectors.joining(" ", "OPTIONS='", "'\n")));
-    new TreeMap<>(variables)
-        .forEach((name, value) -> text.append(name + "='" + requirePlain(value) + "'\n"));
+    StringBuilder text = new StringBuilder(HEADER).append(line("OPTIONS", words(options)));
+    new TreeMap<>(variables).forEach((name, value) -> text.append(line(name, requirePlain(value))));
     return text.toString();
+  }
+
+  /**
+   * Returns the value that systemd splits into these words.
+   *
+   * @throws IllegalArgumentException if systemd would not pass a word on unchanged
+   */
+  public static String words(List<String> words) {
+    // systemd splits a variable at spaces, unless they are within quotes.
+    return words.stream()
+        .map(ServiceEnvironment::requirePlain)
+        .map(word -> word.isEmpty() || word.contains(" ") ? '"' + word + '"' : word)
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Returns the line that sets a variable. */
+  public static String line(String name, String value) {
+    return name + "='" + value + "'\n";
   }
 
   static boolean isGenerated(String text) {
@@ -33,7 +47,8 @@ final class ServiceEnvironment {
   private static String requirePlain(String value) {
     if (!value.matches("[^'\"\\\\\\p{Cntrl}]*")) {
       throw new IllegalArgumentException(
-          "--install cannot save a value with quotes, backslashes or control characters: " + value);
+          "cannot save a value with quotes, backslashes or control characters for systemd: "
+              + value);
     }
     return value;
   }

@@ -2,7 +2,6 @@ package io.baton.run.unit;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,13 +18,13 @@ public final class UnitInstallation {
   private static final long POLL_MILLIS = 500;
 
   private final UnitLayout layout;
-  private final Systemctl systemctl = new Systemctl((command, timeout) -> run(command));
-  private final String service;
+  private final Systemctl systemctl = SystemdService.SYSTEMCTL;
+  private final SystemdService service;
   private final Path file;
 
   public UnitInstallation(String group) {
     layout = UnitLayout.of(group);
-    service = "baton-run@" + group + ".service";
+    service = SystemdService.ofGroup(group);
     file = Path.of("/etc/baton", group + ".env");
   }
 
@@ -44,41 +43,35 @@ public final class UnitInstallation {
     String text = ServiceEnvironment.text(options, variables);
     UnitSet units = ManagedUnits.examine(layout, names, systemctl);
     var unused = SystemdHost.sliceCgroup(layout, systemctl);
-    if (!systemctl.show("LoadState", service).is("LoadState", "loaded")) {
-      throw new IOException(
-          "--install needs baton-run@.service; copy it from the distribution's directory examples"
-              + " to /etc/systemd/system");
-    }
+    service.requireLoaded();
     Optional<String> earlier = read();
     if (earlier.isPresent() && !ServiceEnvironment.isGenerated(earlier.get())) {
       throw new IOException(file + " was not written by --install; edit it, or delete it first");
     }
     boolean wasAdopted = !new DropIns(layout).units().isEmpty();
-    systemctl.call("stop", service);
+    service.call("stop");
     SystemdHost.lock(layout).close();
     Files.deleteIfExists(layout.adoptedFile());
     DropIns.replace(file, text, "rw-------");
     Instant started = Instant.now();
     try {
-      systemctl.call("enable --now", service);
+      service.enableAndStart();
       awaitAdoption(timeout);
     } catch (IOException e) {
-      String log = lastLogLines(started);
+      String log = service.lastLogLines(started);
       restore(earlier, wasAdopted);
       throw new IOException(
           "%s has not adopted the units (%s), so --install was undone; its log ends with: %s"
               .formatted(service, e.getMessage(), log),
           e);
     }
-    // The link that enables the service must survive a power failure, as the drop-ins do.
-    unused = run(List.of("sync", "-f", layout.unitDirectory().toString()));
     return "%s is enabled, and runs %s while this member is active."
         .formatted(service, String.join(", ", units.all()));
   }
 
   private void awaitAdoption(Duration timeout) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
-    String pid = systemctl.show("MainPID", service).get("MainPID");
+    String pid = Long.toString(service.pid());
     while (!Files.exists(layout.adoptedFile())) {
       if (!Files.exists(Path.of("/proc", pid))) {
         throw new IOException("it has exited");
@@ -90,27 +83,15 @@ public final class UnitInstallation {
     }
   }
 
-  private String lastLogLines(Instant since) throws InterruptedException {
-    try {
-      var unused = run(List.of("journalctl", "--sync"));
-      String start = "--since=@" + since.getEpochSecond();
-      List<String> lines =
-          run(List.of("journalctl", "-qocat", start, "_SYSTEMD_UNIT=" + service)).lines().toList();
-      return String.join(" | ", lines.subList(Math.max(0, lines.size() - 2), lines.size()));
-    } catch (IOException e) {
-      return "(journalctl has failed: " + e.getMessage() + ")";
-    }
-  }
-
   private void restore(Optional<String> earlier, boolean wasAdopted)
       throws IOException, InterruptedException {
     if (earlier.isPresent()) {
       DropIns.replace(file, earlier.get(), "rw-------");
-      systemctl.call("restart --no-block", service);
+      service.call("restart --no-block");
       return;
     }
-    systemctl.call("stop", service);
-    systemctl.call("disable", service);
+    service.call("stop");
+    service.call("disable");
     Files.delete(file);
     if (!wasAdopted) {
       new DropIns(layout).delete();
@@ -133,7 +114,7 @@ public final class UnitInstallation {
       throw new IOException("the group " + layout.group() + " has no units on this machine");
     }
     if (Files.exists(file)) {
-      systemctl.call("disable --now", service);
+      service.call("disable --now");
     }
     Closeable lock = SystemdHost.lock(layout);
     try (lock) {
@@ -156,16 +137,5 @@ public final class UnitInstallation {
 
   private Optional<String> read() throws IOException {
     return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
-  }
-
-  private static String run(List<String> command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).start();
-    process.getOutputStream().close();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    String errors = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
-      throw new IOException(errors.strip().replace('\n', ' '));
-    }
-    return output;
   }
 }

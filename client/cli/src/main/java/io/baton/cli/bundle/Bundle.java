@@ -1,0 +1,119 @@
+package io.baton.cli.bundle;
+
+import static io.baton.tls.CredentialDirectory.CA;
+import static io.baton.tls.CredentialDirectory.CERTIFICATE;
+import static io.baton.tls.CredentialDirectory.ENDPOINTS;
+import static io.baton.tls.CredentialDirectory.KEY;
+import static io.baton.tls.CredentialDirectory.TOKEN;
+
+import com.google.gson.JsonObject;
+import io.baton.files.InputLimit;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Everything that one machine needs to run a coordinator or a member, as one JSON document. It
+ * names no path, owner or mode, so its content cannot direct an installation anywhere else.
+ *
+ * @param name the coordinator's id, or the service's group
+ * @param host the host at which a coordinator is reached, or empty for a service
+ * @param files the text of each file, by one of the names that the kind allows
+ */
+public record Bundle(
+    Kind kind, String cluster, String name, String host, Map<String, String> files) {
+  /** The name of a coordinator's configuration among the files. */
+  public static final String CONFIGURATION = "baton.yaml";
+
+  /** The start of the name in a coordinator's certificate. */
+  public static final String COORDINATOR_PREFIX = "coordinator-";
+
+  private static final String FORMAT_KEY = "baton-bundle";
+  private static final String FORMAT = "1";
+
+  /** What a bundle installs. */
+  public enum Kind {
+    COORDINATOR,
+    SERVICE
+  }
+
+  /** Throws an {@link IllegalArgumentException} if a name or the set of files is invalid. */
+  public Bundle {
+    files = Map.copyOf(files);
+    requireName("cluster name", cluster);
+    requireName("name", name);
+    Set<String> expected =
+        kind == Kind.COORDINATOR
+            ? Set.of(CA, CERTIFICATE, KEY, CONFIGURATION)
+            : files.containsKey(TOKEN)
+                ? Set.of(CA, TOKEN, ENDPOINTS)
+                : Set.of(CA, CERTIFICATE, KEY, ENDPOINTS);
+    if (!files.keySet().equals(expected) || files.values().stream().anyMatch(String::isBlank)) {
+      throw new IllegalArgumentException(
+          "it must contain exactly the files " + String.join(", ", new TreeSet<>(expected)));
+    }
+  }
+
+  /** Throws an {@link IllegalArgumentException} unless the text can name a group or coordinator. */
+  public static void requireName(String subject, String text) {
+    if (!text.matches("[a-z0-9][a-z0-9._-]{0,62}")) {
+      throw new IllegalArgumentException(
+          "'%s' is not a valid %s: use 1 to 63 characters from a-z, 0-9, '.', '_' and '-', starting with a letter or digit"
+              .formatted(text, subject));
+    }
+  }
+
+  /**
+   * Reads a bundle of at most 1 MB.
+   *
+   * @throws IllegalArgumentException if the input is incomplete, or is not a bundle
+   */
+  public static Bundle read(InputStream in) throws IOException {
+    JsonFields json =
+        JsonFields.parse(new String(InputLimit.SMALL_FILE.read(in), StandardCharsets.UTF_8));
+    if (!json.text(FORMAT_KEY).equals(FORMAT)) {
+      throw new IllegalArgumentException("it was written by a newer version of Baton");
+    }
+    return new Bundle(
+        json.constant("kind", Kind.class),
+        json.text("cluster"),
+        json.text("name"),
+        json.text("host"),
+        json.texts("files"));
+  }
+
+  /** Returns the text of the bundle's file. */
+  public String toJson() {
+    JsonObject contents = new JsonObject();
+    new TreeMap<>(files).forEach(contents::addProperty);
+    JsonObject json = new JsonObject();
+    json.addProperty(FORMAT_KEY, FORMAT);
+    json.addProperty("kind", kind.name().toLowerCase(Locale.ROOT));
+    json.addProperty("cluster", cluster);
+    json.addProperty("name", name);
+    json.addProperty("host", host);
+    json.add("files", contents);
+    return JsonFields.format(json);
+  }
+
+  /** Returns the name that the bundle's credentials authenticate. */
+  public String account() {
+    return kind == Kind.COORDINATOR ? COORDINATOR_PREFIX + name : name;
+  }
+
+  /** Returns the text of a file, or an empty string if the bundle has no such file. */
+  public String file(String fileName) {
+    return files.getOrDefault(fileName, "");
+  }
+
+  /** Describes the bundle without its secrets. */
+  @Override
+  public String toString() {
+    return "%s %s of cluster %s".formatted(kind.name().toLowerCase(Locale.ROOT), name, cluster);
+  }
+}

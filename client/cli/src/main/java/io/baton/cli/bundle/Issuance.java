@@ -1,0 +1,95 @@
+package io.baton.cli.bundle;
+
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * The record of something that a CA directory has issued, which is enough to issue it again. It
+ * contains no secret.
+ *
+ * @param name the name that the credentials authenticate
+ * @param output the directory or the bundle, relative to the parent of the CA directory
+ * @param cluster the cluster's name, or empty for a directory
+ * @param configuration a coordinator's configuration, or empty for any other form
+ */
+public record Issuance(
+    Form form,
+    String name,
+    List<String> hosts,
+    String output,
+    String cluster,
+    String configuration) {
+  private static final String SUFFIX = ".bundle";
+
+  /** How the credentials are delivered. */
+  public enum Form {
+    DIRECTORY,
+    COORDINATOR,
+    SERVICE,
+    SERVICE_WITH_TOKEN
+  }
+
+  public Issuance {
+    hosts = List.copyOf(hosts);
+  }
+
+  /** Returns the record of a directory with a certificate. */
+  public static Issuance ofDirectory(String name, List<String> hosts, String output) {
+    return new Issuance(Form.DIRECTORY, name, hosts, output, "", "");
+  }
+
+  /** Returns the record of a coordinator's bundle. */
+  public static Issuance ofCoordinator(ClusterLayout layout, CoordinatorHost own) {
+    String name = Bundle.COORDINATOR_PREFIX + own.id();
+    return new Issuance(
+        Form.COORDINATOR,
+        name,
+        List.of(own.api().host()),
+        name + SUFFIX,
+        layout.cluster(),
+        layout.configuration(own));
+  }
+
+  /** Returns the record of a service's bundle. */
+  public static Issuance ofService(
+      String cluster, String group, List<String> hosts, boolean withToken) {
+    Form form = withToken ? Form.SERVICE_WITH_TOKEN : Form.SERVICE;
+    return new Issuance(form, group, hosts, group + SUFFIX, cluster, "");
+  }
+
+  Bundle bundle(Map<String, String> files) {
+    return form == Form.COORDINATOR
+        ? new Bundle(
+            Bundle.Kind.COORDINATOR,
+            cluster,
+            name.replaceFirst("^" + Bundle.COORDINATOR_PREFIX, ""),
+            String.join(",", hosts),
+            files)
+        : new Bundle(Bundle.Kind.SERVICE, cluster, name, "", files);
+  }
+
+  static Issuance parse(String text) {
+    JsonFields json = JsonFields.parse(text);
+    String hosts = json.text("hosts");
+    return new Issuance(
+        json.constant("form", Form.class),
+        json.text("name"),
+        hosts.isEmpty() ? List.of() : List.of(hosts.split(",", -1)),
+        json.text("output"),
+        json.text("cluster"),
+        json.text("configuration"));
+  }
+
+  String toJson() {
+    JsonObject json = new JsonObject();
+    json.addProperty("form", form.name().toLowerCase(Locale.ROOT));
+    json.addProperty("name", name);
+    json.addProperty("hosts", String.join(",", hosts));
+    json.addProperty("output", output);
+    json.addProperty("cluster", cluster);
+    json.addProperty("configuration", configuration);
+    return JsonFields.format(json);
+  }
+}

@@ -1,0 +1,92 @@
+package io.baton.cli.command.access;
+
+import io.baton.cli.bundle.CaDirectory;
+import io.baton.cli.bundle.Issuance;
+import io.baton.cli.bundle.Renewal;
+import io.baton.cli.command.CliContext;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.CommandFailure;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Renews the certificates of a CA directory. Does not connect to the cluster. */
+@Command(
+    name = "renew",
+    description = {
+      "Renew every certificate and bundle that the CA has issued.",
+      "The names and hosts stay, and the keys are new. If the CA would expire less than a year"
+          + " after the new certificates, it is renewed too. Install the results in any order."
+    })
+public final class CertsRenewCommand implements Runnable {
+  private final CliContext context;
+
+  @Parameters(paramLabel = "NAME", arity = "0..*", description = "Renew only these names.")
+  List<String> names = new ArrayList<>();
+
+  @Mixin CaOptions ca = new CaOptions();
+
+  public CertsRenewCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public void run() {
+    ca.attempt(this::renew);
+  }
+
+  private void renew() throws IOException, GeneralSecurityException {
+    CaDirectory directory = new CaDirectory(ca.directory());
+    Instant until = ca.until();
+    Renewal renewal = new Renewal(directory, until);
+    List<Issuance> selected = select(renewal.candidates());
+    if (renewal.extendAuthorityIfDue()) {
+      context.printText(
+          "Renewed the CA until %s. Its key is the same. Also copy its ca.crt to any client that is not listed here."
+              .formatted(directory.authority().certificate().getNotAfter().toInstant()));
+    }
+    Instant expiry = directory.authority().expiry(until);
+    if (expiry.isBefore(until)) {
+      context.notice(
+          "warning: the CA expires at " + expiry + "; renew it with the tool that created it");
+    }
+    List<String> skipped = new ArrayList<>();
+    for (Issuance each : selected) {
+      String what =
+          each.form() == Issuance.Form.SERVICE_WITH_TOKEN
+              ? "it keeps its token"
+              : "valid until " + expiry.truncatedTo(ChronoUnit.SECONDS);
+      renewal
+          .renew(each)
+          .ifPresentOrElse(
+              reason -> skipped.add(each.name() + " was not renewed, because " + reason),
+              () -> context.print(CaOptions.shorten(directory.output(each)) + ": " + what));
+    }
+    context.printText(
+        "Install each bundle on its machines with baton install, and copy each directory over its"
+            + " installed copies. Nothing needs a restart.");
+    if (!skipped.isEmpty()) {
+      throw new CommandFailure(ExitCode.FAILED, skipped);
+    }
+  }
+
+  private List<Issuance> select(List<Issuance> all) {
+    List<String> unknown = new ArrayList<>(names);
+    unknown.removeAll(all.stream().map(Issuance::name).toList());
+    if (all.isEmpty() || !unknown.isEmpty()) {
+      throw new CommandFailure(
+          ExitCode.NOT_FOUND,
+          "%s has no record of %s; issue it with: baton certs issue NAME"
+              .formatted(
+                  ca.directory(),
+                  unknown.isEmpty() ? "any certificate" : String.join(", ", unknown)));
+    }
+    return all.stream().filter(each -> names.isEmpty() || names.contains(each.name())).toList();
+  }
+}

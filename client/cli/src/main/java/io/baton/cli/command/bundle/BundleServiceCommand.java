@@ -1,0 +1,142 @@
+package io.baton.cli.command.bundle;
+
+import io.baton.cli.bundle.Bundle;
+import io.baton.cli.bundle.CaDirectory;
+import io.baton.cli.bundle.Issuance;
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.access.AccessTokenCommand;
+import io.baton.cli.command.access.CaOptions;
+import io.baton.cli.command.group.ModeOptions;
+import io.baton.cli.command.group.SpecOptions;
+import io.baton.cli.text.AccessText;
+import io.baton.operator.ExitCode;
+import io.baton.operator.Operator;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.operator.internal.TokenIssuer;
+import io.baton.proto.v1.ChangeAccessResponse;
+import io.baton.tls.PrivateFile;
+import io.baton.tls.Tokens;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Creates what is missing of a service's group and account, and writes new credentials. */
+@Command(
+    name = "service",
+    description = {
+      "Create a service's group and account, and write its credentials to GROUP.bundle.",
+      "An existing group or account is left unchanged, so you can repeat the command for a new"
+          + " certificate or token."
+    })
+public final class BundleServiceCommand extends ClusterSubcommand {
+  @Parameters(paramLabel = "NAME", description = "Name of the group, and of its account.")
+  String group = "";
+
+  @Option(
+      names = "--members",
+      paramLabel = "PATTERN",
+      description = "Member ids that the account may use. Default: any, such as the host names.")
+  String members = "";
+
+  @Option(
+      names = "--host",
+      split = ",",
+      paramLabel = "HOST",
+      description =
+          "The members' host names and IP addresses, for Prometheus and hold-if-peers-agree to"
+              + " connect to. Default: those of the previous bundle.")
+  List<String> hosts = new ArrayList<>();
+
+  @Option(names = "--token", description = "Authenticate with a new token, not a certificate.")
+  boolean token;
+
+  @Option(
+      names = "--keep-old",
+      converter = AccessTokenCommand.KeepOldConverter.class,
+      paramLabel = "DURATION",
+      description = "With --token, how long the previous token stays valid. Default: 24h.")
+  @Nullable Duration keepOld;
+
+  @Mixin CaOptions ca = new CaOptions();
+  @Mixin ModeOptions mode = new ModeOptions();
+  @Mixin SpecOptions spec = new SpecOptions();
+
+  public BundleServiceCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  public ExitCode run(ClusterClient cluster) {
+    ca.attempt(() -> write(context.operator(cluster)));
+    return ExitCode.OK;
+  }
+
+  private void write(Operator operator) throws IOException, GeneralSecurityException {
+    Bundle.requireName("group name", group);
+    if (group.startsWith(Bundle.COORDINATOR_PREFIX)) {
+      throw new IllegalArgumentException(
+          "a certificate named "
+              + group
+              + " would have a coordinator's permissions; use another name");
+    }
+    if (token ? !hosts.isEmpty() : keepOld != null) {
+      throw new IllegalArgumentException(
+          "--keep-old needs --token, and --host needs a certificate");
+    }
+    RunningCluster running = RunningCluster.read(context, operator, ca.directory());
+    ServiceRegistration service =
+        new ServiceRegistration(context, operator, group, mode.applyTo(spec.spec()), members);
+    Issuance issuance = Issuance.ofService(running.name(), group, hosts(running), token);
+    Path file = running.ca().output(issuance);
+    running.ca().setEndpoints(running.endpointsWithout(""));
+    if (token) {
+      service.register();
+      Duration keep = keepOld == null ? Tokens.DEFAULT_KEEP_OLD : keepOld;
+      ChangeAccessResponse response =
+          new TokenIssuer(operator.access(), context.actor(""), group, keep)
+              .issue(secret -> store(running.ca(), issuance, secret));
+      context.printText(group + " has a new token." + AccessText.oldTokens(response));
+    } else {
+      // An invalid host must fail before the cluster changes.
+      Bundle bundle = running.ca().withCertificate(issuance, ca.until());
+      service.register();
+      PrivateFile.write(file, bundle.toJson());
+    }
+    running.ca().record(issuance);
+
+    context.printText("Wrote the bundle. For each of the service's machines, run:");
+    context.print("  " + InstallCommand.overSsh("HOST", CaOptions.shorten(file)));
+    context.printText("The first time, add what to run: -- COMMAND, or --unit UNIT.");
+  }
+
+  private static void store(CaDirectory directory, Issuance issuance, String secret) {
+    Path file = directory.output(issuance);
+    try {
+      PrivateFile.write(file, directory.withToken(issuance, secret + "\n").toJson());
+    } catch (IOException e) {
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "cannot write %s: %s; the previous token will expire, so repeat the command"
+              .formatted(file, e));
+    }
+  }
+
+  private List<String> hosts(RunningCluster running) throws IOException {
+    return token || !hosts.isEmpty()
+        ? hosts
+        : running.ca().records().stream()
+            .filter(each -> each.form() == Issuance.Form.SERVICE && each.name().equals(group))
+            .flatMap(each -> each.hosts().stream())
+            .toList();
+  }
+}

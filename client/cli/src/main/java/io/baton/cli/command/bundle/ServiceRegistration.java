@@ -1,0 +1,107 @@
+package io.baton.cli.command.bundle;
+
+import io.baton.cli.command.CliContext;
+import io.baton.operator.ExitCode;
+import io.baton.operator.Operator;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.proto.v1.AccessRole;
+import io.baton.proto.v1.Account;
+import io.baton.proto.v1.ChangeAccessRequest;
+import io.baton.proto.v1.CreateGroupRequest;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.GroupSpec;
+import java.util.Optional;
+
+/** A service's group and account in the cluster. It never changes settings or permissions. */
+final class ServiceRegistration {
+  private final CliContext context;
+  private final Operator operator;
+  private final String name;
+  private final GroupSpec spec;
+  private final String members;
+  private final boolean hasGroup;
+  private final Optional<Account> account;
+
+  /** Reads the cluster, and fails if an existing group or account is not the requested one. */
+  ServiceRegistration(
+      CliContext context, Operator operator, String name, GroupSpec spec, String members) {
+    this.context = context;
+    this.operator = operator;
+    this.name = name;
+    this.spec = spec;
+    this.members = members;
+    account =
+        operator.access().get().getAccountsList().stream()
+            .filter(each -> each.getName().equals(name))
+            .findFirst();
+    account.ifPresent(this::requireSameAccount);
+    Optional<Group> group = findGroup();
+    group.ifPresent(this::requireSameSettings);
+    hasGroup = group.isPresent();
+  }
+
+  private Optional<Group> findGroup() {
+    try {
+      return Optional.of(operator.groups().get(name));
+    } catch (CommandFailure failure) {
+      if (failure.code() != ExitCode.NOT_FOUND) {
+        throw failure;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private void requireSameAccount(Account existing) {
+    boolean fits =
+        existing.getRole() == AccessRole.ACCESS_ROLE_AGENT
+            && existing.getGroupsList().stream()
+                .anyMatch(pattern -> name.matches(pattern.replace(".", "\\.").replace("*", ".*")))
+            && (members.isEmpty()
+                ? !existing.getMembers().isEmpty()
+                : members.equals(existing.getMembers()));
+    if (!fits) {
+      throw new CommandFailure(
+          ExitCode.PRECONDITION,
+          ("the account %1$s exists with other permissions; use another name, or replace them with:"
+                  + " baton access grant %1$s agent --groups %1$s --members '%2$s'")
+              .formatted(name, members.isEmpty() ? "*" : members));
+    }
+  }
+
+  private void requireSameSettings(Group existing) {
+    if (existing.getDeleting()) {
+      throw new CommandFailure(
+          ExitCode.PRECONDITION, "the group " + name + " is being deleted; wait until it is gone");
+    }
+    if (!existing.getSpec().toBuilder().mergeFrom(spec).build().equals(existing.getSpec())) {
+      throw new CommandFailure(
+          ExitCode.PRECONDITION,
+          "the group %1$s exists with other settings; omit them, or use: baton group set %1$s"
+              .formatted(name));
+    }
+  }
+
+  /** Creates what is missing. */
+  void register() {
+    if (!hasGroup) {
+      CreateGroupRequest.Builder request =
+          CreateGroupRequest.newBuilder().setName(name).setSpec(spec);
+      Group created =
+          operator.groups().create(request.setActor(context.actor("")).build()).getGroup();
+      context.printText("Created the group " + name + ".");
+      context.printWarnings(created);
+    }
+    if (account.isEmpty()) {
+      ChangeAccessRequest.Builder change =
+          ChangeAccessRequest.newBuilder().setActor(context.actor(""));
+      change
+          .getGrantBuilder()
+          .setName(name)
+          .setRole(AccessRole.ACCESS_ROLE_AGENT)
+          .addGroups(name)
+          .setMembers(members.isEmpty() ? "*" : members);
+      var unused = operator.access().change(change.build());
+      context.printText("Created the account " + name + ", which may join only that group.");
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package io.baton.cli.install;
+
+import static io.baton.tls.CredentialDirectory.KEY;
+import static io.baton.tls.CredentialDirectory.TOKEN;
+
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.run.unit.SystemdService;
+import io.baton.run.unit.UnitInstallation;
+import io.baton.tls.CredentialDirectory;
+import io.baton.tls.Credentials;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Installs a service's bundle: its credentials, and what {@code baton-run@GROUP} runs. The
+ * directory of the credentials stays root's, so that the service cannot redirect a renewal with a
+ * symbolic link.
+ */
+public final class ServiceInstallation {
+  private final InstallTarget target;
+  private final StagedBundle staged;
+  private final Workload workload;
+  private final String group;
+  private final String credentials;
+  private final SystemdService service;
+
+  public ServiceInstallation(InstallTarget target, StagedBundle staged, Workload workload) {
+    this.target = target;
+    this.staged = staged;
+    this.workload = workload;
+    group = staged.bundle().name();
+    credentials = "/etc/baton/credentials/" + group;
+    service = SystemdService.ofGroup(group);
+  }
+
+  /**
+   * Checks and installs the bundle, and returns a report.
+   *
+   * @param replace whether an installed service may be changed and restarted
+   */
+  public String install(boolean replace) throws IOException, InterruptedException {
+    ServiceSetup before = ServiceSetup.read(target, group);
+    ServiceSetup connected = connect(before);
+    ServiceSetup after = connected.running(workload, ServiceSetup.isHttpFree(target, group));
+    boolean restarts = before.hasWorkload() && !after.runsLike(before);
+    if (restarts && !replace) {
+      throw new CommandFailure(
+          ExitCode.PRECONDITION,
+          ("%s is set up with another command, options, user or credentials directory (see %s);"
+                  + " omit them to renew only the credentials, or add --replace to restart it")
+              .formatted(service, ServiceSetup.environmentFile(target, group)));
+    }
+    if (!workload.units().isEmpty() && !target.starts()) {
+      throw new IllegalArgumentException("--unit cannot be used with --no-start");
+    }
+    staged.requireCanReplace(target.path(credentials));
+    workload.requireProgram(target);
+    if (workload.isGiven() || restarts) {
+      target.requireStartable(service);
+    }
+
+    String report = "The credentials in " + credentials + " " + writeCredentials(before, after);
+    if (!workload.units().isEmpty() && !after.runsLike(before)) {
+      return report + " " + adoptUnits(after);
+    }
+    if (!after.equals(before)) {
+      after.write(target, group);
+    }
+    if (!after.hasWorkload()) {
+      return "%s The variables for an embedded agent are in %s."
+          .formatted(report, ServiceSetup.environmentFile(target, group));
+    }
+    if (!target.starts() || !(workload.isGiven() || restarts)) {
+      return report;
+    }
+    start(before.hasWorkload() ? before : connected, restarts);
+    return "%s %s is enabled and running%s."
+        .formatted(
+            report,
+            service,
+            after.value("OPTIONS").contains("--http") ? "" : ", without an HTTP port");
+  }
+
+  /** Points the setup to the credentials. Endpoints that the administrator has edited stay. */
+  private ServiceSetup connect(ServiceSetup setup) throws IOException {
+    String listed = setup.value(ServiceSetup.ENDPOINTS);
+    boolean isEdited =
+        !listed.isEmpty()
+            && CredentialDirectory.endpoints(target.path(credentials))
+                .filter(installed -> !installed.equals(listed))
+                .isPresent();
+    return setup
+        .with(Credentials.VARIABLE, credentials)
+        .with(ServiceSetup.ENDPOINTS, isEdited ? listed : staged.endpoints());
+  }
+
+  private String writeCredentials(ServiceSetup before, ServiceSetup after) throws IOException {
+    Path directory = target.path(credentials);
+    Path secret = directory.resolve(staged.bundle().files().containsKey(TOKEN) ? TOKEN : KEY);
+    boolean isFirst = !before.value(Credentials.VARIABLE).equals(credentials);
+    String user = workload.user().isEmpty() && isFirst ? after.user() : workload.user();
+    Optional<UserPrincipal> owner =
+        user.isEmpty() ? ownerOfSecret(directory) : Optional.of(target.user(user));
+
+    InstallTarget.createDirectories(directory);
+    String result = staged.install(directory);
+    for (String name : staged.bundle().files().keySet()) {
+      Path file = directory.resolve(name);
+      if (!file.equals(secret) && (isFirst || InstallTarget.isPrivateToRoot(file))) {
+        InstallTarget.setMode(file, "rw-r--r--");
+      }
+    }
+    if (owner.isPresent()) {
+      Files.setOwner(secret, owner.get());
+    }
+    return result;
+  }
+
+  private static Optional<UserPrincipal> ownerOfSecret(Path directory) throws IOException {
+    for (String name : List.of(TOKEN, KEY)) {
+      if (Files.exists(directory.resolve(name))) {
+        return Optional.of(Files.getOwner(directory.resolve(name)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private String adoptUnits(ServiceSetup setup) throws IOException, InterruptedException {
+    if (ServiceSetup.removeUser(target, group)) {
+      SystemdService.reloadUnits();
+    }
+    return new UnitInstallation(group)
+        .install(
+            workload.units(),
+            workload.allOptions(),
+            Map.of(
+                Credentials.VARIABLE,
+                credentials,
+                ServiceSetup.ENDPOINTS,
+                setup.value(ServiceSetup.ENDPOINTS)),
+            target.startTimeout());
+  }
+
+  /** Starts the service, and returns to the earlier setup if it fails. */
+  private void start(ServiceSetup earlier, boolean restarts)
+      throws IOException, InterruptedException {
+    Instant started = Instant.now();
+    SystemdService.reloadUnits();
+    try {
+      if (restarts) {
+        service.call("restart");
+      }
+      service.enableAndStart();
+    } catch (IOException e) {
+      String log = service.lastLogLines(started);
+      earlier.write(target, group);
+      SystemdService.reloadUnits();
+      service.call(earlier.hasWorkload() ? "restart --no-block" : "disable --now");
+      throw new IOException(
+          "%s has not started, so only its credentials were installed; its log ends with: %s"
+              .formatted(service, log),
+          e);
+    }
+  }
+}

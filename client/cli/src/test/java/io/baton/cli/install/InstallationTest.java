@@ -1,0 +1,254 @@
+package io.baton.cli.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.baton.cli.bundle.Bundle;
+import io.baton.cli.bundle.CaDirectory;
+import io.baton.cli.bundle.ClusterLayout;
+import io.baton.cli.bundle.CoordinatorHost;
+import io.baton.cli.bundle.Issuance;
+import io.baton.coordinator.disk.DataDirectory;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.tls.Credentials;
+import io.baton.tls.authority.Authority;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Installs bundles below a temporary root. InstallationIT covers owners and systemd. */
+final class InstallationTest {
+  private static final Instant LATER = Instant.now().plus(Duration.ofDays(1));
+  private static final Workload NOTHING = new Workload(List.of(), List.of(), List.of(), "");
+
+  @TempDir Path desk;
+  @TempDir Path root;
+  private CaDirectory ca;
+  private InstallTarget target;
+
+  @BeforeEach
+  void createCaAndProgram() throws Exception {
+    ca = newCa("ca");
+    target = new InstallTarget(root, false, Duration.ZERO);
+    Files.createDirectories(root.resolve("bin"));
+    InstallTarget.setMode(Files.createFile(root.resolve("bin/work")), "rwx------");
+  }
+
+  @Test
+  void aRenewalReplacesTheCertificateAndKeepsTheEditedConfiguration() throws Exception {
+    Bundle first = coordinator(ca, "prod", "n1");
+    assertThat(install(first)).contains("were installed");
+    assertThat(mode("etc/baton/tls/tls.key")).isEqualTo("rw-r-----");
+    assertThat(mode("var/backups/baton")).isEqualTo("rwxr-x---");
+    assertThat(install(first)).contains("are unchanged");
+    append("etc/baton/baton.yaml", "log: {format: json}\n");
+    Bundle second = coordinator(ca, "prod", "n1");
+
+    assertThat(install(second)).contains("were replaced");
+
+    assertThat(root.resolve("etc/baton/baton.yaml")).content().endsWith("{format: json}\n");
+    assertThat(root.resolve("etc/baton/tls/tls.crt")).hasContent(second.file("tls.crt"));
+    assertThat(mode("etc/baton/tls/tls.key")).isEqualTo("rw-r-----");
+  }
+
+  @Test
+  void anInterruptedRenewalLeavesUsableCredentialsAndCanBeRepeated() throws Exception {
+    Bundle first = coordinator(ca, "prod", "n1");
+    install(first);
+    Bundle second = coordinator(ca, "prod", "n1");
+    Path tls = root.resolve("etc/baton/tls");
+    // The renewal fails at the key, after it has written the certificate's file.
+    Files.move(tls.resolve("tls.key"), desk.resolve("key"));
+    Files.createDirectory(tls.resolve("tls.key"));
+    assertThatThrownBy(() -> install(second)).isInstanceOf(IOException.class);
+    Files.delete(tls.resolve("tls.key"));
+
+    for (Bundle each : List.of(first, second)) {
+      Files.writeString(tls.resolve("tls.key"), each.file("tls.key"));
+      try (Credentials credentials = Credentials.in(tls)) {
+        assertThat(credentials.keys().ownName()).isEqualTo("coordinator-n1");
+      }
+    }
+    install(second);
+    assertThat(tls.resolve("tls.crt")).hasContent(second.file("tls.crt"));
+  }
+
+  @Test
+  void aBundleThatCannotWorkHereChangesNothing() throws Exception {
+    Bundle own = coordinator(ca, "prod", "n1");
+    Bundle other = coordinator(ca, "prod", "n2");
+    assertRefused(
+        "is for the host 203.0.113.77", () -> install(coordinator(ca, "prod", "203.0.113.77")));
+    assertRefused("tll", () -> install(with(own, "baton.yaml", own.file("baton.yaml") + "tll: 1")));
+    assertRefused("does not match", () -> install(with(own, "tls.key", other.file("tls.key"))));
+    Issuance expired = Issuance.ofService("prod", "jobs", List.of(), false);
+    assertRefused(
+        "expired", () -> install(ca.withCertificate(expired, Instant.EPOCH), NOTHING, false));
+    DataDirectory.open(root.resolve("var/lib/baton"), "earlier", "n1").close();
+    assertRefused("belongs to coordinator n1 of cluster earlier", () -> install(own));
+  }
+
+  @Test
+  void anotherClustersOrCoordinatorsBundleChangesNothing() throws Exception {
+    install(coordinator(ca, "prod", "n1"));
+    CaDirectory foreign = newCa("foreign");
+
+    assertRefused("is for coordinator n1 of", () -> install(coordinator(ca, "prod", "n2")));
+    assertRefused("of cluster prod, but", () -> install(coordinator(foreign, "test", "n1")));
+    assertRefused("is from another CA", () -> install(coordinator(foreign, "prod", "n1")));
+  }
+
+  @Test
+  void theStepsOfACaRotationAreAcceptedOnlyInOrder() throws Exception {
+    install(coordinator(ca, "prod", "n1"));
+    newCa("next");
+    Path directory = desk.resolve("ca");
+    String next = Files.readString(desk.resolve("next/ca.crt"));
+    Files.writeString(directory.resolve("ca.crt"), next, StandardOpenOption.APPEND);
+    Bundle trustsBoth = coordinator(new CaDirectory(directory), "prod", "n1");
+    Files.copy(
+        desk.resolve("next/ca.key"),
+        directory.resolve("ca.key"),
+        StandardCopyOption.REPLACE_EXISTING);
+    Bundle signedByNext = coordinator(new CaDirectory(directory), "prod", "n1");
+    Files.writeString(directory.resolve("ca.crt"), next);
+    Bundle trustsNext = coordinator(new CaDirectory(directory), "prod", "n1");
+
+    assertRefused("rotation was skipped", () -> install(signedByNext));
+    install(trustsBoth);
+    assertRefused("rotation was skipped", () -> install(trustsNext));
+    install(signedByNext);
+    install(trustsNext);
+    assertThat(root.resolve("etc/baton/tls/ca.crt")).hasContent(next);
+  }
+
+  @Test
+  void aServiceKeepsItsEditedSetupUnlessItIsToBeReplaced() throws Exception {
+    Workload work = command("work", "--name", "a b");
+    install(service("jobs"), work, false);
+    Path environment = root.resolve("etc/baton/jobs.env");
+    assertThat(environment)
+        .content()
+        .contains("COMMAND='work --name \"a b\"'\n", "OPTIONS='--http=0.0.0.0:7080'\n");
+    assertThat(mode("etc/baton/credentials/jobs/tls.key")).isEqualTo("rw-------");
+    append("etc/baton/jobs.env", "OPTIONS=--zone=a\nTZ=UTC\n");
+    ca.setEndpoints("n2:7000,n4:7000");
+
+    install(service("jobs"), work, false);
+    install(service("jobs"), NOTHING, false);
+    assertRefused("add --replace", () -> install(service("jobs"), command("work"), false));
+    install(service("jobs"), command("work"), true);
+
+    assertThat(environment)
+        .content()
+        .contains("COMMAND='work'\n", "OPTIONS=--zone=a\nTZ=UTC\n", "ENDPOINTS='n2:7000,n4:7000'")
+        .doesNotContain("--name");
+  }
+
+  @Test
+  void aSecondServiceDoesNotTakeTheHttpPortOfTheFirst() throws Exception {
+    install(service("jobs"), command("work"), false);
+    install(service("mail"), command("work"), false);
+
+    assertThat(root.resolve("etc/baton/mail.env")).content().contains("OPTIONS=''\n");
+  }
+
+  @Test
+  void aServiceThatCannotRunChangesNothing() throws Exception {
+    assertRefused("is not a program", () -> install(service("jobs"), command("/bin/wrok"), false));
+    Workload asStranger = new Workload(List.of("work"), List.of(), List.of(), "no-such-user");
+    assertRefused("has no user", () -> install(service("jobs"), asStranger, false));
+  }
+
+  @Test
+  void aCertificateReplacesATokenButNotTheReverse() throws Exception {
+    Bundle token = ca.withToken(Issuance.ofService("prod", "jobs", List.of(), true), "secret\n");
+    install(token, NOTHING, false);
+
+    install(service("jobs"), NOTHING, false);
+
+    assertThat(root.resolve("etc/baton/credentials/jobs/token")).doesNotExist();
+    assertRefused("cannot give up", () -> install(token, NOTHING, false));
+  }
+
+  private CaDirectory newCa(String name) throws Exception {
+    var unused = Authority.create(desk.resolve(name), LATER);
+    CaDirectory created = new CaDirectory(desk.resolve(name));
+    created.setEndpoints("n1:7000,n2:7000");
+    return created;
+  }
+
+  private static Bundle coordinator(CaDirectory ca, String cluster, String host) throws Exception {
+    List<CoordinatorHost> hosts = CoordinatorHost.parse(List.of(host));
+    ClusterLayout layout = new ClusterLayout(cluster, hosts, true);
+    return ca.withCertificate(Issuance.ofCoordinator(layout, hosts.get(0)), LATER);
+  }
+
+  private Bundle service(String group) throws Exception {
+    return ca.withCertificate(Issuance.ofService("prod", group, List.of(), false), LATER);
+  }
+
+  private static Bundle with(Bundle bundle, String file, String text) {
+    Map<String, String> files = new HashMap<>(bundle.files());
+    files.put(file, text);
+    return new Bundle(bundle.kind(), bundle.cluster(), bundle.name(), bundle.host(), files);
+  }
+
+  private static Workload command(String... words) {
+    return new Workload(List.of(words), List.of(), List.of(), "");
+  }
+
+  private String install(Bundle bundle) throws Exception {
+    PosixFileAttributes own = Files.readAttributes(root, PosixFileAttributes.class);
+    try (StagedBundle staged = StagedBundle.of(bundle)) {
+      return new CoordinatorInstallation(target, staged, own.owner(), own.group()).install("n1");
+    }
+  }
+
+  private void install(Bundle bundle, Workload workload, boolean replace) throws Exception {
+    try (StagedBundle staged = StagedBundle.of(bundle)) {
+      var unused = new ServiceInstallation(target, staged, workload).install(replace);
+    }
+  }
+
+  private void assertRefused(String reason, ThrowingCallable installation) throws IOException {
+    Map<Path, String> before = contents();
+    assertThatThrownBy(installation)
+        .isInstanceOf(CommandFailure.class)
+        .hasMessageContaining(reason);
+    assertThat(contents()).isEqualTo(before);
+  }
+
+  private Map<Path, String> contents() throws IOException {
+    Map<Path, String> contents = new TreeMap<>();
+    try (Stream<Path> files = Files.walk(root)) {
+      for (Path file : files.toList()) {
+        contents.put(file, Files.isDirectory(file) ? "" : Files.readString(file));
+      }
+    }
+    return contents;
+  }
+
+  private void append(String file, String text) throws IOException {
+    Files.writeString(root.resolve(file), text, StandardOpenOption.APPEND);
+  }
+
+  private String mode(String file) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve(file)));
+  }
+}
