@@ -49,6 +49,14 @@ public enum Need {
       RootFileSystem.BARE,
       RootFileSystem.JAVA),
 
+  /** {@link RootFileSystem#SSH}, for machines that an operator logs in to. */
+  SSH(
+      debian("debootstrap", "debootstrap"),
+      debian("mkfs.ext4", "e2fsprogs"),
+      RootFileSystem.BARE,
+      RootFileSystem.JAVA,
+      RootFileSystem.SSH),
+
   CURL(debian("curl", "curl")),
   OPENSSL(debian("openssl", "openssl")),
   CRON(debian("cron", "cron")),

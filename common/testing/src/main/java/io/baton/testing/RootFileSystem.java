@@ -35,6 +35,17 @@ public enum RootFileSystem implements Prerequisite {
       umount "$1/proc"
       chroot "$1" sh -ec 'systemctl disable nginx cron
         mkdir /var/cache/packages; cd /var/cache/packages; apt-get download nginx nginx-common cron'
+      """),
+
+  /** {@link #JAVA} with OpenSSH. Its server must be started, and creates no login sessions. */
+  SSH(
+      """
+      cp -a "${1%/*}/java" "$1"
+      # This keeps the package from starting its server on the host.
+      install <(printf '#!/bin/sh\\nexit 101\\n') "$1/usr/sbin/policy-rc.d"
+      DEBIAN_FRONTEND=noninteractive chroot "$1" apt-get -qy --no-install-recommends install openssh-server
+      rm "$1/usr/sbin/policy-rc.d"
+      echo 'UsePAM no' >"$1/etc/ssh/sshd_config.d/test.conf"
       """);
 
   private final String creation;

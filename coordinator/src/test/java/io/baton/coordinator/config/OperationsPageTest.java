@@ -13,12 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that the configuration in docs/operations/deployment.md is valid on each of its
- * coordinators.
+ * Checks that the configuration in docs/reference/bundles.md is valid on each of its coordinators.
  */
 final class OperationsPageTest {
   // Tests run in the module's directory.
-  private static final Path PAGE = Path.of("../docs/operations/deployment.md");
+  private static final Path PAGE = Path.of("../docs/reference/bundles.md");
   private static final Pattern YAML = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
 
   @ParameterizedTest

@@ -49,10 +49,11 @@ final class Coordinators {
     shell.run(
         shell
             .lines(RECOVERY_PAGE, "Replacing a coordinator")
+            .replaceFirst("(?s).*(?=baton coordinator replace)", "")
             .replace("n1 n4", cluster.id(old) + " " + cluster.id(fresh))
-            .replace("10.0.0.4:7000", cluster.apiAddress(fresh))
-            .replace("10.0.0.4:7001", cluster.advertisedHttpAddress(fresh))
-            .replace("10.0.0.4:7002", cluster.raftAddress(fresh)));
+            .replace("n4:7000", cluster.apiAddress(fresh))
+            .replace("n4:7001", cluster.advertisedHttpAddress(fresh))
+            .replace("n4:7002", cluster.raftAddress(fresh)));
     cluster.kill9(old);
   }
 

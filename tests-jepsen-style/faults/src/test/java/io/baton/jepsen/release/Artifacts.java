@@ -57,7 +57,9 @@ final class Artifacts {
 
   /** Returns the SHA-256 of each file that the arguments of {@code find} select, by its path. */
   static Map<String, String> hashes(Path directory, String selection) {
-    return shell(directory, "find " + selection + " -type f -exec sha256sum {} +")
+    // A shell warns if it starts in another machine's root, so only find runs in the directory.
+    String find = "find " + selection + " -type f -exec sha256sum {} +";
+    return shell(Checkout.root(), "env -C '" + directory.toAbsolutePath() + "' " + find)
         .lines()
         .collect(Collectors.toMap(line -> line.substring(66), line -> line.substring(0, 64)));
   }

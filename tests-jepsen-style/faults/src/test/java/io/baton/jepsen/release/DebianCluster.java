@@ -17,13 +17,11 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The four machines of docs/operations/deployment.md, each a fresh Debian with a real systemd. The
- * commands are the manual's code blocks, with these machines' addresses. The steps that the manual
- * describes in prose, such as copying files, are implemented here.
+ * The four machines of docs/operations/deployment.md, each a fresh Debian with a real systemd. They
+ * can be set up by a {@link Deployment}, or by the manual's steps without bundles. For those, the
+ * addresses are replaced, and what the manual describes in prose is implemented here.
  */
 final class DebianCluster {
-  static final String BOOTSTRAP = "Bootstrapping a cluster";
-
   /** The operator's workstation. */
   final Machine desk;
 
@@ -97,7 +95,11 @@ final class DebianCluster {
 
   /** Runs a code block of the page on deployment. The first under a heading has the index 0. */
   void follow(Machine machine, String heading, int index) {
-    String commands = block(heading, index);
+    type(machine, Artifacts.manual("operations/deployment", heading).blocks().get(index).code());
+  }
+
+  /** Runs commands and logs their output. What they export applies to all later commands. */
+  void type(Machine machine, String commands) {
     System.out.printf("--- on %s:%n%s%s%n", machine, commands, on(machine, commands));
     commands
         .lines()
@@ -105,8 +107,14 @@ final class DebianCluster {
         .forEach(line -> exports.merge(machine, line + "\n", String::concat));
   }
 
-  private String block(String heading, int index) {
-    String code = Artifacts.manual("operations/deployment", heading).blocks().get(index).code();
+  private String stepWithoutBundles(int index) {
+    String code =
+        Artifacts.manual("reference/bundles", "Without bundles").blocks().get(index).code();
+    return withAddresses(code);
+  }
+
+  private String withAddresses(String text) {
+    String code = text;
     for (int i = 0; i < nodes.size(); i++) {
       code = code.replace("10.0.0." + (i + 1), nodes.get(i).address());
     }
@@ -134,41 +142,60 @@ final class DebianCluster {
         () -> machine.tryRun(command(machine, request)).output().contains(" 200 "));
   }
 
-  void startCoordinators() throws IOException, InterruptedException {
-    follow(desk, BOOTSTRAP, 0);
+  /** Starts the coordinators, and the service on n1 and n2. The units run in that root. */
+  void startWithoutBundles(String root) throws IOException, InterruptedException {
+    type(
+        desk,
+        withAddresses(
+            Artifacts.manual("operations/security", "Setting up mTLS").blocks("sh").get(0)));
     for (Machine node : nodes) {
       copy(path(desk, "/root/coordinator-" + node), node);
-      follow(node, BOOTSTRAP, 1);
-      Files.writeString(path(node, "/etc/baton/baton.yaml"), block(BOOTSTRAP, 2));
-      follow(node, BOOTSTRAP, 3);
+      type(node, stepWithoutBundles(0));
+      Files.writeString(path(node, "/etc/baton/baton.yaml"), stepWithoutBundles(1));
+      type(node, stepWithoutBundles(2));
     }
-    follow(desk, BOOTSTRAP, 4);
+    type(desk, stepWithoutBundles(3));
+    awaitCoordinators();
+    for (Machine node : nodes.subList(0, 2)) {
+      writeProgram(node, root);
+      copy(path(desk, "/root/jobs"), node);
+      type(node, stepWithoutBundles(4));
+      awaitServiceOn(nodes.get(0));
+    }
+    awaitActiveAndStandby();
+  }
+
+  static void writeProgram(Machine node, String root) throws IOException {
+    Path program = path(node, root + "/usr/bin/my-scheduler");
+    Files.writeString(program, "#!/bin/sh\necho active under epoch $BATON_EPOCH\nexec sleep 1d\n");
+    Files.setAttribute(program, "unix:mode", 0755);
+  }
+
+  void awaitCoordinators() throws InterruptedException {
     for (Machine node : nodes) {
       awaitReady(node);
-      assertThat(on(node, "stat -c %U /proc/$(systemctl show -P MainPID baton-server)"))
-          .isEqualTo("baton");
+      assertThat(userOf(node, "baton-server")).isEqualTo("baton");
     }
     assertThat(query("coordinator list", ".[] | select(.voter).id"))
         .containsExactlyInAnyOrder("n1", "n2", "n3");
   }
 
-  /** Starts the service, active on n1 and standing by on n2. The units run in that root. */
-  void startService(String root) throws IOException, InterruptedException {
-    String heading = "Running a service under systemd";
-    follow(desk, heading, 0);
-    for (Machine node : nodes.subList(0, 2)) {
-      Path program = path(node, root + "/usr/bin/my-scheduler");
-      Files.writeString(
-          program, "#!/bin/sh\necho active under epoch $BATON_EPOCH\nexec sleep 1d\n");
-      Files.setAttribute(program, "unix:mode", 0755);
-      copy(path(desk, "/root/jobs"), node);
-      follow(node, heading, 1);
-      awaitServiceOn(nodes.get(0));
-    }
+  String userOf(Machine node, String unit) {
+    return on(node, "stat -c %U /proc/$(systemctl show -P MainPID " + unit + ")");
+  }
+
+  /** Waits until the service is active on n1, and standing by on n2. */
+  void awaitActiveAndStandby() throws InterruptedException {
+    awaitServiceOn(nodes.get(0));
     await(
         "n2 to be a standby",
         () -> query("members jobs", ".[] | .id + \" \" + .readiness").contains("n2 READY"));
     assertThat(startsOn(nodes.get(1))).isEmpty();
+  }
+
+  /** Returns each lease as "GROUP MEMBER EPOCH". */
+  List<String> leases() {
+    return query("leases", ".[] | [.group, .member, .epoch] | join(\" \")");
   }
 
   /** Returns the epoch of each start of the service on the machine. */

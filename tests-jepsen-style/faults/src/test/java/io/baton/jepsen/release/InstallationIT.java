@@ -3,14 +3,17 @@ package io.baton.jepsen.release;
 import static io.baton.jepsen.release.Artifacts.assertJarsAreDocumented;
 import static io.baton.jepsen.release.Artifacts.file;
 import static io.baton.jepsen.release.DebianCluster.path;
+import static io.baton.jepsen.release.Failover.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.baton.jepsen.machine.CommandResult;
 import io.baton.jepsen.machine.Machine;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.testing.Area;
+import io.baton.testing.Checkout;
 import io.baton.testing.Need;
 import io.baton.testing.Requires;
 import io.baton.testing.RootFileSystem;
@@ -19,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,11 +31,12 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Installs three coordinators and a supervised service by each method of the manual, and then
- * powers off the active member's machine.
+ * powers off the active member's machine. With the Debian package, it also counts the commands,
+ * checks that the cluster is secured, and replaces every certificate and token.
  */
 @Tag(Tier.SOAK)
 @Tag(Area.RELEASE)
-@Requires({Need.ROOT, Need.NAMESPACES, Need.SYSTEMD, Need.BUILT_RELEASE})
+@Requires({Need.ROOT, Need.NAMESPACES, Need.SYSTEMD, Need.SSH, Need.BUILT_RELEASE})
 @WithTestbed
 final class InstallationIT {
   private static final String IMAGE_ROOT = "/opt/baton-image";
@@ -47,48 +52,181 @@ final class InstallationIT {
 
   @Test
   void debianPackage() throws Exception {
-    cluster.boot(cluster.all(), RootFileSystem.JAVA, file(Artifacts.DEB));
+    cluster.boot(cluster.all(), RootFileSystem.SSH, file(Artifacts.DEB));
     cluster.all().forEach(machine -> cluster.follow(machine, "Debian package", 0));
+    Deployment deployment = new Deployment(cluster);
+
+    assertThat(deployment.bootstrap()).isLessThanOrEqualTo(10);
+    assertSecured();
+    assertThat(deployment.startService()).isLessThanOrEqualTo(6);
+    assertThat(cluster.userOf(n1, "baton-run@jobs")).isEqualTo("scheduler");
+    assertThat(cluster.on(n1, "stat -c '%U:%G %a' /etc/baton/{tls,credentials/jobs}/tls.key"))
+        .isEqualTo("root:baton 640\nscheduler:root 600");
+    assertMistakesAreRefused();
+    deployment.startUnitWithToken();
+    List<String> leases = cluster.leases();
+    assertRenewalRestartsNothing(deployment);
+    assertThat(cluster.leases()).hasSize(2).isEqualTo(leases);
+    assertOkAndBackedUp();
 
     assertThat(cluster.on(n1, "dpkg --verify baton")).isEmpty();
     assertThat(cluster.on(n1, "systemd-analyze verify baton-{server,run@jobs}.service")).isEmpty();
     assertJarsAreDocumented(path(n1, "/usr/lib/baton/current"), path(n1, "/usr/share/doc/baton"));
     assertManPagesAndCompletionWork();
-    assertFailover("");
+    assertFailover();
+    assertThat(cluster.leases())
+        .as("the lease that the new token has renewed")
+        .contains(leases.get(1));
   }
 
   @Test
   void tarArchive() throws Exception {
     installArchive(cluster.all());
+    Deployment deployment = new Deployment(cluster);
+    deployment.bootstrap();
+    deployment.startService();
 
     assertJarsAreDocumented(path(n1, "/opt/baton"), path(n1, "/opt/baton"));
     assertManPagesAndCompletionWork();
-    assertFailover("");
+    assertFailover();
   }
 
   @Test
   void imageOnMachinesWithoutJava() throws Exception {
     installArchive(List.of(cluster.desk));
     cluster.boot(cluster.nodes, RootFileSystem.BARE, file(Artifacts.IMAGE));
-    cluster.nodes.forEach(node -> cluster.follow(node, "Container image", 0));
+    String steps =
+        Artifacts.manual("reference/bundles", "The image under systemd").blocks("sh").get(0);
+    cluster.nodes.forEach(node -> cluster.type(node, steps));
+    cluster.startWithoutBundles(IMAGE_ROOT);
 
     Path home = path(n1, IMAGE_ROOT + "/opt/baton");
     assertJarsAreDocumented(home, home);
-    assertFailover(IMAGE_ROOT);
+    assertFailover();
     assertImageRunsAsAContainer(cluster.nodes.get(2));
   }
 
   private void installArchive(List<Machine> machines) throws InterruptedException {
-    cluster.boot(machines, RootFileSystem.JAVA, file(Artifacts.ARCHIVE));
+    cluster.boot(machines, RootFileSystem.SSH, file(Artifacts.ARCHIVE));
     for (Machine machine : machines) {
       cluster.follow(machine, "Tar archive", 0);
       cluster.follow(machine, "Tar archive", 1);
     }
   }
 
-  private void assertFailover(String root) throws IOException, InterruptedException {
-    cluster.startCoordinators();
-    cluster.startService(root);
+  private void assertSecured() {
+    cluster.on(
+        cluster.desk,
+        """
+        baton certs issue nobody
+        mkdir elsewhere; cd elsewhere; baton bundle cluster n1 n2 n3; cp ../admin/ca.crt admin/
+        """);
+    String request = " baton groups --timeout 2m";
+    assertRefused(8, "requires TLS", "BATON_CREDENTIALS= BATON_ENDPOINTS=n1" + request);
+    assertRefused(8, "trusted CA", "BATON_CREDENTIALS=elsewhere/admin" + request);
+    assertRefused(8, "nobody has no role", "BATON_CREDENTIALS=nobody" + request);
+  }
+
+  private void assertMistakesAreRefused() {
+    assertRefused(5, "is for the host n1", "baton install coordinator-n1.bundle");
+    assertRefused(
+        5,
+        "but this bundle is for coordinator n1 of",
+        "scp elsewhere/coordinator-n1.bundle root@n1:; ssh root@n1 baton install coordinator-n1.bundle");
+    // The supervisor cannot start, because the coordinator has this port.
+    assertRefused(
+        1,
+        "has not started",
+        "ssh root@n3 baton install - --run-option http=0.0.0.0:7001 -- sleep 1d <jobs.bundle");
+    assertRefused(1, "disabled", "ssh root@n3 systemctl is-enabled baton-run@jobs");
+  }
+
+  private void assertRefused(int exitCode, String reason, String line) {
+    CommandResult result = cluster.desk.tryRun(cluster.command(cluster.desk, line));
+    assertThat(result.output()).contains(reason);
+    assertThat(result.exitCode()).as(result.output()).isEqualTo(exitCode);
+  }
+
+  private void assertRenewalRestartsNothing(Deployment deployment) throws InterruptedException {
+    Machine n3 = cluster.nodes.get(2);
+    cluster.on(n1, "echo '# edited' | tee -a /etc/baton/{baton.yaml,jobs.env}");
+    cluster.on(
+        cluster.desk, "cp -r admin old-admin; scp -r root@n3:/etc/baton/credentials/mail old-mail");
+    List<String> processes = processes();
+    Map<String, String> bundles =
+        Map.of(
+            "n1:7000", "coordinator-n1",
+            "n2:7000", "coordinator-n2",
+            "n3:7000", "coordinator-n3",
+            "n1:7080", "jobs",
+            "n2:7080", "jobs");
+    List<String> old = bundles.keySet().stream().map(this::certificateAt).toList();
+
+    deployment.renew();
+
+    for (Map.Entry<String, String> each : bundles.entrySet()) {
+      String renewed = certificateIn(each.getValue());
+      assertThat(renewed).isNotIn(old);
+      await(each.getKey() + " to renew", () -> certificateAt(each.getKey()).equals(renewed));
+    }
+    assertRefused(1, "differ", "cmp {old-,}admin/tls.key");
+    assertRefused(8, "revoked", "BATON_CREDENTIALS=old-mail baton groups --timeout 2m");
+    assertThat(cluster.on(n3, "cat /etc/baton/credentials/mail/token"))
+        .isEqualTo(fileIn("mail", "token"));
+
+    // A renewed CA reaches only the workstation and n2, and then all members reconnect.
+    cluster.type(
+        cluster.desk,
+        """
+        baton certs renew --valid 3400d | grep 'Renewed the CA'
+        ssh root@n2 baton install - <coordinator-n2.bundle
+        for n in n2 n3; do baton coordinator transfer --to $n --timeout 2m; done
+        ssh root@n1 baton install - --user scheduler -- /usr/bin/my-scheduler --port 8080 <jobs.bundle
+        """);
+    assertThat(processes()).isEqualTo(processes);
+    assertThat(cluster.startsOn(n1)).hasSize(1);
+    assertThat(cluster.on(n1, "tail -qn1 /etc/baton/{baton.yaml,jobs.env}"))
+        .isEqualTo("# edited\n# edited");
+  }
+
+  /** Returns the main processes of each machine's services. */
+  private List<String> processes() {
+    String show = "systemctl show -P MainPID baton-server baton-run@{jobs,mail} mail";
+    return cluster.nodes.stream().map(node -> cluster.on(node, show)).toList();
+  }
+
+  /** Returns the certificate that a server presents in a new handshake. */
+  private String certificateAt(String address) {
+    return cluster.on(
+        cluster.desk,
+        "openssl s_client -alpn h2,http/1.1 -connect %s >handshake 2>&1 || :; openssl x509 <handshake"
+            .formatted(address));
+  }
+
+  private String certificateIn(String bundle) {
+    return fileIn(bundle, "tls.crt");
+  }
+
+  private String fileIn(String bundle, String name) {
+    Path file = path(cluster.desk, "/root/" + bundle + ".bundle");
+    return Artifacts.shell(Checkout.root(), "jq -r '.files[\"%s\"]' %s".formatted(name, file));
+  }
+
+  private void assertOkAndBackedUp() throws InterruptedException {
+    List<String> listing = cluster.command(n1, "ls /var/backups/baton/*.backup");
+    await("a backup", () -> n1.tryRun(listing).exitCode() == 0);
+    cluster.type(n1, "baton snapshot verify /var/backups/baton/*.backup\n");
+    List<String> check = cluster.command(cluster.desk, "baton status --check --timeout 2m");
+    await(
+        "the status OK",
+        () -> {
+          CommandResult status = cluster.desk.tryRun(check);
+          System.out.println(status.output());
+          return status.exitCode() == 0;
+        });
+  }
+
+  private void assertFailover() throws InterruptedException {
     List<Long> before = cluster.startsOn(n1);
 
     n1.powerOff();
@@ -101,8 +239,8 @@ final class InstallationIT {
   private void assertManPagesAndCompletionWork() {
     String help = cluster.on(cluster.desk, "baton --help");
     List<String> subcommands =
-        Pattern.compile("(?m)^  ([a-z][a-z-]*) ")
-            .matcher(help.replaceFirst("(?s).*\nSubcommands:", "").split("\n\n", -1)[0])
+        Pattern.compile("(?m)^  ([a-z][a-z-]*)  ")
+            .matcher(help)
             .results()
             .map(match -> match.group(1))
             .collect(Collectors.toList());

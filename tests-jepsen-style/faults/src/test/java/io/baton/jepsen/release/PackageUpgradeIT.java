@@ -46,10 +46,9 @@ final class PackageUpgradeIT {
     Machine n3 = cluster.nodes.get(2);
     cluster.boot(cluster.all(), RootFileSystem.JAVA, earlier);
     cluster.all().forEach(machine -> cluster.follow(machine, "Debian package", 0));
-    cluster.startCoordinators();
-    cluster.startService("");
+    cluster.startWithoutBundles("");
     startLoad();
-    List<String> leases = leases();
+    List<String> leases = cluster.leases();
     assertThat(leases).hasSize(21).anyMatch(lease -> lease.startsWith("jobs n1 "));
     Map<String, String> supervisor = jarsOf(n1, "baton-run@jobs");
 
@@ -57,7 +56,7 @@ final class PackageUpgradeIT {
       replaceCoordinators(deb);
     }
 
-    assertThat(leases()).containsExactlyInAnyOrderElementsOf(leases);
+    assertThat(cluster.leases()).containsExactlyInAnyOrderElementsOf(leases);
     assertThat(cluster.startsOn(n1)).hasSize(1);
     assertThat(cluster.startsOn(n2)).isEmpty();
     cluster.on(cluster.desk, "touch enough");
@@ -132,7 +131,7 @@ final class PackageUpgradeIT {
     assertThat(path(node, "/var/lib/baton/baton.marker")).exists();
 
     cluster.follow(node, "Debian package", 0);
-    cluster.follow(node, DebianCluster.BOOTSTRAP, 3);
+    cluster.on(node, "systemctl enable --now baton-server");
     cluster.awaitReady(node);
   }
 
@@ -149,10 +148,6 @@ final class PackageUpgradeIT {
 
   private Map<String, String> jarsOf(Machine node, String unit) {
     return Artifacts.hashes(path(node, librariesOf(node, unit)), ". -name '*.jar'");
-  }
-
-  private List<String> leases() {
-    return cluster.query("leases", ".[] | [.group, .member, .epoch] | join(\" \")");
   }
 
   /** Returns the complete lines that the load generator has printed since its first write. */
