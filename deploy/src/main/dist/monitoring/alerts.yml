@@ -118,13 +118,36 @@ groups:
           summary: "A certificate authority that the cluster depends on expires within 30 days."
           action: "Rotate the CA. The metric baton_ca_end_timestamp_seconds shows which processes still depend on the old one."
 
+  # These alerts display the list of problems that baton status prints.
   - name: baton-groups
     rules:
-      - alert: BatonGroupWithoutActive
-        # A group that is used only for jobs reports 0 slots.
+      - alert: BatonProblem
+        # The codes that are left out have alerts of their own, or are an operator's own doing.
         expr: |
-          max by (cluster, group) (baton_group_active_slots) == 0
-          unless on (cluster, group) (baton_group_paused == 1 or baton_group_slots == 0)
+          max by (cluster, code, group, subject) (baton_problems{
+            severity!="note",
+            code!~"no-active|slots-unfilled|no-standby|flapping|cross-zone-wait|manual-failover|job-.*",
+            code!~"no-standby-in-sync|not-following|writes-blocked|replay-stopped|service-warning|log-retained|restart-needed",
+            code!~"coordinator-(down|behind|diverged)|state-mismatch|disk-(full|slow)|backup-overdue|certificate-ending",
+            code!~"paused|group-paused|group-setting|.*-drained|drain-queued|handover-pending"})
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Baton reports the problem {{ $labels.code }}. It concerns: {{ $labels.group }} {{ $labels.subject }}"
+          action: "Read the problem and its remedy with: baton status {{ $labels.group }}"
+
+      - alert: BatonProblemsUnknown
+        expr: max by (cluster) (baton_raft_is_leader) == 1 unless on (cluster) baton_problems_by_severity
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The leader does not report the list of problems, so most alerts for groups cannot fire."
+          action: "Coordinators before 0.4.0 need the alert rules of their own release. Otherwise, check the leader's log."
+
+      - alert: BatonGroupWithoutActive
+        expr: |
+          max by (cluster, group) (baton_problems{code="no-active"})
+          unless on (cluster, group) baton_group_paused == 1
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -133,18 +156,18 @@ groups:
 
       - alert: BatonSlotsWithoutActive
         expr: |
-          max by (cluster, group) (baton_group_slots - (baton_group_active_slots > 0)) > 0
+          max by (cluster, group) (baton_problems{code="slots-unfilled"})
           unless on (cluster, group) baton_group_paused == 1
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "Group {{ $labels.group }} has {{ $value }} slot(s) without an active member."
+          summary: "Group {{ $labels.group }} has slots without an active member."
           action: "Find the affected slots with: baton group describe {{ $labels.group }}"
 
       - alert: BatonNoStandby
         expr: |
-          max by (cluster, group) (baton_group_standbys and baton_group_active_slots >= (baton_group_slots > 0)) == 0
-          unless on (cluster, group) (baton_group_synchronous == 1 and baton_group_in_sync_standbys == 0)
+          max by (cluster, group) (baton_problems{code="no-standby"})
+          unless on (cluster, group) baton_problems{code=~"slots-unfilled|no-standby-in-sync|writes-blocked"}
         for: 2m
         labels: {severity: warning}
         annotations:
@@ -152,9 +175,7 @@ groups:
           action: "Check the members with: baton members {{ $labels.group }}"
 
       - alert: BatonNoInSyncStandby
-        expr: |
-          max by (cluster, group) (baton_group_in_sync_standbys and baton_group_synchronous == 1 and baton_group_active_slots > 0) == 0
-          unless on (cluster, group) baton_group_replication_problems{kind="writes_blocked"} > 0
+        expr: max by (cluster, group) (baton_problems{code="no-standby-in-sync"})
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -163,7 +184,8 @@ groups:
 
       - alert: BatonStandbyNotFollowing
         expr: |
-          max by (cluster, group) (baton_group_standbys_not_following and baton_group_active_slots > 0 and baton_group_standbys > 0) > 0
+          count by (cluster, group) (baton_problems{code="not-following"})
+          unless on (cluster, group) baton_problems{code="no-standby"}
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -171,7 +193,7 @@ groups:
           action: "Find them with: baton members {{ $labels.group }}. Then check their logs."
 
       - alert: BatonWritesBlocked
-        expr: max by (cluster, group) (baton_group_replication_problems{kind="writes_blocked"}) > 0
+        expr: max by (cluster, group) (baton_problems{code="writes-blocked"})
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -179,7 +201,7 @@ groups:
           action: "Bring a standby back, or lower min-in-sync. Check the standbys with: baton explain {{ $labels.group }}"
 
       - alert: BatonReplayStopped
-        expr: max by (cluster, group) (baton_group_replication_problems{kind="replay_stopped"}) > 0
+        expr: max by (cluster, group) (baton_problems{code="replay-stopped"})
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -187,7 +209,7 @@ groups:
           action: "Find the standby and the reason with: baton status {{ $labels.group }}"
 
       - alert: BatonServiceWarning
-        expr: max by (cluster, group) (baton_group_replication_problems{kind="service_warning"}) > 0
+        expr: max by (cluster, group) (baton_problems{code="service-warning"})
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -195,7 +217,7 @@ groups:
           action: "Read the warning with: baton status {{ $labels.group }}"
 
       - alert: BatonLogRetained
-        expr: max by (cluster, group) (baton_group_replication_problems{kind="log_retained"}) > 0
+        expr: max by (cluster, group) (baton_problems{code="log-retained"})
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -203,7 +225,7 @@ groups:
           action: "Find the member with: baton status {{ $labels.group }}. Start it, or run: baton forget {{ $labels.group }} MEMBER"
 
       - alert: BatonRestartNeeded
-        expr: max by (cluster, group) (baton_group_replication_problems{kind="restart_needed"}) > 0
+        expr: max by (cluster, group) (baton_problems{code="restart-needed"})
         for: 1h
         labels: {severity: info}
         annotations:
@@ -226,14 +248,14 @@ groups:
           action: "Find the group and the reason with: baton history --handovers. If the service needs more time to stop, increase demote-deadline."
 
       - alert: BatonGroupFlapping
-        expr: max by (cluster, group) (baton_group_flapping) == 1
+        expr: max by (cluster, group) (baton_problems{code="flapping"})
         labels: {severity: warning}
         annotations:
           summary: "Group {{ $labels.group }} has exceeded its flap budget. Automatic failover is suspended until an operator acknowledges it."
           action: "Find out why the members are failing, then run: baton ack {{ $labels.group }}"
 
       - alert: BatonCrossZoneFailoverNeeded
-        expr: max by (cluster, group) (baton_group_cross_zone_waits) > 0
+        expr: max by (cluster, group) (baton_problems{code="cross-zone-wait"})
         for: 30s
         labels: {severity: critical}
         annotations:

@@ -32,7 +32,17 @@ public enum MemberWarning {
       ReadinessCode.ROLE_UNUSED,
       ProblemCode.ROLE_UNUSED,
       "active, but no process of the command has asked for the role",
-      "check the command's log; or add --role-optional to baton run if it needs no role");
+      "check the command's log; or add --role-optional to baton run if it needs no role"),
+  COMMAND_BROKEN(
+      ReadinessCode.COMMAND_BROKEN,
+      ProblemCode.CANNOT_START,
+      "standing by with a command that failed at every start",
+      "fix the cause that its log names, and restart the member"),
+  COMMAND_CRASHING(
+      ReadinessCode.COMMAND_CRASHING,
+      ProblemCode.CRASH_LOOP,
+      "running a command that keeps failing",
+      "fix the cause that its log names");
 
   private final ReadinessCode code;
   private final ProblemCode problem;

@@ -22,7 +22,11 @@ public enum ReadinessCode {
   ROLE_UNCERTAIN("role-uncertain"),
 
   /** A member of {@code baton run --api} is active, but its command does not ask for the role. */
-  ROLE_UNUSED("role-unused");
+  ROLE_UNUSED("role-unused"),
+  /** The supervised command keeps failing, and is restarted each time. */
+  COMMAND_CRASHING("command-crashing"),
+  /** The supervised command failed at once each time the member last started it. */
+  COMMAND_BROKEN("command-broken");
 
   private final String value;
 

@@ -2,6 +2,7 @@ package io.baton.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.cli.text.Display;
 import io.baton.operator.ExitCode;
 import io.baton.proto.v1.DiskExamination;
 import io.baton.proto.v1.Replication;
@@ -114,15 +115,17 @@ final class MeasurementsTest {
   }
 
   @Test
-  void manyGroupsBelowTheSafeTtlAreOneFinding() {
-    for (int i = 0; i < 5; i++) {
+  void theReportNamesOnlyTheFirstOfManyGroupsWithOneProblem() {
+    for (int i = 0; i < 7; i++) {
       cluster.status.addGroups(
           ClusterFactsFixture.group("g" + i, 3_000 - i).addWarnings("below the safe TTL"));
     }
     cluster.status.addGroups(ClusterFactsFixture.group("just", 3_500));
 
-    assertThat(cluster.onlyFindingText())
-        .contains("g4 (", " and 2 more", "baton group set g4 --ttl 3.5s");
+    assertThat(cluster.findings()).hasSize(7);
+    assertThat(AssessmentText.render(cluster.assessment(), Display.PLAIN))
+        .contains("baton group set g4 --ttl 3.5s", "Code: ttl-unsafe", "2 more findings")
+        .doesNotContain("set g5");
   }
 
   @Test
@@ -200,11 +203,11 @@ final class MeasurementsTest {
     var group = ClusterFactsFixture.group("db", 5_000);
     group.getReplicationBuilder().setMode(Replication.REPLICATION_ASYNCHRONOUS);
     cluster.status.setFeatureLevel(3).addGroups(group);
-    assertThat(cluster.findingIds()).anyMatch(id -> id.startsWith("replication-level"));
+    assertThat(cluster.onlyFindingText()).contains("db: below feature level 4");
 
     group.getReplicationBuilder().setMode(Replication.REPLICATION_SYNCHRONOUS);
     group.getSpecBuilder().setMinInSync(2);
-    cluster.status.setFeatureLevel(4).clearGroups().addGroups(group);
+    cluster.status.setFeatureLevel(4).setLatestLevel(4).clearGroups().addGroups(group);
     assertThat(cluster.onlyFindingText()).contains("writes are blocked");
     assertThat(cluster.assessment().code()).isEqualTo(ExitCode.DOWN);
   }
@@ -212,11 +215,11 @@ final class MeasurementsTest {
   @Test
   void aGroupWithoutAnActiveMemberIsDownAsInStatus() {
     cluster.status.addGroups(ClusterFactsFixture.group("alone", 5_000).setCandidates(0));
-    assertThat(cluster.onlyFindingText()).endsWith("could take over. Try: baton status alone");
+    assertThat(cluster.onlyFindingText()).startsWith("alone has no standby that could take over");
     assertThat(cluster.assessment().code()).isEqualTo(ExitCode.WARNING);
 
     cluster.status.addGroups(ClusterFactsFixture.group("empty", 5_000).clearLeases());
-    assertThat(cluster.findingIds()).containsExactly("no-active empty", "group-problem alone");
+    assertThat(cluster.findingIds()).containsExactly("group-problem alone", "no-active empty");
     assertThat(cluster.assessment().code()).isEqualTo(ExitCode.DOWN);
   }
 }

@@ -28,7 +28,7 @@ final class ReachabilityTest {
     assertThat(cluster.onlyFindingText())
         .contains(
             "n3 does not respond at n3:7000",
-            "one more failure would lose the quorum",
+            "one more coordinator failure would lose the quorum",
             "restart it");
     assertThat(cluster.assessment().code()).isEqualTo(ExitCode.WARNING);
   }
@@ -80,8 +80,8 @@ final class ReachabilityTest {
 
     assertThat(cluster.findingIds())
         .containsExactly("api-unreachable n1", "api-unreachable n3", "leader-unreachable n1");
-    assertThat(cluster.findings().get(0).advice()).contains("firewall");
-    assertThat(cluster.findings().get(1).advice()).contains("can resolve it");
+    assertThat(cluster.findings().get(0).remedy().text()).contains("firewall");
+    assertThat(cluster.findings().get(1).remedy().text()).contains("can resolve it");
   }
 
   @Test
@@ -119,10 +119,10 @@ final class ReachabilityTest {
 
     assertThat(five.findingIds())
         .containsExactly(
+            "even-number",
             "coordinator-unheard n2",
             "coordinator-behind n3",
-            "coordinator-without-vote n4",
-            "even-number");
+            "coordinator-without-vote n4");
   }
 
   @Test
@@ -150,7 +150,8 @@ final class ReachabilityTest {
         .containsExactly(
             "endpoint-stale gone:1", "endpoint-stale removed:1", "endpoint-foreign foreign:1");
     assertThat(cluster.findings())
-        .allMatch(each -> each.advice().contains("BATON_ENDPOINTS=n1:7000,n2:7000,n3:7000 "));
+        .allMatch(
+            each -> each.remedy().text().contains("BATON_ENDPOINTS=n1:7000,n2:7000,n3:7000 "));
   }
 
   @Test
@@ -210,7 +211,7 @@ final class ReachabilityTest {
   void reportsAFollowerThatIsStuckOnlyAFewEntriesBehind() {
     cluster.coordinator(3).setMatchIndex(8_998).setLagging(true);
 
-    assertThat(cluster.onlyFindingText()).contains("n3 is 2 log entries behind", "rejoin n3");
+    assertThat(cluster.onlyFindingText()).contains("it is 2 log entries behind", "rejoin n3");
   }
 
   @Test
@@ -220,6 +221,6 @@ final class ReachabilityTest {
     cluster.coordinator(3).setStateMismatch(true).setDiverged(true);
 
     assertThat(cluster.findingIds())
-        .containsExactly("coordinator-diverged n3", "state-mismatch n2");
+        .containsExactly("state-mismatch n2", "coordinator-diverged n3");
   }
 }

@@ -34,8 +34,19 @@ final class ProblemsPage {
       | `text`, `advice`, `command` | The sentence, the whole remedy, and the command in it, if any. |
       | `id`, `about` | As in 0.3.0. `id` equals `code`, except that the warnings under "Groups" that concern one group have `group-problem` or `job-problem`. `about` is the group, or else the name. |
 
-      The problems marked "doctor" depend on what [`baton doctor`](doctor.md) measures from the machine on which it runs,
-      or are normal during an upgrade. Only that command shows them.
+      ## What only the doctor finds
+
+      The problems marked "doctor" depend on what [`baton doctor`](../operations/troubleshooting.md#running-baton-doctor)
+      measures from the machine on which it runs, or are normal during an upgrade. Its report shows SKIPPED for a subject
+      for which it could measure nothing. Its [exit codes](../operations/cli.md#exit-codes) are those of
+      `baton status --check`.
+
+      The round-trip time limits the precision of the clock checks. A slow network can hide a small clock error, but it
+      causes no false findings. The doctor cannot check a member's clock or connectivity remotely, so run it on the member's machine, with
+      the member's `BATON_CREDENTIALS`. Even with only the `agent` role, it checks that certificate and the endpoints.
+
+      For these checks, each coordinator writes 20 KB to its data directory and connects to its peers. It does so at most
+      once every five seconds, regardless of the number of callers.
       """;
 
   private ProblemsPage() {}

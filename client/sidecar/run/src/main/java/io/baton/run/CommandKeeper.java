@@ -1,6 +1,7 @@
 package io.baton.run;
 
 import io.baton.run.guard.ProgramExit;
+import io.baton.run.os.Signal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,6 +33,7 @@ final class CommandKeeper {
   private final MemberStatus status;
   private final CommandMetrics metrics;
   private final RestartPolicy restarts;
+  private final CrashWatch crashes;
   private final CountDownLatch started = new CountDownLatch(1);
 
   /**
@@ -57,11 +59,13 @@ final class CommandKeeper {
     this.command = command;
     this.status = status;
     this.metrics = metrics;
+    crashes = new CrashWatch(status);
     restarts = new RestartPolicy(settings.restarts(), settings.restartWindow().toNanos());
   }
 
   /** Keeps an active command running. */
   synchronized void keepActive(LeaseEnvironment environment) {
+    crashes.activated();
     run(() -> watchActive(environment));
     active = closed ? null : environment;
   }
@@ -176,11 +180,16 @@ final class CommandKeeper {
         status.leaseExpired(exit.describe("the command"));
         return;
       }
-      if (isFinished(exit) || !awaitRestart(exit)) {
+      if (isFinished(exit)) {
+        return;
+      }
+      if (!awaitRestart(exit)) {
+        crashes.gaveUp(exit.describe("the command"));
         return;
       }
       try {
         mode.activate(environment);
+        crashes.restarted();
       } catch (IOException e) {
         status.log("cannot restart the command: " + e.getMessage());
         giveUp(exit.describe("the command") + "; the restart failed: " + e.getMessage());
@@ -211,6 +220,7 @@ final class CommandKeeper {
     status.log(exit.describe("the command"));
     if (!exit.isSuccess() || !mode.canFinish()) {
       metrics.failures.incrementAndGet();
+      crashes.failed(exit.describe("the command"), wasKilled(exit));
       return false;
     }
     if (exit.reason() == ProgramExit.Reason.LEFT_PROCESSES) {
@@ -220,6 +230,12 @@ final class CommandKeeper {
     }
     status.finished();
     return true;
+  }
+
+  private static boolean wasKilled(ProgramExit exit) {
+    return exit.wasKilledByBaton()
+        || exit.status().isCausedBy(Signal.KILL)
+        || exit.status().isCausedBy(Signal.TERM);
   }
 
   /** Waits until the command may be restarted, or gives up and returns false. */

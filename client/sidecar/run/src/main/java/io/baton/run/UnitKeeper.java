@@ -43,6 +43,7 @@ final class UnitKeeper {
   private final AgentStatus status;
   private final CommandMetrics metrics;
   private final RestartPolicy restarts;
+  private final CrashWatch crashes;
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(new DefaultThreadFactory("baton-units", true));
   private @Nullable Future<?> task;
@@ -55,6 +56,7 @@ final class UnitKeeper {
     this.units = units;
     this.status = status;
     this.metrics = metrics;
+    crashes = new CrashWatch(status);
     restarts = new RestartPolicy(settings.restarts(), settings.restartWindow().toNanos());
   }
 
@@ -203,6 +205,7 @@ final class UnitKeeper {
       case STOPPED -> throw new IOException(finding.description());
       case RESTARTED, FAILED -> {
         metrics.failures.incrementAndGet();
+        crashes.failed(finding.description(), false);
         long delayNanos =
             restarts
                 .nextDelayNanos(System.nanoTime())

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.agent.ForcedStopException;
+import io.baton.health.MemberWarning;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -90,6 +91,38 @@ final class ColdModeTest extends RealGuardTest {
     assertThat(scripts.lines("started")).hasSize(2);
     command.demote();
     command.awaitReady();
+  }
+
+  @Test
+  void aCommandThatFailsAtEveryStartIsReportedUntilTheMemberIsActiveAgain() throws Exception {
+    promote("[ -e started ] || { :>started; exit 3; }; " + IDLE, null, 0);
+    until(() -> !command.failures.isEmpty());
+    command.demote();
+    command.awaitReady();
+
+    until(() -> command.warnings.containsKey(MemberWarning.COMMAND_BROKEN));
+
+    command.promote();
+    assertThat(command.warnings).isEmpty();
+  }
+
+  @Test
+  void aCommandThatIsKilledIsNotTakenForBroken() throws Exception {
+    promote(":>started; kill -9 $$", null, 0);
+    until(() -> !command.failures.isEmpty());
+    command.demote();
+
+    assertThat(command.warnings).isEmpty();
+  }
+
+  @Test
+  void aCommandThatKeepsCrashingIsReportedAlthoughItIsRestarted() throws Exception {
+    promote("echo start >>started; exit 3", null, 100);
+
+    until(() -> command.warnings.containsKey(MemberWarning.COMMAND_CRASHING));
+
+    assertThat(scripts.lines("started")).hasSizeGreaterThan(3);
+    assertThat(command.failures).isEmpty();
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.baton.proto.v1.GetStatusResponse;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The problems of the coordinators' membership, leader and replication. */
 final class CoordinatorRules {
@@ -16,11 +17,21 @@ final class CoordinatorRules {
   private CoordinatorRules() {}
 
   static void check(ProblemFacts facts, Consumer<Problem> found) {
+    Quorum quorum = Quorum.of(facts);
     for (Coordinator coordinator : facts.status().getCoordinatorsList()) {
-      checkContact(facts, coordinator).ifPresent(found);
-      checkState(coordinator).ifPresent(found);
+      boolean critical =
+          quorum.up() == quorum.majority()
+              && coordinator.getVoter()
+              && !Quorum.isUp(facts, coordinator);
+      String risk = critical ? "; one more coordinator failure would lose the quorum" : "";
+      Stream.of(checkContact(facts, coordinator), checkState(coordinator))
+          .flatMap(Optional::stream)
+          .forEach(
+              each ->
+                  found.accept(
+                      Problem.of(each.code(), each.subject(), each.text() + risk, each.remedy())));
     }
-    checkQuorum(Quorum.of(facts)).ifPresent(found);
+    checkQuorum(quorum).ifPresent(found);
     if (facts.isLeaderless()) {
       found.accept(noLeader(facts.status()));
     }
@@ -39,7 +50,7 @@ final class CoordinatorRules {
           facts.unreachable().isPresent() ? unheard(coordinator, text) : down(id, text));
     } else if (coordinator.getLagging() || lagEntries > MAX_LAG_ENTRIES) {
       return Optional.of(behind(id, lagEntries));
-    } else if (coordinator.getRaftRole().equals("LISTENER")) {
+    } else if (!coordinator.getVoter() && !facts.isLeaderless()) {
       return Optional.of(withoutVote(id));
     } else if (Quorum.isUnreachable(facts, coordinator)) {
       return Optional.of(
@@ -86,8 +97,8 @@ final class CoordinatorRules {
         coordinator.getId(),
         text,
         new Remedy(
-            "check its log, and that its Raft port %s is reachable; if its disk is lost"
-                .formatted(coordinator.getRaftAddress()),
+            ("check its log, and that its Raft port " + coordinator.getRaftAddress()).strip()
+                + " is reachable; if its disk is lost",
             "baton coordinator rejoin " + coordinator.getId()));
   }
 
@@ -151,14 +162,7 @@ final class CoordinatorRules {
                   "restart the other coordinators; if their disks are permanently lost",
                   "baton recover --help")));
     }
-    return quorum.up() == quorum.majority() && quorum.voters() > 2
-        ? Optional.of(
-            Problem.of(
-                ProblemCode.QUORUM_AT_RISK,
-                "",
-                "one more coordinator failure would lose the quorum",
-                Remedy.advice("repair the other coordinators before you stop any")))
-        : Optional.empty();
+    return Optional.empty();
   }
 
   private static Problem noLeader(GetStatusResponse status) {

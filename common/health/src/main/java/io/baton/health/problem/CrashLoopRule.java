@@ -24,21 +24,35 @@ public final class CrashLoopRule {
 
   static void check(ProblemFacts facts, Consumer<Problem> found) {
     for (RecentFailures failures : facts.status().getRecentFailuresList()) {
-      List<Long> times =
-          failures.getAtMillisList().stream()
-              .filter(at -> facts.nowMillis() - at < WINDOW_MILLIS)
-              .toList();
-      if (times.size() >= MIN_FAILURES
-          && facts.nowMillis() - times.get(times.size() - 1) < quietMillis(times)) {
+      List<Long> times = recent(failures.getAtMillisList(), facts.nowMillis());
+      if (remainingMillis(times, facts.nowMillis()) > 0) {
         found.accept(problem(failures, times));
       }
     }
   }
 
-  private static long quietMillis(List<Long> times) {
-    return IntStream.range(times.size() - MIN_FAILURES + 1, times.size())
-        .mapToLong(i -> 2 * (times.get(i) - times.get(i - 1)))
-        .reduce(MIN_QUIET_MILLIS, Math::max);
+  /** Returns the times of the failures that still count. */
+  public static List<Long> recent(List<Long> failedAtMillis, long nowMillis) {
+    return failedAtMillis.stream().filter(at -> nowMillis - at < WINDOW_MILLIS).toList();
+  }
+
+  /**
+   * Returns for how much longer the failures make a loop if no other follows, or 0 if they do not.
+   *
+   * @param times the times of the failures, oldest first
+   */
+  public static long remainingMillis(List<Long> times, long nowMillis) {
+    int first = times.size() - MIN_FAILURES;
+    if (first < 0) {
+      return 0;
+    }
+    long quietMillis =
+        IntStream.range(first + 1, times.size())
+            .mapToLong(i -> 2 * (times.get(i) - times.get(i - 1)))
+            .reduce(MIN_QUIET_MILLIS, Math::max);
+    long endMillis =
+        Math.min(times.get(times.size() - 1) + quietMillis, times.get(first) + WINDOW_MILLIS);
+    return Math.max(0, endMillis - nowMillis);
   }
 
   private static Problem problem(RecentFailures failures, List<Long> times) {

@@ -19,13 +19,15 @@ public enum ProblemCode {
   /** No member could take over from an active one. */
   NO_STANDBY(Area.GROUPS, Severity.WARNING),
   /**
-   * A standby failed to start when it last got the role, so a failover to it would probably fail
-   * too. The problem ends when the member restarts or becomes active.
+   * A standby failed to start when it last got the role, or its command exited within 5 s of every
+   * start, so a failover to it would probably fail too. The problem ends when the member restarts
+   * or becomes active.
    */
   CANNOT_START(Area.GROUPS, Severity.WARNING),
   /**
-   * The active members of a group have failed more than three times in a row within ten minutes.
-   * The problem ends after twice the longest time between two of these failures, and 30 s at least.
+   * A group's active members, or the command of one member, have failed more than three times in a
+   * row within ten minutes. The problem ends after twice the longest time between two of these
+   * failures, and 30 s at least.
    */
   CRASH_LOOP(Area.GROUPS, Severity.WARNING),
   /** Some slots of a group have no active member. */
@@ -136,8 +138,6 @@ public enum ProblemCode {
   NO_QUORUM(Area.COORDINATORS, Severity.DOWN),
   /** The coordinator that responded has no leader, so the active members are unknown. */
   NO_LEADER(Area.COORDINATORS, Severity.DOWN),
-  /** One more coordinator failure would lose the quorum. */
-  QUORUM_AT_RISK(Area.COORDINATORS, Severity.WARNING),
   /** A coordinator does not respond. */
   COORDINATOR_DOWN(Area.COORDINATORS, Severity.WARNING),
   /**

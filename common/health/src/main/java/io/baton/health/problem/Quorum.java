@@ -18,12 +18,13 @@ public record Quorum(int up, int voters) {
   public static Quorum of(ProblemFacts facts) {
     List<Coordinator> voters =
         facts.status().getCoordinatorsList().stream().filter(Coordinator::getVoter).toList();
-    long up =
-        voters.stream()
-            .filter(voter -> !isUnreachable(facts, voter) || hasLeaderContact(voter))
-            .filter(voter -> !CoordinatorFault.excludesFromQuorum(voter))
-            .count();
+    long up = voters.stream().filter(voter -> isUp(facts, voter)).count();
     return new Quorum((int) up, voters.size());
+  }
+
+  static boolean isUp(ProblemFacts facts, Coordinator voter) {
+    return (!isUnreachable(facts, voter) || hasLeaderContact(voter))
+        && !CoordinatorFault.excludesFromQuorum(voter);
   }
 
   /** Returns whether the caller has tried to contact the coordinator, and failed. */

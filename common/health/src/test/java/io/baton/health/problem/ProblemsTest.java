@@ -140,12 +140,11 @@ class ProblemsTest {
   @Test
   void reportsLaggingCoordinatorsAndDifferentStates() {
     assertThat(codesWith(voter("n3"))).isEmpty();
-    assertThat(codesWith(voter("n3").setLagging(true)))
-        .containsExactly("coordinator-behind", "quorum-at-risk");
+    assertThat(codesWith(voter("n3").setLagging(true))).containsExactly("coordinator-behind");
     assertThat(codesWith(voter("n3").setRaftRole("UNREACHABLE")))
-        .containsExactly("coordinator-down", "quorum-at-risk");
+        .containsExactly("coordinator-down");
     assertThat(codesWith(voter("n3").setDiverged(true).setStateMismatch(true)))
-        .containsExactly("coordinator-diverged", "quorum-at-risk");
+        .containsExactly("coordinator-diverged");
     assertThat(codesWith(voter("n3").setStateMismatch(true))).containsExactly("state-mismatch");
   }
 

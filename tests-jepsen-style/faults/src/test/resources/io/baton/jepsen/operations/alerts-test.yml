@@ -17,6 +17,7 @@ tests:
       - {series: 'up{job="baton", cluster="b", instance="m1"}', values: 1x9}
       - {series: 'baton_raft_has_leader{cluster="b", instance="m1"}', values: 1x9}
       - {series: 'baton_raft_is_leader{cluster="b", instance="m1"}', values: 1x9}
+      - {series: 'baton_problems_by_severity{cluster="b", instance="m1", severity="down"}', values: 0x9}
     promql_expr_test:
       - {expr: &firing 'max without (alertstate, severity, job) (ALERTS{alertstate="firing"})', eval_time: 1m}
       - expr: *firing
@@ -189,30 +190,16 @@ tests:
     input_series:
       - *scraped
       - *led
-      - {series: 'baton_group_slots{instance="n1", group="healthy"}', values: 1x5}
-      - {series: 'baton_group_active_slots{instance="n1", group="healthy"}', values: 1x5}
-      - {series: 'baton_group_standbys{instance="n1", group="healthy"}', values: 1x5}
-      - {series: 'baton_group_paused{instance="n1", group="healthy"}', values: 0x5}
-      - {series: 'baton_group_slots{instance="n1", group="none"}', values: 1x5}
-      - {series: 'baton_group_active_slots{instance="n1", group="none"}', values: 0x5}
-      - {series: 'baton_group_standbys{instance="n1", group="none"}', values: 0x5}
-      - {series: 'baton_group_paused{instance="n1", group="none"}', values: 0x5}
-      - {series: 'baton_group_slots{instance="n1", group="some"}', values: 3x5}
-      - {series: 'baton_group_active_slots{instance="n1", group="some"}', values: 2x5}
-      - {series: 'baton_group_standbys{instance="n1", group="some"}', values: 0x5}
-      - {series: 'baton_group_paused{instance="n1", group="some"}', values: 0x5}
-      - {series: 'baton_group_slots{instance="n1", group="alone"}', values: 1x5}
-      - {series: 'baton_group_active_slots{instance="n1", group="alone"}', values: 1x5}
-      - {series: 'baton_group_standbys{instance="n1", group="alone"}', values: 0x5}
-      - {series: 'baton_group_paused{instance="n1", group="alone"}', values: 0x5}
-      - {series: 'baton_group_slots{instance="n1", group="paused"}', values: 1x5}
-      - {series: 'baton_group_active_slots{instance="n1", group="paused"}', values: 0x5}
-      - {series: 'baton_group_standbys{instance="n1", group="paused"}', values: 0x5}
-      - {series: 'baton_group_paused{instance="n1", group="paused"}', values: 1x5}
-      - {series: 'baton_group_slots{instance="n1", group="paused-some"}', values: 3x5}
-      - {series: 'baton_group_active_slots{instance="n1", group="paused-some"}', values: 2x5}
-      - {series: 'baton_group_standbys{instance="n1", group="paused-some"}', values: 0x5}
-      - {series: 'baton_group_paused{instance="n1", group="paused-some"}', values: 1x5}
+      - {series: 'baton_problems{code="no-active", severity="down", group="none"}', values: 1x5}
+      - {series: 'baton_problems{code="slots-unfilled", severity="warning", group="some"}', values: 1x5}
+      - {series: 'baton_problems{code="no-standby", severity="warning", group="some"}', values: 1x5}
+      - {series: 'baton_problems{code="no-standby", severity="warning", group="alone"}', values: 1x5}
+      - {series: 'baton_problems{code="no-active", severity="down", group="paused"}', values: 1x5}
+      - {series: 'baton_problems{code="slots-unfilled", severity="warning", group="paused-some"}', values: 1x5}
+      - {series: 'baton_problems{code="no-standby", severity="warning", group="paused-some"}', values: 1x5}
+      - {series: 'baton_group_paused{group="none"}', values: 0x5}
+      - {series: 'baton_group_paused{group="paused"}', values: 1x5}
+      - {series: 'baton_group_paused{group="paused-some"}', values: 1x5}
     promql_expr_test:
       - {expr: *firing, eval_time: 0m}
       - expr: *firing
@@ -227,8 +214,8 @@ tests:
     input_series:
       - *scraped
       - *led
-      - {series: 'baton_group_active_slots{instance="n1", group="g"}', values: 0x2 stale}
-      - {series: 'baton_group_active_slots{instance="n2", group="g"}', values: _x3 0x2}
+      - {series: 'baton_problems{code="no-active", severity="down", instance="n1", group="g"}', values: 1x2 stale}
+      - {series: 'baton_problems{code="no-active", severity="down", instance="n2", group="g"}', values: _x3 1x2}
     promql_expr_test:
       - expr: *firing
         eval_time: 3m
@@ -242,7 +229,7 @@ tests:
       - *led
       - {series: 'baton_group_last_failover_timestamp_seconds{instance="n1", group="g"}', values: 0 0 stale}
       - {series: 'baton_group_last_failover_timestamp_seconds{instance="n2", group="g"}', values: _x2 100x8}
-      - {series: 'baton_group_flapping{instance="n1", group="f"}', values: 0x7 1x2}
+      - {series: 'baton_problems{code="flapping", severity="warning", group="f"}', values: _x8 1x2}
     promql_expr_test:
       - {expr: *firing, eval_time: 1m}
       - expr: *firing
@@ -457,41 +444,45 @@ tests:
           - {labels: '{alertname="BatonJobScheduleConflict", group="lasting"}', value: 1}
       - {expr: *firing, eval_time: 17m}
 
-  - name: a group that is used only for jobs needs neither an active member nor a standby
+  - name: a lasting problem without an alert of its own fires BatonProblem, but maintenance and notes do not
     interval: 1m
     input_series:
       - *scraped
       - *led
-      - {series: 'baton_group_slots{group="batch"}', values: 0x5}
-      - {series: 'baton_group_active_slots{group="batch"}', values: 0x5}
-      - {series: 'baton_group_standbys{group="batch"}', values: 0x5}
-      - {series: 'baton_group_paused{group="batch"}', values: 0x5}
+      - {series: 'baton_problems{code="crash-loop", severity="warning", group="g"}', values: 1x9}
+      - {series: 'baton_problems{code="cannot-start", severity="warning", group="g", subject="b"}', values: 1 1 stale}
+      - {series: 'baton_problems{code="host-drained", severity="warning", subject="h"}', values: 1x9}
+      - {series: 'baton_problems{code="other", severity="note"}', values: 1x9}
     promql_expr_test:
-      - {expr: *firing, eval_time: 5m}
+      - {expr: *firing, eval_time: 4m}
+      - expr: *firing
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="BatonProblem", code="crash-loop", group="g"}', value: 1}
 
-  - name: a replication problem fires one alert, and an asynchronous group needs no in-sync standby
+  - name: BatonProblemsUnknown fires for a leader that reports no list
     interval: 1m
     input_series:
       - *scraped
       - *led
-      - {series: 'baton_group_slots{group="alone"}', values: 1x8}
-      - {series: 'baton_group_active_slots{group="alone"}', values: 1x8}
-      - {series: 'baton_group_standbys{group="alone"}', values: 0x8}
-      - {series: 'baton_group_synchronous{group="alone"}', values: 1x8}
-      - {series: 'baton_group_in_sync_standbys{group="alone"}', values: 0x8}
-      - {series: 'baton_group_standbys_not_following{group="alone"}', values: 1x8}
-      - {series: 'baton_group_slots{group="stalled"}', values: 1x8}
-      - {series: 'baton_group_active_slots{group="stalled"}', values: 1x8}
-      - {series: 'baton_group_standbys{group="stalled"}', values: 1x8}
-      - {series: 'baton_group_synchronous{group="stalled"}', values: 1x8}
-      - {series: 'baton_group_in_sync_standbys{group="stalled"}', values: 1x8}
-      - {series: 'baton_group_standbys_not_following{group="stalled"}', values: 1x8}
-      - {series: 'baton_group_slots{group="relaxed"}', values: 1x8}
-      - {series: 'baton_group_active_slots{group="relaxed"}', values: 1x8}
-      - {series: 'baton_group_standbys{group="relaxed"}', values: 1x8}
-      - {series: 'baton_group_synchronous{group="relaxed"}', values: 0x8}
-      - {series: 'baton_group_in_sync_standbys{group="relaxed"}', values: 0x8}
-      - {series: 'baton_group_standbys_not_following{group="relaxed"}', values: 0x8}
+      - {series: 'baton_raft_is_leader{cluster="old"}', values: 1x9}
+      - {series: 'baton_raft_is_leader{cluster="new"}', values: 1x9}
+      - {series: 'baton_problems_by_severity{cluster="new", severity="down"}', values: 0x9}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="BatonProblemsUnknown", cluster="old"}', value: 1}
+
+  - name: a replication problem fires one alert
+    interval: 1m
+    input_series:
+      - *scraped
+      - *led
+      - {series: 'baton_problems{code="no-standby", severity="warning", group="alone"}', values: 1x8}
+      - {series: 'baton_problems{code="no-standby-in-sync", severity="warning", group="alone"}', values: 1x8}
+      - {series: 'baton_problems{code="not-following", severity="warning", group="alone", subject="b"}', values: 1x8}
+      - {series: 'baton_problems{code="not-following", severity="warning", group="stalled", subject="c"}', values: 1x8}
     promql_expr_test:
       - {expr: *firing, eval_time: 30s}
       - expr: *firing
@@ -505,16 +496,13 @@ tests:
     input_series:
       - *scraped
       - *led
-      - {series: 'baton_group_active_slots{group="blocked"}', values: 1x70}
-      - {series: 'baton_group_synchronous{group="blocked"}', values: 1x70}
-      - {series: 'baton_group_in_sync_standbys{group="blocked"}', values: 0x70}
-      - {series: 'baton_group_replication_problems{group="blocked", kind="writes_blocked"}', values: 1x70}
-      - {series: 'baton_group_replication_problems{group="db", kind="writes_blocked"}', values: 0x70}
-      - {series: 'baton_group_replication_problems{group="db", kind="replay_stopped"}', values: 1x70}
-      - {series: 'baton_group_replication_problems{group="db", kind="service_warning"}', values: 2x70}
-      - {series: 'baton_group_replication_problems{group="db", kind="log_retained"}', values: 1x70}
-      - {series: 'baton_group_replication_problems{group="db", kind="restart_needed"}', values: 3x70}
-      - {series: 'baton_group_replication_problems{group="restarted", kind="restart_needed"}', values: 0x55 3 2 1 0x11}
+      - {series: 'baton_problems{code="writes-blocked", severity="down", group="blocked"}', values: 1x70}
+      - {series: 'baton_problems{code="no-standby", severity="warning", group="blocked"}', values: 1x70}
+      - {series: 'baton_problems{code="replay-stopped", severity="warning", group="db", subject="b"}', values: 1x70}
+      - {series: 'baton_problems{code="service-warning", severity="warning", group="db", subject="b"}', values: 1x70}
+      - {series: 'baton_problems{code="log-retained", severity="warning", group="db", subject="b"}', values: 1x70}
+      - {series: 'baton_problems{code="restart-needed", severity="warning", group="db", subject="b"}', values: 1x70}
+      - {series: 'baton_problems{code="restart-needed", severity="warning", group="restarted", subject="b"}', values: _x56 1x2 stale}
     promql_expr_test:
       - expr: *firing
         eval_time: 2m
@@ -534,8 +522,8 @@ tests:
     input_series:
       - *scraped
       - *led
-      - {series: 'baton_group_cross_zone_waits{group="lost"}', values: 1x12}
-      - {series: 'baton_group_cross_zone_waits{group="restarted"}', values: 0x7 1 0x3}
+      - {series: 'baton_problems{code="cross-zone-wait", severity="warning", group="lost"}', values: 1x12}
+      - {series: 'baton_problems{code="cross-zone-wait", severity="warning", group="restarted"}', values: _x8 1 stale}
     promql_expr_test:
       - expr: *firing
         eval_time: 2m

@@ -1,0 +1,79 @@
+package io.baton.run;
+
+import io.baton.health.MemberWarning;
+import io.baton.health.problem.CrashLoopRule;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reports a command that keeps failing. The coordinators cannot see that by themselves, because the
+ * member keeps its lease while it restarts the command, and is ready again after a backoff.
+ * Thread-safe.
+ */
+final class CrashWatch {
+
+  /** A command that fails sooner than this has not really started. */
+  private static final Duration MIN_RUN_TIME = Duration.ofSeconds(5);
+
+  private final MemberStatus status;
+  private List<Long> failedAtMillis = List.of();
+  private long startedAtMillis;
+
+  /** Whether the command has got going since the member became active. */
+  private boolean hasRun = true;
+
+  CrashWatch(MemberStatus status) {
+    this.status = status;
+  }
+
+  /** Notes that the member has become active, and has started the command. */
+  synchronized void activated() {
+    hasRun = false;
+    restarted();
+    status.clearWarning(MemberWarning.COMMAND_BROKEN);
+  }
+
+  synchronized void restarted() {
+    startedAtMillis = nowMillis();
+  }
+
+  /**
+   * Notes a failure.
+   *
+   * @param killed whether someone else ended the command, which says nothing about its start
+   */
+  synchronized void failed(String description, boolean killed) {
+    long now = nowMillis();
+    hasRun |= killed || now - startedAtMillis >= MIN_RUN_TIME.toMillis();
+    failedAtMillis = new ArrayList<>(CrashLoopRule.recent(failedAtMillis, now));
+    failedAtMillis.add(now);
+    long remainingMillis = CrashLoopRule.remainingMillis(failedAtMillis, now);
+    if (remainingMillis > 0) {
+      status.warn(
+          MemberWarning.COMMAND_CRASHING, "more than three failures in a row: " + description);
+      CompletableFuture.delayedExecutor(remainingMillis, TimeUnit.MILLISECONDS)
+          .execute(this::endIfQuiet);
+    }
+  }
+
+  /** Notes that the active member gives up its lease because of the failures. */
+  synchronized void gaveUp(String description) {
+    if (!hasRun) {
+      status.warn(
+          MemberWarning.COMMAND_BROKEN, "the command failed at every start: " + description);
+    }
+  }
+
+  private synchronized void endIfQuiet() {
+    if (CrashLoopRule.remainingMillis(failedAtMillis, nowMillis()) == 0) {
+      status.clearWarning(MemberWarning.COMMAND_CRASHING);
+    }
+  }
+
+  private static long nowMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+}
