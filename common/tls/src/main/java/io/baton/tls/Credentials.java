@@ -47,7 +47,7 @@ public final class Credentials implements AutoCloseable {
   private final OpenStreams openStreams = new OpenStreams();
   private volatile FileContents contents = FileContents.NONE;
   private volatile @Nullable Keys keys;
-  private volatile Runnable reloadListener = () -> {};
+  private volatile Runnable certificateListener = () -> {};
   private volatile boolean warnsOfExpiry;
 
   private interface Source {
@@ -265,10 +265,13 @@ public final class Credentials implements AutoCloseable {
     return this;
   }
 
-  /** Sets what the thread of {@link #startReloading} runs after it has loaded changed files. */
-  public void onRenewal(Runnable listener) {
+  /**
+   * Sets what the thread of {@link #startReloading} runs after it has loaded another own
+   * certificate.
+   */
+  public void onNewCertificate(Runnable listener) {
     if (!equals(NONE)) {
-      reloadListener = listener;
+      certificateListener = listener;
     }
   }
 
@@ -277,9 +280,12 @@ public final class Credentials implements AutoCloseable {
     String lastWarning = "";
     while (!awaitClose()) {
       try {
+        List<X509Certificate> previous = ownChain();
         if (reload()) {
           info.accept("credentials were renewed" + validity());
-          reloadListener.run();
+        }
+        if (!ownChain().equals(previous)) {
+          certificateListener.run();
         }
         openStreams.moveTo(token(), warning);
         lastWarning = "";
@@ -297,6 +303,10 @@ public final class Credentials implements AutoCloseable {
             .ifPresent(warning);
       }
     }
+  }
+
+  private List<X509Certificate> ownChain() {
+    return isSecure() ? keys().chain() : List.of();
   }
 
   private boolean awaitClose() {

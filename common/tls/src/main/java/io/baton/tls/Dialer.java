@@ -23,8 +23,8 @@ public final class Dialer {
   /**
    * The header by which a coordinator relates an agent's session stream and leader watch to each
    * other, although they use different connections. Its value is random, and lasts as long as the
-   * agent's runtime. The sender promises to restart the watch whenever it has loaded new
-   * credentials.
+   * agent's runtime. The sender promises to restart the watch whenever it has loaded a new
+   * certificate.
    */
   public static final Metadata.Key<String> PROCESS =
       Metadata.Key.of("baton-process", Metadata.ASCII_STRING_MARSHALLER);

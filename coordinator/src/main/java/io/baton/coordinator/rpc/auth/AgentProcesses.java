@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The credentials with which agents' processes have last authenticated. An agent restarts its
- * leader watch when its credentials change, so the watch shows what its next session stream will
+ * leader watch when its certificate changes, so the watch shows what its next session stream will
  * use. Thread-safe.
  */
 public final class AgentProcesses {

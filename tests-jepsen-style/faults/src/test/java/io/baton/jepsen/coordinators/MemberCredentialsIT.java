@@ -46,7 +46,7 @@ final class MemberCredentialsIT {
   private void start(int coordinators) throws InterruptedException {
     cluster =
         testbed.prepareCluster(
-            ClusterPlan.of(coordinators).withFlags("--timing.election-timeout=2s..4s"));
+            ClusterPlan.of(coordinators).withFlags("--timing.election-timeout=1s..2s"));
     MutualTls.require(testbed);
     cluster.startAll();
     cluster.awaitServing();

@@ -55,9 +55,11 @@ final class UnfitLeaderIT {
   static void startCluster(Testbed testbed) throws Exception {
     cluster =
         testbed.prepareCluster(
-            ClusterPlan.of(3).withFlags("--timing.election-timeout=2s..4s"), Machine::withShim);
+            ClusterPlan.of(3).withFlags("--timing.election-timeout=1s..2s"), Machine::withShim);
     cluster.startAll();
-    cluster.awaitServing();
+    for (int index = 0; index < 3; index++) {
+      cluster.awaitServing(index, TIMEOUT);
+    }
     group = testbed.createGroup("web", GroupSpec.newBuilder().setTtlMillis(30_000).build());
     testbed.member("web", "a").startActive(WORK);
     epoch = group.group().getLeases(0).getEpoch();

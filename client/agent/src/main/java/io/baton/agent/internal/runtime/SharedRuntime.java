@@ -84,6 +84,7 @@ public class SharedRuntime implements AutoCloseable {
         (closed, millis) -> {
           boolean unused = closed.await(millis, TimeUnit.MILLISECONDS);
         });
+    credentials.onNewCertificate(leaderWatches::reconnect);
     LeaseWarmUp.runOnce(channels);
   }
 
@@ -115,7 +116,6 @@ public class SharedRuntime implements AutoCloseable {
     this.channels =
         network == null ? new CoordinatorChannels(threads.io(), threads.blocking()) : network;
     this.leaderWatches = new LeaderWatches(channels, threads.io());
-    channels.credentials().onRenewal(leaderWatches::reconnect);
     this.closeWaiter = closeWaiter;
   }
 

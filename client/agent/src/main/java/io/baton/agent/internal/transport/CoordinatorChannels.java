@@ -150,6 +150,14 @@ public class CoordinatorChannels implements AutoCloseable {
     }
   }
 
+  /** Runs the task as soon as its calls to the address are certain to use a new connection. */
+  void onNewConnection(String address, Runnable task) {
+    ManagedChannel channel = channelTo(address);
+    channel.enterIdle();
+    // The channel handles both requests in order, but possibly on another thread.
+    channel.notifyWhenStateChanged(ConnectivityState.SHUTDOWN, task);
+  }
+
   /**
    * Stops gRPC's automatic reconnection after a failure, until the address is requested again. It
    * waits for the state change, because calls fail shortly before the channel reports the failure.

@@ -74,15 +74,13 @@ public final class LeaderWatches implements AutoCloseable {
   }
 
   /**
-   * Restarts every watch on a new connection, which shows renewed credentials to the coordinators.
-   * Session streams stay on their connections, so unusable credentials put no lease at risk.
+   * Restarts every watch on a new connection, which shows a renewed certificate to the
+   * coordinators. Session streams stay on their connections, so an unusable certificate puts no
+   * lease at risk.
    */
   public synchronized void reconnect() {
     for (Watch watch : watches.values()) {
-      watch.cancel();
-      watch.backoff.reset();
-      channels.drop(watch.address);
-      watch.start();
+      channels.onNewConnection(watch.address, watch::reopen);
     }
   }
 
@@ -184,6 +182,14 @@ public final class LeaderWatches implements AutoCloseable {
           channels.stopReconnecting(address);
           retry = io.schedule(this::restart, backoff.next(), TimeUnit.NANOSECONDS);
         }
+      }
+    }
+
+    private void reopen() {
+      synchronized (LeaderWatches.this) {
+        cancel();
+        backoff.reset();
+        start();
       }
     }
 
