@@ -86,7 +86,7 @@ final class DoctorCommandTest {
       assertThat(json.getAsJsonArray("subjects").toString())
           .contains("{\"name\":\"disks\",\"result\":\"SKIPPED\",\"measured\":\"\"}");
       assertThat(json.getAsJsonArray("findings").get(2).getAsJsonObject().keySet())
-          .containsExactly("id", "severity", "subject", "about", "text", "advice");
+          .contains("id", "severity", "subject", "about", "text", "advice", "code", "sinceMillis");
       assertThat(doctor(Map.of(), coordinator.address(), "yaml").out())
           .startsWith("health: WARNING\n")
           .contains("- id: clock-offset\n");

@@ -299,7 +299,8 @@ final class JobsAndLocksTest {
 
     assertThat(run(line).out())
         .contains("WARNING", "g: overdue job: report")
-        .containsOnlyOnce("failed job: report. Try: baton jobs --problems g");
+        .containsOnlyOnce(
+            "failed job: report. Try: fix the cause (disk full), then: baton jobs run g report");
   }
 
   @Test

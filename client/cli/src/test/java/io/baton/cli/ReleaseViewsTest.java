@@ -145,8 +145,8 @@ final class ReleaseViewsTest {
     coordinator.replies(status.build());
 
     assertThat(run("status").out())
-        .contains("the TTL is short. Try: baton group set scheduler --ttl 3.5s\n")
-        .contains("scheduler: zones has no effect\n");
+        .contains("below the safe TTL of 3.5s. Try: baton group set scheduler --ttl 3.5s\n")
+        .contains("scheduler: zones has no effect. Try: review");
   }
 
   @ParameterizedTest

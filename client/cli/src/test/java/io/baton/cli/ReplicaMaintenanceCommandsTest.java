@@ -133,7 +133,7 @@ final class ReplicaMaintenanceCommandsTest {
     "replay, 10, db3 does not apply its log (applied lag 900): paused",
     "warning, 10, db3 reports: the archive is behind",
     "restart, 10, db3 needs a restart: max_connections. Try: baton restart db",
-    "absent, 10, db1 may retain its log for it (lag 70). Try: baton forget db db3",
+    "absent, 10, db1 may retain its log for it (lag 70). Try: start it again",
     "blocked, 11, 'writes are blocked: min-in-sync is 3, but only 2 copies are in sync'",
     "expired, 0, ''"
   })
@@ -155,13 +155,14 @@ final class ReplicaMaintenanceCommandsTest {
     }
     coordinator
         .replies(ExplainResponse.newBuilder().setReplication(group.getReplication()).build())
-        .replies(GetStatusResponse.newBuilder().addGroups(group).build());
+        .replies(GetStatusResponse.newBuilder().setLatestLevel(4).addGroups(group).build());
 
     String explanation = run("explain db").out();
     CommandRun check = run("status db --check");
 
     assertThat(explanation).contains(problem);
-    assertThat(explanation.contains("Problems:")).isEqualTo(code != 0);
+    assertThat(explanation.contains("1 problem:") || explanation.contains(" problems:"))
+        .isEqualTo(code != 0);
     assertThat(check.out()).contains(problem);
     assertThat(check.code()).isEqualTo(code);
   }

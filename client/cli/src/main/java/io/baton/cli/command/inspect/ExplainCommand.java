@@ -8,6 +8,7 @@ import io.baton.cli.text.ProblemText;
 import io.baton.health.problem.Problem;
 import io.baton.health.problem.ProblemFacts;
 import io.baton.health.problem.Problems;
+import io.baton.operator.CommandFailure;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
 import io.baton.operator.internal.ClusterClient;
@@ -69,8 +70,13 @@ public final class ExplainCommand extends ClusterSubcommand {
 
   private String problems(ClusterClient cluster) {
     Operator operator = context.operator(cluster);
-    GetStatusResponse status = StatusCommand.fetchStatus(operator, read.local);
-    ProblemFacts facts = ProblemFacts.of(status, ProblemJobs.read(operator, status));
+    ProblemFacts facts;
+    try {
+      GetStatusResponse status = StatusCommand.fetchStatus(operator, read.local);
+      facts = ProblemFacts.of(status, ProblemJobs.read(operator, status));
+    } catch (CommandFailure failure) {
+      return "\n\nThe group's problems could not be read: " + failure.lines().get(0);
+    }
     List<Problem> problems = Problems.of(facts).ofGroup(group);
     return problems.isEmpty()
         ? ""
