@@ -95,18 +95,18 @@ final class MemberCredentialsIT {
     admin.run(
         """
         baton certs issue shop
-        baton access grant admin admin
-        baton access grant shop agent --groups mail
-        baton access enable
+        baton access grant admin admin --timeout 1m
+        baton access grant shop agent --groups mail --timeout 1m
+        baton access enable --timeout 1m
         baton certs init --ca other
         baton certs issue intruder --ca other
         cp admin/ca.crt intruder/ca.crt
         """);
     member("a", "shop").start(WORK);
-    admin.run(problems.awaitProblem("member-denied web shop").remedy().command());
+    admin.run(problems.awaitProblem("member-denied web shop").remedy().command() + " --timeout 1m");
     group.awaitActive("a");
     problems.awaitNone("member-");
-    assertThat(admin.run("baton access list")).contains("mail");
+    assertThat(admin.run("baton access list --timeout 1m")).contains("mail");
 
     member("b", "intruder").start(WORK);
     Problem stranger = problems.awaitProblem("client-refused");

@@ -76,7 +76,9 @@ final class ServiceUserIT {
   @Tag(Tier.SOAK)
   void rootLeavesTheDirectoryUsableOrTheErrorSaysHowToRepairIt() throws Exception {
     serve(List.of()).stop();
-    serve(OrdinaryUser.prefix("-all")).stop();
+    ChildProcess server = serve(OrdinaryUser.prefix("-all"));
+    asRoot("group create web --timeout 1m");
+    server.stop();
 
     asRoot("recover --config baton.yaml --to saved.backup --yes");
     assertThat(machine.run("find " + top + "/data -user root")).isBlank();
