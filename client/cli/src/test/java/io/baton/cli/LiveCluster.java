@@ -53,8 +53,8 @@ final class LiveCluster implements AutoCloseable {
     operator.groups().create(name, spec.build());
   }
 
-  /** Starts a member, and waits until it is ready and has started any lease that it was granted. */
-  Agent join(String group, String id, UnaryOperator<AgentBuilder> settings) {
+  /** Starts a member without waiting for it. */
+  Agent start(String group, String id, UnaryOperator<AgentBuilder> settings) {
     Agent agent =
         settings
             .apply(
@@ -66,6 +66,12 @@ final class LiveCluster implements AutoCloseable {
                     .readiness(Readiness.READY))
             .start();
     agents.add(agent);
+    return agent;
+  }
+
+  /** Starts a member, and waits until it is ready and has started any lease that it was granted. */
+  Agent join(String group, String id, UnaryOperator<AgentBuilder> settings) {
+    Agent agent = start(group, id, settings);
     eventually(
         () ->
             operator.groups().members(group).stream()

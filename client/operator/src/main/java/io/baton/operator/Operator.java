@@ -5,9 +5,12 @@ import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.AppliedGroup;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.DrainResponse;
+import io.baton.proto.v1.DryRunResult;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ForceHandoverRequest;
 import io.baton.proto.v1.ForceHandoverResponse;
+import io.baton.proto.v1.ForgetAbsentRequest;
+import io.baton.proto.v1.ForgetAbsentResponse;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.HandoverSelector;
@@ -194,6 +197,29 @@ public interface Operator extends AutoCloseable {
    */
   default Drain forceDrain(DrainRequest request) {
     throw notImplemented("forceDrain");
+  }
+
+  /**
+   * Returns which leases a drain would move, and which groups it would stop or leave without a
+   * standby. It changes nothing, and assumes that every member stops and starts as it is told.
+   *
+   * @throws OperatorException {@link ExitCode#PRECONDITION} if the coordinators are older than
+   *     0.4.0
+   */
+  default DryRunResult previewDrain(DrainRequest request) {
+    throw notImplemented("previewDrain");
+  }
+
+  /**
+   * Forgets the drains, former members, copies and retired jobs of absent names, without waiting
+   * for them to expire. A drained member, host or zone that returns afterwards is no longer
+   * drained.
+   *
+   * @return the records, which a request with {@code dry_run} only lists
+   * @throws OperatorException {@link ExitCode#PRECONDITION} if the cluster is below feature level 4
+   */
+  default ForgetAbsentResponse forgetAbsent(ForgetAbsentRequest request) {
+    throw notImplemented("forgetAbsent");
   }
 
   /**

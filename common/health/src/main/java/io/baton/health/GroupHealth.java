@@ -1,6 +1,7 @@
 package io.baton.health;
 
 import io.baton.proto.v1.Group;
+import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.HeldBack;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
@@ -36,7 +37,10 @@ public final class GroupHealth {
   /** Explains why a group is down, for a group in which no holder is starting. */
   public static String downReason(Group group) {
     if (group.getMembersPresent() == 0) {
-      return "no member is present";
+      return "no member is present"
+          + (group.getVacanciesCount() == 0
+              ? ""
+              : "; the last holder was " + describeLoss(group.getVacancies(0).getHandover()));
     }
     if (group.getLeasesCount() > 0) {
       return "a handover is in progress";
@@ -180,5 +184,14 @@ public final class GroupHealth {
         .getPreference()
         .getMembersOrDefault(member.getId(), MemberPreference.getDefaultInstance())
         .getPriority();
+  }
+
+  /** Names a former holder, with the time at which it lost its lease and the cause. */
+  public static String describeLoss(Handover loss) {
+    return "%s, until %s (%s)"
+        .formatted(
+            loss.getFrom(),
+            TimeText.instant(loss.getFreedAtMillis()),
+            loss.getCause().name().replaceFirst("^CAUSE_", ""));
   }
 }

@@ -11,10 +11,12 @@ import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.model.HostDrain;
 import io.baton.coordinator.state.model.JobState;
+import io.baton.coordinator.state.model.Lifetime;
 import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.LockEpoch;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.OperatingState;
+import io.baton.coordinator.state.model.OperatingState.WithheldFailovers;
 import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
@@ -23,7 +25,6 @@ import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.model.SessionInfo;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.model.StoredResponse;
-import io.baton.coordinator.state.model.WithheldFailovers;
 import io.baton.coordinator.state.model.ZoneDrain;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.disk.v1.ChronicleImage;
@@ -72,6 +73,9 @@ public final class EntityCodec {
       case ACCESS -> image.setAccess(AccessCodec.encode((AccessControl) entity));
       case CLAIM -> image.setClaim(LockCodec.encode((LockClaimState) entity));
       case LOCK_EPOCH -> image.setLockEpoch(((LockEpoch) entity).last());
+      case CLOCK -> image.setClock(LifetimeCodec.encode((Lifetime.Clock) entity));
+      case ABSENCE -> image.setAbsence(LifetimeCodec.encode((Lifetime.Absence) entity));
+      case RETIRED_JOB -> image.setRetiredJob(LifetimeCodec.encode((Lifetime.RetiredJob) entity));
       case JOB -> image.setJob(StoredJobCodec.encode((JobState) entity));
       case REPLICATION ->
           image.setReplication(StoredReplicationCodec.encode((ReplicatedData) entity));
@@ -112,6 +116,9 @@ public final class EntityCodec {
       case LOCK_EPOCH -> new LockEpoch(image.getLockEpoch());
       case JOB -> StoredJobCodec.decode(image.getJob());
       case REPLICATION -> StoredReplicationCodec.decode(image.getReplication());
+      case CLOCK -> LifetimeCodec.decode(image.getClock());
+      case ABSENCE -> LifetimeCodec.decode(image.getAbsence());
+      case RETIRED_JOB -> LifetimeCodec.decode(image.getRetiredJob());
       case ENTITY_NOT_SET -> throw new CorruptDataException("stored entity has an unknown kind");
     };
   }
@@ -192,6 +199,7 @@ public final class EntityCodec {
         .setNumber(wait.number())
         .setRevision(wait.revision())
         .setMillis(wait.millis())
+        .setElapsedHours(wait.elapsedHours())
         .build();
   }
 
@@ -201,7 +209,8 @@ public final class EntityCodec {
         SharedTypeCodec.WAIT.decode(wait.getKind()),
         wait.getNumber(),
         wait.getRevision(),
-        wait.getMillis());
+        wait.getMillis(),
+        wait.getElapsedHours());
   }
 
   private static ZoneDrainImage encode(ZoneDrain drain) {

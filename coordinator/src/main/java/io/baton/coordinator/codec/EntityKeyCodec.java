@@ -53,6 +53,9 @@ final class EntityKeyCodec {
       case JOB -> 15;
       case REPLICATION -> 16;
       case ZONE_DRAIN -> 17;
+      case CLOCK -> 18;
+      case ABSENCE -> 19;
+      case RETIRED_JOB -> 20;
     };
   }
 }

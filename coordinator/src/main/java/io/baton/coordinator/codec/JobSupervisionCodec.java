@@ -1,5 +1,6 @@
 package io.baton.coordinator.codec;
 
+import io.baton.coordinator.state.lifetime.JobSchedulers;
 import io.baton.coordinator.state.model.ClaimedDueTimes;
 import io.baton.coordinator.state.model.JobAttempt;
 import io.baton.coordinator.state.model.JobControl;
@@ -9,6 +10,8 @@ import io.baton.coordinator.state.model.ScheduleChanges;
 import io.baton.disk.v1.JobSupervisionImage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Encodes and decodes the part of a stored run record that feature level 4 adds. */
 final class JobSupervisionCodec {
@@ -37,6 +40,13 @@ final class JobSupervisionCodec {
               .setFromMillis(range.fromMillis())
               .setToMillis(range.toMillis()));
     }
+    image.setSharedHours(supervision.schedulers().sharedHours());
+    supervision
+        .schedulers()
+        .processes()
+        .forEach(
+            (member, hash) ->
+                image.addSchedulersBuilder().setMember(member).setIncarnationHash(hash));
     ScheduleChanges changes = supervision.scheduleChanges();
     if (!changes.equals(ScheduleChanges.NONE)) {
       image.setScheduleChanges(
@@ -78,6 +88,10 @@ final class JobSupervisionCodec {
     for (JobSupervisionImage.Run run : image.getRecentRunsList()) {
       recent.add(decode(run));
     }
+    Map<String, Integer> schedulers = new TreeMap<>();
+    image
+        .getSchedulersList()
+        .forEach(each -> schedulers.put(each.getMember(), each.getIncarnationHash()));
     JobSupervisionImage.ScheduleChanges changes = image.getScheduleChanges();
     return new JobSupervision(
         new JobControl(
@@ -98,7 +112,8 @@ final class JobSupervisionCodec {
             changes.getSinceMillis(),
             changes.getUntilMillis(),
             changes.getCount(),
-            changes.getLateCount()));
+            changes.getLateCount()),
+        new JobSchedulers(schedulers, image.getSharedHours()));
   }
 
   private static JobAttempt decode(JobSupervisionImage.Attempt attempt)

@@ -114,6 +114,11 @@ record LeaderCommandCodec(LogRequest.Builder request)
             .setSpecRevision(command.specRevision()));
   }
 
+  @Override
+  public LogRequest.Builder sweep(LeaderCommand.Sweep command) {
+    return request.setSweep(command.hour());
+  }
+
   /** Returns the request's leader command, or null if it has another kind of command. */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
@@ -170,6 +175,7 @@ record LeaderCommandCodec(LogRequest.Builder request)
         yield new LeaderCommand.ReleaseOverdue(
             c.getGroup(), c.getSlot(), c.getWaitRevision(), c.getSpecRevision());
       }
+      case SWEEP -> new LeaderCommand.Sweep(request.getSweep());
       default -> null;
     };
   }

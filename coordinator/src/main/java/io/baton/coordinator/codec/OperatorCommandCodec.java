@@ -8,6 +8,7 @@ import io.baton.disk.v1.DrainHostCommand;
 import io.baton.disk.v1.DrainMemberCommand;
 import io.baton.disk.v1.DrainZoneCommand;
 import io.baton.disk.v1.FailoverCommand;
+import io.baton.disk.v1.ForgetAbsentCommand;
 import io.baton.disk.v1.ForgetReplicaCommand;
 import io.baton.disk.v1.HandoverSelection;
 import io.baton.disk.v1.LogRequest;
@@ -60,19 +61,26 @@ record OperatorCommandCodec(LogRequest.Builder request)
         DrainMemberCommand.newBuilder()
             .setGroup(command.group())
             .setMember(command.member())
-            .setDrained(command.drained()));
+            .setDrained(command.drained())
+            .setMillis(command.millis()));
   }
 
   @Override
   public LogRequest.Builder drainHost(OperatorCommand.DrainHost command) {
     return request.setDrainHost(
-        DrainHostCommand.newBuilder().setHost(command.host()).setDrained(command.drained()));
+        DrainHostCommand.newBuilder()
+            .setHost(command.host())
+            .setDrained(command.drained())
+            .setMillis(command.millis()));
   }
 
   @Override
   public LogRequest.Builder drainZone(OperatorCommand.DrainZone command) {
     return request.setDrainZone(
-        DrainZoneCommand.newBuilder().setZone(command.zone()).setDrained(command.drained()));
+        DrainZoneCommand.newBuilder()
+            .setZone(command.zone())
+            .setDrained(command.drained())
+            .setMillis(command.millis()));
   }
 
   @Override
@@ -104,6 +112,14 @@ record OperatorCommandCodec(LogRequest.Builder request)
   public LogRequest.Builder forgetReplica(OperatorCommand.ForgetReplica command) {
     return request.setForgetReplica(
         ForgetReplicaCommand.newBuilder().setGroup(command.group()).setMember(command.member()));
+  }
+
+  @Override
+  public LogRequest.Builder forgetAbsent(OperatorCommand.ForgetAbsent command) {
+    return request.setForgetAbsent(
+        ForgetAbsentCommand.newBuilder()
+            .setGroup(command.group())
+            .setMinAbsentMillis(command.minAbsentMillis()));
   }
 
   @Override
@@ -162,15 +178,16 @@ record OperatorCommandCodec(LogRequest.Builder request)
       }
       case DRAIN_MEMBER -> {
         var c = request.getDrainMember();
-        yield new OperatorCommand.DrainMember(c.getGroup(), c.getMember(), c.getDrained());
+        yield new OperatorCommand.DrainMember(
+            c.getGroup(), c.getMember(), c.getDrained(), c.getMillis());
       }
       case DRAIN_HOST -> {
         var c = request.getDrainHost();
-        yield new OperatorCommand.DrainHost(c.getHost(), c.getDrained());
+        yield new OperatorCommand.DrainHost(c.getHost(), c.getDrained(), c.getMillis());
       }
       case DRAIN_ZONE -> {
         var c = request.getDrainZone();
-        yield new OperatorCommand.DrainZone(c.getZone(), c.getDrained());
+        yield new OperatorCommand.DrainZone(c.getZone(), c.getDrained(), c.getMillis());
       }
       case PAUSE ->
           new OperatorCommand.Pause(request.getPause().getGroup(), request.getPause().getMillis());
@@ -184,6 +201,9 @@ record OperatorCommandCodec(LogRequest.Builder request)
       case FORGET_REPLICA ->
           new OperatorCommand.ForgetReplica(
               request.getForgetReplica().getGroup(), request.getForgetReplica().getMember());
+      case FORGET_ABSENT ->
+          new OperatorCommand.ForgetAbsent(
+              request.getForgetAbsent().getGroup(), request.getForgetAbsent().getMinAbsentMillis());
       case FORCE_HANDOVER ->
           new OperatorCommand.ForceHandover(selector(request.getForceHandover()));
       case ABORT_HANDOVER ->

@@ -53,6 +53,17 @@ public final class InMemoryCoordinator implements AutoCloseable {
   public InMemoryCoordinator(
       Executor core, Ticker ticker, int level, UnaryOperator<CoordinatorApi> apiDecorator)
       throws IOException {
+    this(core, ticker, level, apiDecorator, ClusterState.empty());
+  }
+
+  /** Starts serving the given state, and bootstraps the cluster only if that state is empty. */
+  public InMemoryCoordinator(
+      Executor core,
+      Ticker ticker,
+      int level,
+      UnaryOperator<CoordinatorApi> apiDecorator,
+      ClusterState loaded)
+      throws IOException {
     this.core = core;
     this.level = level;
     InMemoryLog log = new InMemoryLog(ID, TERM, core);
@@ -69,7 +80,7 @@ public final class InMemoryCoordinator implements AutoCloseable {
                 this::bootstrapCommands,
                 () -> false,
                 EventJournal.SILENT),
-            ClusterState.empty());
+            loaded);
     api =
         ApiServer.start(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),

@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc;
 
 import static io.baton.coordinator.rpc.auth.AuthInterceptor.scope;
 
+import io.baton.coordinator.rpc.codec.DrainCodec;
 import io.baton.coordinator.rpc.codec.InvalidRequestException;
 import io.baton.coordinator.rpc.codec.RequestCodec;
 import io.baton.coordinator.rpc.query.ClusterQueries;
@@ -16,9 +17,11 @@ import io.baton.coordinator.rpc.query.MemberQueries;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.service.VoterChanges;
+import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.Lifetime.Name;
 import io.baton.proto.v1.AbortHandoverRequest;
 import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.AcknowledgeRequest;
@@ -43,6 +46,8 @@ import io.baton.proto.v1.FailoverRequest;
 import io.baton.proto.v1.FailoverResponse;
 import io.baton.proto.v1.ForceHandoverRequest;
 import io.baton.proto.v1.ForceHandoverResponse;
+import io.baton.proto.v1.ForgetAbsentRequest;
+import io.baton.proto.v1.ForgetAbsentResponse;
 import io.baton.proto.v1.ForgetReplicaRequest;
 import io.baton.proto.v1.ForgetReplicaResponse;
 import io.baton.proto.v1.GetGroupRequest;
@@ -112,6 +117,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   private final CoordinatorChanges coordinators;
   private final FeatureLevelUpgrade levelUpgrade;
   private final GroupLimit limit;
+  private final DrainPreviews drainPreviews;
   private final MinIntervalLimiter stateHashLimiter =
       new MinIntervalLimiter(Duration.ofSeconds(1), System::nanoTime);
 
@@ -127,6 +133,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     this.cluster = cluster;
 
     this.leases = new LeaseQueries();
+    this.drainPreviews = new DrainPreviews(api);
     this.coordinators = new CoordinatorChanges(api, core, voterChanges, cluster);
     this.levelUpgrade = new FeatureLevelUpgrade(api, core, voterChanges);
   }
@@ -392,6 +399,29 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
                 applied ->
                     UnaryResponse.send(
                         out, DrainResponse.newBuilder().setRevision(applied.revision()).build())));
+  }
+
+  @Override
+  public void previewDrain(DrainRequest request, StreamObserver<DryRunResult> out) {
+    parse(
+        out,
+        () -> {
+          Name target = DrainCodec.target(request);
+          Command drain = DrainCodec.command(request);
+          enqueue(out, () -> drainPreviews.preview(target, drain, out));
+        });
+  }
+
+  @Override
+  public void forgetAbsent(ForgetAbsentRequest request, StreamObserver<ForgetAbsentResponse> out) {
+    parse(
+        out,
+        () ->
+            enqueue(
+                out,
+                new ForgetAbsentCall(
+                        api, RequestCodec.forgetAbsent(request), request.getDryRun(), out)
+                    ::start));
   }
 
   @Override

@@ -36,7 +36,7 @@ final class HistoryRetentionScanner {
       return List.of();
     }
     lastScanNanos = leaseNanos;
-    long now = wallMillis.getAsLong();
+    long now = state.lifetimes().clock().plausibleMillis(wallMillis.getAsLong());
     List<Command> due = new ArrayList<>();
     for (HistoryRetention retention : state.historyRetentions().values()) {
       for (HistoryRetention.Page oldest : retention.oldestOfEachLane()) {

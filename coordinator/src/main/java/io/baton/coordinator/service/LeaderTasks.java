@@ -7,6 +7,7 @@ import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.RenewalResult;
 import io.baton.coordinator.state.command.RoundResult;
+import io.baton.coordinator.state.lifetime.SweepTimer;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.JobState;
@@ -34,6 +35,7 @@ final class LeaderTasks {
   private final EventJournal journal;
   private final MassExpiryDetector massExpiryDetector;
   private final TokenExpiryScanner tokenScanner = new TokenExpiryScanner();
+  private final SweepTimer sweepTimer = new SweepTimer();
   private final Set<Command> pending = new HashSet<>();
   private long term;
 
@@ -90,6 +92,7 @@ final class LeaderTasks {
   void run(ClusterState state, long nowNanos, long leaseNanos, long readyNanos, long wallMillis) {
     List<Command> due = expiryScanner.due(state, leaseNanos, readyNanos);
     due.addAll(retentionScanner.due(state, leaseNanos));
+    due.addAll(sweepTimer.due(state, leaseNanos));
     // Use only a part of the limit, so that there is always room for expiry commands.
     due.addAll(lockHoldTimes.due(leaseNanos, MAX_PENDING / 2));
     due.addAll(expiryScanner.expiredRevokedClaims(state, leaseNanos, MAX_PENDING / 10));

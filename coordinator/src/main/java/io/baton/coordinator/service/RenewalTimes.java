@@ -20,6 +20,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,8 +129,11 @@ final class RenewalTimes {
     DelayStart start = waits.get(key);
     if (wait == null) {
       waits.remove(key);
-    } else if (start == null || start.revision() != wait.revision()) {
-      waits.put(key, new DelayStart(wait.revision(), leaseNanos));
+      return;
+    }
+    long startNanos = leaseNanos - TimeUnit.HOURS.toNanos(wait.elapsedHours());
+    if (start == null || start.revision() != wait.revision() || startNanos < start.atNanos()) {
+      waits.put(key, new DelayStart(wait.revision(), startNanos));
     }
   }
 

@@ -5,6 +5,7 @@ import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.DrainRecord;
 import io.baton.coordinator.state.model.HostDrain;
+import io.baton.coordinator.state.model.Lifetime.Name;
 import io.baton.coordinator.state.model.LockEpoch;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PauseRecord;
@@ -24,18 +25,21 @@ final class ClusterChanges {
   private final LockChanges locks;
   private final ReleaseChanges releases;
   private final ReplicationChanges replication;
+  private final LifetimeChanges lifetimes;
 
   ClusterChanges(
       ClusterState state,
       RoundChanges changes,
       LockChanges locks,
       ReleaseChanges releases,
-      ReplicationChanges replication) {
+      ReplicationChanges replication,
+      LifetimeChanges lifetimes) {
     this.state = state;
     this.changes = changes;
     this.locks = locks;
     this.releases = releases;
     this.replication = replication;
+    this.lifetimes = lifetimes;
   }
 
   void clusterBootstrapped(ClusterEvent.ClusterBootstrapped event) {
@@ -83,6 +87,7 @@ final class ClusterChanges {
 
   /** Records the drain, and removes the waiting lock claims of the drained members. */
   void hostDrained(ClusterEvent.HostDrained event) {
+    lifetimes.onDrained(Name.host(event.host()), event.millis());
     HostDrain drain =
         new HostDrain(event.host(), new DrainRecord(state.revision(), changes.actor()));
     state.put(drain);
@@ -93,6 +98,7 @@ final class ClusterChanges {
   }
 
   void hostUndrained(ClusterEvent.HostUndrained event) {
+    lifetimes.endDrainTimer(Name.host(event.host()));
     state.removeHostDrain(event.host());
     changes.touch(HostDrain.keyOf(event.host()));
     drainChanged(member -> member.site().host().equals(event.host()), false);
@@ -100,6 +106,7 @@ final class ClusterChanges {
   }
 
   void zoneDrained(ClusterEvent.ZoneDrained event) {
+    lifetimes.onDrained(Name.zone(event.zone()), event.millis());
     ZoneDrain drain =
         new ZoneDrain(event.zone(), new DrainRecord(state.revision(), changes.actor()));
     state.put(drain);
@@ -110,6 +117,7 @@ final class ClusterChanges {
   }
 
   void zoneUndrained(ClusterEvent.ZoneUndrained event) {
+    lifetimes.endDrainTimer(Name.zone(event.zone()));
     state.removeZoneDrain(event.zone());
     changes.touch(ZoneDrain.keyOf(event.zone()));
     drainChanged(member -> member.site().zone().equals(event.zone()), false);

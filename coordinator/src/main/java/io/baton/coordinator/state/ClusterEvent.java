@@ -1,5 +1,6 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.lifetime.DrainEnd;
 import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Account;
 import io.baton.coordinator.state.model.ChangeCause;
@@ -111,12 +112,13 @@ public sealed interface ClusterEvent extends Event {
     }
   }
 
-  record HostDrained(String host) implements ClusterEvent {
+  record HostDrained(String host, long millis) implements ClusterEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.HOST_DRAINED)
           .cause(ChangeCause.REQUESTED)
-          .detail("host", host);
+          .detail("host", host)
+          .detail("millis", millis == 0 ? "" : Long.toString(millis));
     }
 
     @Override
@@ -125,11 +127,12 @@ public sealed interface ClusterEvent extends Event {
     }
   }
 
-  record HostUndrained(String host) implements ClusterEvent {
+  record HostUndrained(String host, DrainEnd why) implements ClusterEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.HOST_UNDRAINED)
-          .cause(ChangeCause.REQUESTED)
+          .cause(why.cause())
+          .detail("reason", why.detail())
           .detail("host", host);
     }
 
@@ -139,12 +142,13 @@ public sealed interface ClusterEvent extends Event {
     }
   }
 
-  record ZoneDrained(String zone) implements ClusterEvent {
+  record ZoneDrained(String zone, long millis) implements ClusterEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.ZONE_DRAINED)
           .cause(ChangeCause.REQUESTED)
-          .detail("zone", zone);
+          .detail("zone", zone)
+          .detail("millis", millis == 0 ? "" : Long.toString(millis));
     }
 
     @Override
@@ -153,11 +157,12 @@ public sealed interface ClusterEvent extends Event {
     }
   }
 
-  record ZoneUndrained(String zone) implements ClusterEvent {
+  record ZoneUndrained(String zone, DrainEnd why) implements ClusterEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.ZONE_UNDRAINED)
-          .cause(ChangeCause.REQUESTED)
+          .cause(why.cause())
+          .detail("reason", why.detail())
           .detail("zone", zone);
     }
 

@@ -76,6 +76,7 @@ public final class ClusterState {
   private final TreeMap<String, HistoryRetention> historyRetentions = new TreeMap<>();
   private final LockTable locks = new LockTable();
   private final JobTable jobs = new JobTable();
+  private final LifetimeTable lifetimes = new LifetimeTable();
 
   /** The time of the round that is being applied. It is an input, and not part of the state. */
   private long roundAtMillis;
@@ -372,6 +373,11 @@ public final class ClusterState {
     return jobs;
   }
 
+  /** Returns the replicated time, and what is known about unused names. */
+  public LifetimeTable lifetimes() {
+    return lifetimes;
+  }
+
   /**
    * Returns whether a group is used only for jobs or locks, and so needs no active member. An
    * all-active group never qualifies, because its slots do not show whether a member was active
@@ -534,6 +540,7 @@ public final class ClusterState {
       case CHRONICLE -> historyRetentions.get(key.name());
       case JOB -> jobs.get(key.name(), key.part());
       case REPLICATION -> group == null ? null : group.replication();
+      case CLOCK, ABSENCE, RETIRED_JOB -> lifetimes.get(key);
       case CLAIM -> locks.claim(key.number());
       case LOCK_EPOCH -> locks.epoch().equals(LockEpoch.NONE) ? null : locks.epoch();
     };

@@ -14,6 +14,7 @@ public sealed interface Event
         AgreementEvent,
         JobEvent,
         ReplicationEvent,
+        LifetimeEvent,
         LockRevoked {
   /**
    * Describes this event for the history.

@@ -29,18 +29,21 @@ final class EventApplier {
   private final LockChanges locks;
   private final JobChanges jobs;
   private final ReplicationChanges replication;
+  private final LifetimeChanges lifetimes;
 
   EventApplier(ClusterState state, long atMillis) {
     this.state = state;
     this.changes = new RoundChanges(state, atMillis);
     FailoverCounter failovers = new FailoverCounter(changes);
-    this.jobs = new JobChanges(state, changes);
+    this.lifetimes = new LifetimeChanges(state, changes);
+    this.jobs = new JobChanges(state, changes, lifetimes);
     this.locks = new LockChanges(state, changes, jobs);
     this.releases = new ReleaseChanges(state, changes);
     this.replication = new ReplicationChanges(state, changes);
-    this.cluster = new ClusterChanges(state, changes, locks, releases, replication);
+    this.cluster = new ClusterChanges(state, changes, locks, releases, replication, lifetimes);
     this.groups = new GroupChanges(state, changes, jobs, locks, releases, replication);
-    this.members = new MemberChanges(state, changes, failovers, locks, releases, replication);
+    this.members =
+        new MemberChanges(state, changes, failovers, locks, releases, replication, lifetimes);
     this.agreements = new AgreementChanges(state, changes);
     this.leases = new LeaseChanges(state, changes, failovers, agreements, releases, replication);
   }
@@ -138,6 +141,16 @@ final class EventApplier {
     changes.touch(response.key());
   }
 
+  /** Evicts the responses to the commands that were applied before a revision. */
+  void evictResponsesBefore(long revision) {
+    for (StoredResponse old :
+        state.responses().all().takeWhile(each -> each.answer().revision() < revision).toList()) {
+      evict(old);
+      long floor = Math.max(state.cluster().answersFloor(), floorAfterEviction(old));
+      changes.put(state.cluster().withResponseFloor(floor));
+    }
+  }
+
   private void evictOldest(long beforeMillis) {
     StoredResponse evictable = state.responses().oldestEvictable(beforeMillis);
     if (evictable != null) {
@@ -206,5 +219,9 @@ final class EventApplier {
 
   ReplicationChanges replication() {
     return replication;
+  }
+
+  LifetimeChanges lifetimes() {
+    return lifetimes;
   }
 }

@@ -129,6 +129,10 @@ public final class Group {
     }
   }
 
+  @Nullable Member removeFormerMember(String id) {
+    return formerMembers.remove(id);
+  }
+
   public @Nullable Member formerMember(String id) {
     return formerMembers.get(id);
   }

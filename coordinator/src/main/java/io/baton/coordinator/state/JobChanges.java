@@ -11,13 +11,15 @@ import java.util.Objects;
 final class JobChanges {
   private final ClusterState state;
   private final RoundChanges changes;
+  private final LifetimeChanges lifetimes;
   private final List<EndedClaim> endedClaims = new ArrayList<>();
 
   private record EndedClaim(LockClaimState claim, String reason) {}
 
-  JobChanges(ClusterState state, RoundChanges changes) {
+  JobChanges(ClusterState state, RoundChanges changes, LifetimeChanges lifetimes) {
     this.state = state;
     this.changes = changes;
+    this.lifetimes = lifetimes;
   }
 
   void missed(JobEvent.Missed event) {
@@ -59,6 +61,7 @@ final class JobChanges {
   void put(JobState job) {
     JobState before = state.jobs().get(job.group(), job.name());
     state.jobs().put(job);
+    lifetimes.onJobStored(job);
     changes.touch(job.key());
     if (before != null
         && (job.control().isRequestPending() != before.control().isRequestPending()
@@ -85,5 +88,6 @@ final class JobChanges {
 
   void removeAll(String group) {
     List.copyOf(state.jobs().in(group).values()).forEach(this::remove);
+    lifetimes.onGroupRemoved(group);
   }
 }

@@ -8,6 +8,7 @@ import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Slot;
@@ -328,8 +329,9 @@ final class LeaseChanges {
     Slot slot = changes.slot(event.group(), event.slot());
     changes.put(group, slot.withhold(state.revision()));
     if (group.info().spec().failover().kind() == FailoverPolicy.Kind.OBSERVE) {
-      changes.updateOperatingState(
-          event.group(), s -> s.withhold(s.withheld().next(changes.atMillis())));
+      OperatingState.WithheldFailovers next =
+          group.info().operating().withheld().next(changes.atMillis());
+      changes.updateOperatingState(event.group(), s -> s.withhold(next));
     }
   }
 }

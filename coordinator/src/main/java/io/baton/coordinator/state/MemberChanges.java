@@ -3,6 +3,7 @@ package io.baton.coordinator.state;
 import io.baton.coordinator.state.model.DrainRecord;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Lifetime.Name;
 import io.baton.coordinator.state.model.LockEpoch;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
@@ -21,6 +22,7 @@ final class MemberChanges {
   private final LockChanges locks;
   private final ReleaseChanges releases;
   private final ReplicationChanges replication;
+  private final LifetimeChanges lifetimes;
   private final FailoverCounter failovers;
 
   MemberChanges(
@@ -29,12 +31,14 @@ final class MemberChanges {
       FailoverCounter failovers,
       LockChanges locks,
       ReleaseChanges releases,
-      ReplicationChanges replication) {
+      ReplicationChanges replication,
+      LifetimeChanges lifetimes) {
     this.state = state;
     this.changes = changes;
     this.locks = locks;
     this.releases = releases;
     this.replication = replication;
+    this.lifetimes = lifetimes;
     this.failovers = failovers;
   }
 
@@ -91,6 +95,7 @@ final class MemberChanges {
             event.handlesReleaseRequests());
     changes.put(group, member);
     replication.onMemberJoined(group);
+    lifetimes.onMemberJoined(member);
     if (!member.isForOneCommand() && (first || ReplicationChanges.isRestarting(group))) {
       startGatherDelay(group.info());
     }
@@ -171,6 +176,7 @@ final class MemberChanges {
   }
 
   void memberDrained(MemberEvent.MemberDrained event) {
+    lifetimes.onDrained(Name.member(event.group(), event.member()), event.millis());
     DrainRecord drain = new DrainRecord(state.revision(), changes.actor());
     changes.updateOperatingState(event.group(), s -> s.drain(event.member(), drain));
     Group group = state.requireGroup(event.group());
@@ -179,6 +185,7 @@ final class MemberChanges {
   }
 
   void memberUndrained(MemberEvent.MemberUndrained event) {
+    lifetimes.endDrainTimer(Name.member(event.group(), event.member()));
     changes.updateOperatingState(event.group(), s -> s.drain(event.member(), null));
     releases.drainChanged(
         state.requireGroup(event.group()), member -> member.id().equals(event.member()), false);

@@ -1,5 +1,6 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.lifetime.DrainEnd;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Member;
@@ -192,13 +193,14 @@ public sealed interface MemberEvent extends Event {
     }
   }
 
-  record MemberDrained(String group, String member) implements MemberEvent {
+  record MemberDrained(String group, String member, long millis) implements MemberEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.MEMBER_DRAINED)
           .group(group)
           .member(member)
-          .cause(ChangeCause.REQUESTED);
+          .cause(ChangeCause.REQUESTED)
+          .detail("millis", millis == 0 ? "" : Long.toString(millis));
     }
 
     @Override
@@ -207,13 +209,14 @@ public sealed interface MemberEvent extends Event {
     }
   }
 
-  record MemberUndrained(String group, String member) implements MemberEvent {
+  record MemberUndrained(String group, String member, DrainEnd why) implements MemberEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.MEMBER_UNDRAINED)
           .group(group)
           .member(member)
-          .cause(ChangeCause.REQUESTED);
+          .cause(why.cause())
+          .detail("reason", why.detail());
     }
 
     @Override

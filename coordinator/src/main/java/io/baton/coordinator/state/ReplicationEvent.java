@@ -140,14 +140,14 @@ public sealed interface ReplicationEvent extends Event {
     }
   }
 
-  /** An operator deleted the record of an absent member's copy. */
-  record Forgotten(String group, String member) implements ReplicationEvent {
+  /** The record of an absent member's copy has expired, or an operator has deleted it. */
+  record Forgotten(String group, String member, ChangeCause cause) implements ReplicationEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.REPLICA_FORGOTTEN)
           .group(group)
           .member(member)
-          .cause(ChangeCause.REQUESTED);
+          .cause(cause);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.model.HostDrain;
 import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Lifetime;
 import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.LockEpoch;
 import io.baton.coordinator.state.model.Member;
@@ -73,6 +74,7 @@ final class StateImage {
         .filter(Objects::nonNull)
         .forEach(all::add);
     all.addAll(state.zoneDrains().values());
+    all.addAll(state.lifetimes().all());
     return all.stream();
   }
 
@@ -109,6 +111,8 @@ final class StateImage {
             state.locks().put(claim);
           } else if (entity instanceof LockEpoch epoch) {
             state.locks().put(epoch);
+          } else if (entity instanceof Lifetime lifetime) {
+            state.lifetimes().put(lifetime);
           } else if (entity instanceof JobState job) {
             state.jobs().put(job);
           } else if (entity instanceof ReplicatedData data) {

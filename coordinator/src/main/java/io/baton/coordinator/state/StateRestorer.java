@@ -40,7 +40,11 @@ public final class StateRestorer {
 
   static final Entity.Key RESTORE_DELAY_KEY = PendingDelay.keyOf("", PendingDelay.Kind.RESTORE, 0);
   private static final Set<PendingDelay.Kind> KEPT_DELAY_KINDS =
-      EnumSet.of(PendingDelay.Kind.PAUSE, PendingDelay.Kind.FLAP, PendingDelay.Kind.CALM);
+      EnumSet.of(
+          PendingDelay.Kind.PAUSE,
+          PendingDelay.Kind.DRAIN,
+          PendingDelay.Kind.FLAP,
+          PendingDelay.Kind.CALM);
   private static final Actor RESTORE_ACTOR =
       new Actor("restore", "its last active may still be at work");
 
@@ -148,6 +152,7 @@ public final class StateRestorer {
     kept.addAll(old.hostDrains().values());
     kept.addAll(old.zoneDrains().values());
     kept.addAll(old.historyRetentions().values());
+    kept.addAll(old.lifetimes().all());
     kept.add(old.access());
     old.jobs().all().forEach(kept::add);
     kept.addAll(minHoldTimes(old));

@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.rpc.WireTest.Failure;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.LeaderCommand;

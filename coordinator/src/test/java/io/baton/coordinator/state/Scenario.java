@@ -22,12 +22,12 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.OperatingState.WithheldFailovers;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.ReplicaTask;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.model.StopRecord;
-import io.baton.coordinator.state.model.WithheldFailovers;
 import io.baton.coordinator.state.policy.CrossZoneWait;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.spec.FeatureLevel;
@@ -73,6 +73,7 @@ import org.jspecify.annotations.Nullable;
  * > force-handover G           > abort-handover G member=M    > abort-handover host=H
  * > lease G                    prints the state of the group's lease
  * > progress A G position=7    > explain G                    > withheld G
+ * > sweep hours=24             the leader sweeps that often   > forget-absent G millis=0
  * > clock 60                   applies all later rounds at this second of the wall clock
  * </pre>
  *
@@ -193,6 +194,9 @@ public final class Scenario {
       List<String> lines = cluster.events().stream().map(Scenario::line).toList();
       return lines.isEmpty() ? List.of("  nothing to do") : lines;
     }
+    if (words.verb().equals("sweep")) {
+      return sweep(words.option("hours", 1));
+    }
     if (words.verb().equals("explain")) {
       return explain(words);
     }
@@ -227,6 +231,15 @@ public final class Scenario {
       return List.of();
     }
     return lines.isEmpty() ? List.of("  nothing to do") : lines;
+  }
+
+  private List<String> sweep(long hours) {
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < hours; i++) {
+      cluster.sweep();
+      cluster.events().forEach(event -> lines.add(line(event)));
+    }
+    return lines.isEmpty() ? List.of("  no events") : lines;
   }
 
   private List<String> explain(ScenarioWords words) {
@@ -283,14 +296,21 @@ public final class Scenario {
       case "task" ->
           new OperatorCommand.StartReplicaTask(
               words.word(1), words.word(2), ReplicaTask.Kind.valueOf(words.word(3)));
+      case "forget-absent" ->
+          new OperatorCommand.ForgetAbsent(words.wordOr(1, ""), words.option("millis", 0));
       case "ack" -> new OperatorCommand.Acknowledge(words.word(1));
       case "drain", "undrain" ->
           new OperatorCommand.DrainMember(
-              words.word(1), words.word(2), words.verb().equals("drain"));
+              words.word(1),
+              words.word(2),
+              words.verb().equals("drain"),
+              words.option("millis", 0));
       case "drain-host", "undrain-host" ->
-          new OperatorCommand.DrainHost(words.word(1), words.verb().equals("drain-host"));
+          new OperatorCommand.DrainHost(
+              words.word(1), words.verb().equals("drain-host"), words.option("millis", 0));
       case "drain-zone", "undrain-zone" ->
-          new OperatorCommand.DrainZone(words.word(1), words.verb().equals("drain-zone"));
+          new OperatorCommand.DrainZone(
+              words.word(1), words.verb().equals("drain-zone"), words.option("millis", 0));
       case "pause" -> new OperatorCommand.Pause(words.wordOr(1, ""), words.option("millis", 0));
       case "resume" -> new OperatorCommand.Resume(words.wordOr(1, ""));
       case "over" -> delayElapsed(words);

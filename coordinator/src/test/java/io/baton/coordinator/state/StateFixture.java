@@ -107,6 +107,11 @@ public final class StateFixture {
     return rejected;
   }
 
+  /** Applies the leader's next sweep. */
+  public void sweep() {
+    accept(new LeaderCommand.Sweep(state.lifetimes().clock().hours() + 1));
+  }
+
   /** Renews the session, and returns the renewal number, or 0 if the session has ended. */
   public long renew(long session) {
     return round(List.of(new Renewal(session, 1))).renewals().get(0).renewalNumber();

@@ -72,7 +72,7 @@ final class CoverageTest {
   /**
    * The simulation neither removes coordinators, fills a group's history, nor controls access. Its
    * operator neither runs nor suspends jobs, whose schedules never change, and the problems of
-   * level 4 need rare seeds.
+   * level 4 need rare seeds. No run lasts the hour until a sweep.
    */
   @Test
   void everyTypeOfEventOccurs() {
@@ -93,6 +93,7 @@ final class CoverageTest {
             HistoryEvent.Type.JOB_OVERRUN,
             HistoryEvent.Type.JOB_FUTURE_RECORD,
             HistoryEvent.Type.JOB_RESCHEDULED,
+            HistoryEvent.Type.JOB_RETIRED,
             HistoryEvent.Type.JOB_SCHEDULE_CONFLICT);
   }
 }

@@ -17,13 +17,14 @@ public enum HelpSection {
   DIAGNOSE("Find out what happened", "doctor", "explain", "history", "timeline", "watch"),
   MOVE("Move the active role", "switchover", "failover", "revoke", "drain", "undrain", "rebalance"),
   AUTOMATION("Control automatic failover", "pause", "resume", "ack"),
-  REPLICAS("Maintain database replicas", "restart", "reclone", "forget"),
+  REPLICAS("Maintain database replicas", "restart", "reclone"),
   MAINTAIN(
       "Maintain the cluster",
       "coordinator",
       "cluster",
       "snapshot",
       "recover",
+      "forget",
       "log-level",
       "version");
 

@@ -29,20 +29,17 @@ public final class ExplanationText {
         response.hasEvent()
             ? pastDecision(response.getEvent())
             : holder(group, slot, response)
+                + DeparturesText.lastHolder(response)
                 + "\n"
                 + choice(response)
                 + crossZoneWait(group, response);
+    String members =
+        response.getFormerMembersCount() > 0
+            ? DeparturesText.formerMembers(group, response.getFormerMembersList(), display)
+            : candidates(response, display);
     return decision
         + "\n"
-        + new Table<Candidate>()
-            .text("MEMBER", Candidate::getMember)
-            .text("RULE", Candidate::getRule)
-            .number("LINEAGE", c -> EnumNames.orEmpty(c.getLineage()))
-            .omitIfEmpty()
-            .number("POSITION", c -> EnumNames.orEmpty(c.getPosition()))
-            .omitIfEmpty()
-            .message("MEANING", c -> response.getRulesOrDefault(c.getRule(), ""))
-            .render(response.getCandidatesList(), display)
+        + members
         + (response.hasReplication()
             ? "\n\n" + ReplicationText.explain(group, response, display)
             : "");
@@ -64,6 +61,18 @@ public final class ExplanationText {
             .toList();
     return EnumNames.printable(
         member.isEmpty() ? rules(others) : rule(member, others, explanation));
+  }
+
+  private static String candidates(ExplainResponse response, Display display) {
+    return new Table<Candidate>()
+        .text("MEMBER", Candidate::getMember)
+        .text("RULE", Candidate::getRule)
+        .number("LINEAGE", c -> EnumNames.orEmpty(c.getLineage()))
+        .omitIfEmpty()
+        .number("POSITION", c -> EnumNames.orEmpty(c.getPosition()))
+        .omitIfEmpty()
+        .message("MEANING", c -> response.getRulesOrDefault(c.getRule(), ""))
+        .render(response.getCandidatesList(), display);
   }
 
   private static String rules(List<Candidate> others) {

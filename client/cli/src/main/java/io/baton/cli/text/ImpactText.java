@@ -1,9 +1,11 @@
 package io.baton.cli.text;
 
 import io.baton.proto.v1.AffectedClient;
+import io.baton.proto.v1.AffectedGroup;
 import io.baton.proto.v1.AffectedMember;
 import io.baton.proto.v1.DryRunResult;
 import io.baton.proto.v1.Impact;
+import io.baton.proto.v1.MovedLeases;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,6 +23,22 @@ public final class ImpactText {
   /** Returns the heading, followed by those parts of the impact that are not empty. */
   public static String of(String heading, Impact impact, Display display) {
     List<String> parts = new ArrayList<>(List.of(heading));
+    if (impact.getMovesCount() > 0) {
+      parts.add(
+          new Table<MovedLeases>()
+              .text("GROUP", MovedLeases::getGroup)
+              .text("FROM", MovedLeases::getFrom)
+              .text("TO", move -> move.getTo().isEmpty() ? "(no member)" : move.getTo())
+              .number("LEASES", MovedLeases::getSlots)
+              .render(impact.getMovesList(), display));
+    }
+    if (impact.getGroupsCount() > 0) {
+      parts.add(
+          new Table<AffectedGroup>()
+              .text("GROUP", AffectedGroup::getGroup)
+              .message("EFFECT", AffectedGroup::getEffect)
+              .render(impact.getGroupsList(), display));
+    }
     if (impact.getMembersCount() > 0) {
       parts.add(
           new Table<AffectedMember>()

@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.health.DrainedNames;
 import io.baton.health.ReadinessCode;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -25,12 +26,9 @@ final class MemberText {
         .filter(member -> member.getGroup().equals(group.getName()) && !ListTables.isGone(member));
   }
 
-  /**
-   * Returns the ids of members that are drained individually, even if they are gone, and of present
-   * members whose host is drained.
-   */
+  /** Returns the ids of the present members that are drained, or whose host or zone is. */
   static SortedSet<String> drained(GetStatusResponse status, Group group) {
-    SortedSet<String> ids = new TreeSet<>(group.getDrainedList());
+    SortedSet<String> ids = new TreeSet<>(DrainedNames.members(group).present());
     of(status, group).filter(Member::getDrained).forEach(member -> ids.add(member.getId()));
     return ids;
   }

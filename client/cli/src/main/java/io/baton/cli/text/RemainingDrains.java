@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  * before the undrain, and does no I/O.
  */
 public final class RemainingDrains {
+  private static final int MAX_NAMES = 10;
+
   private RemainingDrains() {}
 
   /**
@@ -139,6 +141,8 @@ public final class RemainingDrains {
   private static String others(List<String> drained) {
     return drained.isEmpty()
         ? "; nothing is drained"
-        : "; currently drained: " + String.join(", ", drained);
+        : "; currently drained: "
+            + String.join(", ", drained.subList(0, Math.min(MAX_NAMES, drained.size())))
+            + (drained.size() > MAX_NAMES ? " and " + (drained.size() - MAX_NAMES) + " more" : "");
   }
 }

@@ -1,6 +1,7 @@
 package io.baton.cli.text;
 
 import io.baton.health.ActorText;
+import io.baton.health.DrainedNames;
 import io.baton.health.GroupHealth;
 import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.TimeFormats;
@@ -23,11 +24,13 @@ public final class TopText {
     if (status.hasPaused()) {
       parts.add("PAUSED" + ActorText.suffix(status.getPaused()));
     }
-    if (status.getDrainedHostsCount() > 0) {
-      parts.add("DRAINED HOSTS   " + String.join(", ", status.getDrainedHostsList()));
+    List<String> hosts = DrainedNames.hosts(status).present();
+    if (!hosts.isEmpty()) {
+      parts.add("DRAINED HOSTS   " + String.join(", ", hosts));
     }
-    if (status.getDrainedZonesCount() > 0) {
-      parts.add("DRAINED ZONES   " + String.join(", ", status.getDrainedZonesList()));
+    List<String> zones = DrainedNames.zones(status).present();
+    if (!zones.isEmpty()) {
+      parts.add("DRAINED ZONES   " + String.join(", ", zones));
     }
     parts.replaceAll(EnumNames::printable);
     parts.add("");

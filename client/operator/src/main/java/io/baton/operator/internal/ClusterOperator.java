@@ -16,9 +16,12 @@ import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.AppliedGroup;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.DrainResponse;
+import io.baton.proto.v1.DryRunResult;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ForceHandoverRequest;
 import io.baton.proto.v1.ForceHandoverResponse;
+import io.baton.proto.v1.ForgetAbsentRequest;
+import io.baton.proto.v1.ForgetAbsentResponse;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.GroupToApply;
@@ -201,14 +204,39 @@ public final class ClusterOperator implements Operator {
 
   @Override
   public DrainResponse undrain(DrainRequest request) {
-    return send(request.toBuilder().setUndrain(true).build());
+    return send(request.toBuilder().setUndrain(true).clearMillis().build());
   }
 
-  private DrainResponse send(DrainRequest request) {
-    if (request.hasZone()) {
+  @Override
+  public DryRunResult previewDrain(DrainRequest request) {
+    DrainRequest drain = request.toBuilder().setUndrain(false).build();
+    requireSupportFor(drain);
+    return FeatureLevels.callDryRun(
+        () -> clients.get().read(false, stub -> stub.previewDrain(drain)));
+  }
+
+  @Override
+  public ForgetAbsentResponse forgetAbsent(ForgetAbsentRequest request) {
+    FeatureLevels.require(FeatureLevels.NAME_LIFETIMES, "forget absent names", clients.get());
+    ForgetAbsentRequest.Builder complete =
+        request.toBuilder().setActor(withActor(request.getActor()));
+    return request.getDryRun()
+        ? clients.get().dryRun((stub, id) -> stub.forgetAbsent(complete.setId(id).build()))
+        : clients.get().command((stub, id) -> stub.forgetAbsent(complete.setId(id).build()));
+  }
+
+  /** An older coordinator would ignore the duration, and the drain would never end. */
+  private void requireSupportFor(DrainRequest request) {
+    if (request.getMillis() != 0) {
+      FeatureLevels.require(FeatureLevels.NAME_LIFETIMES, "give a drain an end", clients.get());
+    } else if (request.hasZone()) {
       FeatureLevels.requireLevel3(
           request.getUndrain() ? "undrain a zone" : "drain a zone", clients.get());
     }
+  }
+
+  private DrainResponse send(DrainRequest request) {
+    requireSupportFor(request);
     DrainRequest requestWithActor =
         request.toBuilder().setActor(withActor(request.getActor())).build();
     return clients

@@ -25,6 +25,9 @@ public record FeatureLevels(int current, int latest) {
   /** The feature level that adds running, suspending and resuming a job. */
   static final int JOB_ORDERS = 4;
 
+  /** The feature level that adds the duration of a drain, and forgetting absent names. */
+  static final int NAME_LIFETIMES = 4;
+
   private static final int TOKEN_CHANGES = 4;
 
   /** The highest feature level whose group settings this client knows. */

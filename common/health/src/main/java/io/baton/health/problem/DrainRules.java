@@ -1,21 +1,28 @@
 package io.baton.health.problem;
 
+import io.baton.health.DrainedNames;
+import io.baton.health.GroupHealth;
 import io.baton.health.ZoneHealth;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Lease;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The problems of drained hosts, zones and members, which cannot take over. */
 final class DrainRules {
 
+  /** The feature level that {@code baton forget --absent} requires. */
+  private static final int FORGET_LEVEL = 4;
+
   private DrainRules() {}
 
   static void checkCluster(ProblemFacts facts, Consumer<Problem> found) {
     GetStatusResponse status = facts.status();
-    for (String host : status.getDrainedHostsList()) {
+    for (String host : DrainedNames.hosts(status).present()) {
       found.accept(
           Problem.of(
               ProblemCode.HOST_DRAINED,
@@ -23,7 +30,7 @@ final class DrainRules {
               "host " + host + " is drained",
               Remedy.command("baton undrain --host " + Remedy.argument(host, "HOST"))));
     }
-    for (String zone : status.getDrainedZonesList()) {
+    for (String zone : DrainedNames.zones(status).present()) {
       found.accept(
           Problem.of(
               ProblemCode.ZONE_DRAINED,
@@ -31,6 +38,20 @@ final class DrainRules {
               "zone " + zone + " is drained",
               Remedy.command("baton undrain --zone " + ZoneHealth.argument(zone))));
     }
+    absent(
+            facts,
+            "",
+            "host",
+            DrainedNames.hosts(status),
+            host -> "--host " + Remedy.argument(host, "HOST"))
+        .ifPresent(found);
+    absent(
+            facts,
+            "",
+            "zone",
+            DrainedNames.zones(status),
+            zone -> "--zone " + ZoneHealth.argument(zone))
+        .ifPresent(found);
     status.getGroupsList().stream()
         .flatMap(group -> group.getLeasesList().stream())
         .filter(lease -> !lease.getDrainWaitsFor().isEmpty())
@@ -58,8 +79,41 @@ final class DrainRules {
         Remedy.advice("wait for that handover"));
   }
 
+  /** An autoscaler drains many names a day, so one note covers all of a kind. */
+  private static Optional<Problem> absent(
+      ProblemFacts facts,
+      String group,
+      String kind,
+      DrainedNames drained,
+      UnaryOperator<String> arguments) {
+    List<String> names = drained.recentlyAbsent();
+    if (names.isEmpty()) {
+      return Optional.empty();
+    }
+    String of = group.isEmpty() ? "" : " of " + group;
+    String text =
+        names.size() == 1
+            ? "%s %s%s is drained and absent".formatted(kind, names.get(0), of)
+            : "%d %ss%s are drained and absent: %s"
+                .formatted(names.size(), kind, of, GroupHealth.names(names));
+    Remedy remedy =
+        names.size() == 1 || facts.status().getFeatureLevel() < FORGET_LEVEL
+            ? Remedy.command("baton undrain " + arguments.apply(names.get(0)))
+            : new Remedy(
+                "nothing, or if none of them returns", ("baton forget --absent " + group).strip());
+    return Optional.of(
+        Problem.ofGroup(ProblemCode.ABSENT_DRAINED, group, kind + "s", text, remedy));
+  }
+
   static void checkGroup(ProblemFacts facts, GroupFacts group, Consumer<Problem> found) {
-    for (String member : group.group().getDrainedList()) {
+    absent(
+            facts,
+            group.name(),
+            "member",
+            DrainedNames.members(group.group()),
+            member -> group.name() + " " + member)
+        .ifPresent(found);
+    for (String member : DrainedNames.members(group.group()).present()) {
       boolean stillPrimary =
           group.group().hasReplication()
               && group.group().getLeasesList().stream()

@@ -61,12 +61,17 @@ public enum ProblemCode {
 
   // Drains
 
-  /** A member is drained. */
+  /** A present member is drained. */
   MEMBER_DRAINED(Area.GROUPS, Severity.WARNING),
-  /** A host is drained. */
+  /** A host with present members is drained. */
   HOST_DRAINED(Area.GROUPS, Severity.WARNING),
-  /** A zone is drained. */
+  /** A zone with present members is drained. */
   ZONE_DRAINED(Area.GROUPS, Severity.WARNING),
+  /**
+   * Drained members, hosts or zones are absent, and would still be drained if they returned. After
+   * ten days of absence they are no longer reported.
+   */
+  ABSENT_DRAINED(Area.GROUPS, Severity.NOTE),
   /** Leases on a drained host or zone are waiting for another group's handover. */
   DRAIN_QUEUED(Area.GROUPS, Severity.WARNING),
 

@@ -57,6 +57,8 @@ public final class Permissions {
             "Failover",
             "Revoke",
             "Drain",
+            "PreviewDrain",
+            "ForgetAbsent",
             "ForceHandover",
             "AbortHandover",
             "Pause",

@@ -8,6 +8,7 @@ import io.baton.proto.v1.DeleteJobRequest;
 import io.baton.proto.v1.DoctorServiceGrpc;
 import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.FailoverRequest;
+import io.baton.proto.v1.ForgetAbsentRequest;
 import io.baton.proto.v1.ForgetReplicaRequest;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GroupToApply;
@@ -71,6 +72,8 @@ final class RequestedGroups {
           filtered(AdminServiceGrpc.getListEventsMethod(), ListEventsRequest::getGroup),
           filtered(WatchServiceGrpc.getWatchMethod(), WatchRequest::getGroup),
           oneGroup(AdminServiceGrpc.getDrainMethod(), drain -> drain.getMember().getGroup()),
+          oneGroup(AdminServiceGrpc.getPreviewDrainMethod(), drain -> drain.getMember().getGroup()),
+          oneGroup(AdminServiceGrpc.getForgetAbsentMethod(), ForgetAbsentRequest::getGroup),
           oneGroup(
               AdminServiceGrpc.getForceHandoverMethod(), force -> groupOf(force.getSelector())),
           oneGroup(

@@ -115,10 +115,12 @@ public final class EventText {
               + " failovers. An operator must acknowledge them before automatic failover"
               + " continues.";
       case GROUP_ACKNOWLEDGED -> "The failovers of group " + group + " were acknowledged.";
-      case MEMBER_DRAINED -> "Member " + member + " of group " + group + " was marked as drained.";
-      case MEMBER_UNDRAINED -> "Member " + member + " of group " + group + " is no longer drained.";
-      case HOST_DRAINED -> "Host " + detail(event, "host") + " was marked as drained.";
-      case HOST_UNDRAINED -> "Host " + detail(event, "host") + " is no longer drained.";
+      case MEMBER_DRAINED -> drained("Member " + member + " of group " + group, event);
+      case MEMBER_UNDRAINED -> undrained("Member " + member + " of group " + group, event);
+      case HOST_DRAINED -> drained("Host " + detail(event, "host"), event);
+      case HOST_UNDRAINED -> undrained("Host " + detail(event, "host"), event);
+      case ZONE_DRAINED -> drained("Zone " + detail(event, "zone"), event);
+      case ZONE_UNDRAINED -> undrained("Zone " + detail(event, "zone"), event);
       case SWITCHOVER_PLANNED ->
           "A switchover of "
               + slot(event)
@@ -204,6 +206,18 @@ public final class EventText {
       sentence = sentence.replace("{" + detail.getKey() + "}", detail.getValue());
     }
     return sentence;
+  }
+
+  private static String drained(String subject, HistoryEvent event) {
+    return subject + " was marked as drained" + durationClause(event) + ".";
+  }
+
+  private static String undrained(String subject, HistoryEvent event) {
+    String why =
+        event.details().containsKey("reason")
+            ? ", because it has long been absent and the limit of drains was reached"
+            : event.cause() == ChangeCause.DEADLINE_PASSED ? causeClause(event.cause()) : "";
+    return subject + " is no longer drained" + why + ".";
   }
 
   private static String jobRun(HistoryEvent event, String outcome) {

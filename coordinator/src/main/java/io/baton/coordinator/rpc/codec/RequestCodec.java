@@ -21,6 +21,7 @@ import io.baton.proto.v1.DeleteJobRequest;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.FailoverRequest;
 import io.baton.proto.v1.ForceHandoverRequest;
+import io.baton.proto.v1.ForgetAbsentRequest;
 import io.baton.proto.v1.ForgetReplicaRequest;
 import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.ReleaseLockRequest;
@@ -95,25 +96,16 @@ public final class RequestCodec {
   }
 
   public static CommandRequest drain(DrainRequest request) {
-    boolean drained = !request.getUndrain();
-    Command command =
-        switch (request.getWhatCase()) {
-          case MEMBER ->
-              new OperatorCommand.DrainMember(
-                  FieldValidation.name("member.group", request.getMember().getGroup()),
-                  FieldValidation.name("member.member", request.getMember().getMember()),
-                  drained);
-          case HOST ->
-              new OperatorCommand.DrainHost(
-                  FieldValidation.requiredText("host", request.getHost()), drained);
-          case ZONE ->
-              new OperatorCommand.DrainZone(
-                  FieldValidation.requiredText("zone", request.getZone()), drained);
-          case WHAT_NOT_SET ->
-              throw InvalidRequestException.field(
-                  "what", "is missing; specify a member, a host or a zone");
-        };
-    return request(request.getId(), request.getActor(), command);
+    return request(request.getId(), request.getActor(), DrainCodec.command(request));
+  }
+
+  public static CommandRequest forgetAbsent(ForgetAbsentRequest request) {
+    return request(
+        request.getId(),
+        request.getActor(),
+        new OperatorCommand.ForgetAbsent(
+            FieldValidation.nameOrEmpty("group", request.getGroup()),
+            FieldValidation.number("min_absent_millis", request.getMinAbsentMillis())));
   }
 
   public static CommandRequest force(ForceHandoverRequest request) {

@@ -8,6 +8,7 @@ import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Lifetime.Name;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.OperatingState;
@@ -61,6 +62,7 @@ public final class StateCodec {
     encode(info.operating(), wire);
     heldBack(group).forEach(wire::addHeldBack);
     wire.addAllVacancies(VacancyCodec.encode(group));
+    wire.addAllAbsentDrained(DrainCodec.absent(view.state(), Name.Type.MEMBER, info.name()));
     wire.addAllCrossZoneWaits(crossZoneWaits(view.state(), group));
     ReplicationCodec.encode(view.state(), group).ifPresent(wire::setReplication);
     PeerAgreement agreement = view.state().agreement(info.name());

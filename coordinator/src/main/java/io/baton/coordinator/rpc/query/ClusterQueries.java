@@ -4,6 +4,7 @@ import io.baton.coordinator.rpc.CoordinatorIdentity;
 import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.AgentMessageCodec;
+import io.baton.coordinator.rpc.codec.DrainCodec;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.StateCodec;
 import io.baton.coordinator.service.LogStatus;
@@ -11,6 +12,7 @@ import io.baton.coordinator.service.StateVerdict;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.model.Lifetime.Name;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PendingDelay;
@@ -110,6 +112,8 @@ public final class ClusterQueries {
             .setReadOnly(view.readOnly())
             .addAllDrainedHosts(state.hostDrains().keySet())
             .addAllDrainedZones(state.zoneDrains().keySet())
+            .addAllAbsentHosts(DrainCodec.absent(state, Name.Type.HOST, ""))
+            .addAllAbsentZones(DrainCodec.absent(state, Name.Type.ZONE, ""))
             .setFeatureLevel(state.cluster().featureLevel())
             .setGroupsOfOldCopy(countRolledBackGroups(state, scope))
             .setLatestLevel(FeatureLevel.LATEST);

@@ -8,16 +8,20 @@ import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.LeaseCodec;
 import io.baton.coordinator.rpc.codec.ReplicationCodec;
 import io.baton.coordinator.rpc.codec.StateCodec;
+import io.baton.coordinator.rpc.codec.VacancyCodec;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.Candidate;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.ExplainResponse;
 import io.grpc.stub.StreamObserver;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -124,6 +128,7 @@ public final class ExplainQuery {
                       .setEpoch(explanation.epoch())
                       .setChosen(explanation.chosen());
               lease(view, scope, group, explanation.slot()).ifPresent(response::setLease);
+              addPast(view, scope, view.state().requireGroup(group), response);
               ReplicationCodec.encode(view.state(), view.state().requireGroup(group))
                   .ifPresent(response::setReplication);
               StateCodec.crossZoneWaits(view.state(), view.state().requireGroup(group)).stream()
@@ -140,6 +145,19 @@ public final class ExplainQuery {
               }
               return response.build();
             });
+  }
+
+  /** Adds who held a free slot, and who has left a group that has no members. */
+  private static void addPast(
+      StateView view, GroupScope scope, Group group, ExplainResponse.Builder response) {
+    VacancyCodec.lastHolder(group, response.getSlot()).ifPresent(response::setLastHolder);
+    if (group.members().values().stream().allMatch(Member::isForOneCommand)) {
+      List<Member> former = new ArrayList<>(group.formerMembers());
+      Collections.reverse(former);
+      former.stream()
+          .map(new StateCodec(view, 0, scope).members(group))
+          .forEach(response::addFormerMembers);
+    }
   }
 
   private static Optional<io.baton.proto.v1.Lease> lease(

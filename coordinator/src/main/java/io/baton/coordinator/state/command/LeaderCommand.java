@@ -161,6 +161,23 @@ public sealed interface LeaderCommand extends Command {
     }
   }
 
+  /**
+   * Reports that an hour has passed since the previous sweep, so that unused names age and end.
+   *
+   * @param hour the number of this sweep
+   */
+  record Sweep(int hour) implements LeaderCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.FOURTH;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.sweep(this);
+    }
+  }
+
   /** A visitor with one method per command, so that the compiler reports an unhandled command. */
   interface Handler<R> {
     R suspectSelf(SuspectSelf command);
@@ -182,5 +199,7 @@ public sealed interface LeaderCommand extends Command {
     R forget(Forget command);
 
     R releaseOverdue(ReleaseOverdue command);
+
+    R sweep(Sweep command);
   }
 }

@@ -84,8 +84,24 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
-  /** Drains or undrains a member. A drained member gives up its leases and gets no new ones. */
-  record DrainMember(String group, String member, boolean drained) implements OperatorCommand {
+  /**
+   * Drains or undrains a member. A drained member gives up its leases and gets no new ones.
+   *
+   * @param millis the time after which the drain ends, or 0 for no end; available from feature
+   *     level 4
+   */
+  record DrainMember(String group, String member, boolean drained, long millis)
+      implements OperatorCommand {
+    /** Creates a drain without an end, or an undrain. */
+    public DrainMember(String group, String member, boolean drained) {
+      this(group, member, drained, 0);
+    }
+
+    @Override
+    public int neededLevel() {
+      return millis == 0 ? FeatureLevel.FIRST : FeatureLevel.FOURTH;
+    }
+
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.drainMember(this);
@@ -93,7 +109,17 @@ public sealed interface OperatorCommand extends Command {
   }
 
   /** Drains or undrains all members on a host. Their leases move one group at a time. */
-  record DrainHost(String host, boolean drained) implements OperatorCommand {
+  record DrainHost(String host, boolean drained, long millis) implements OperatorCommand {
+    /** Creates a drain without an end, or an undrain. */
+    public DrainHost(String host, boolean drained) {
+      this(host, drained, 0);
+    }
+
+    @Override
+    public int neededLevel() {
+      return millis == 0 ? FeatureLevel.FIRST : FeatureLevel.FOURTH;
+    }
+
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.drainHost(this);
@@ -101,10 +127,15 @@ public sealed interface OperatorCommand extends Command {
   }
 
   /** Drains or undrains all members in a zone. Their leases move one group at a time. */
-  record DrainZone(String zone, boolean drained) implements OperatorCommand {
+  record DrainZone(String zone, boolean drained, long millis) implements OperatorCommand {
+    /** Creates a drain without an end, or an undrain. */
+    public DrainZone(String zone, boolean drained) {
+      this(zone, drained, 0);
+    }
+
     @Override
     public int neededLevel() {
-      return FeatureLevel.THIRD;
+      return millis == 0 ? FeatureLevel.THIRD : FeatureLevel.FOURTH;
     }
 
     @Override
@@ -174,6 +205,24 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
+  /**
+   * Forgets the records of names that are not in use, without waiting for them to expire.
+   *
+   * @param group a group, or empty for all groups, hosts and zones
+   * @param minAbsentMillis how long the sweeps must have found a name unused
+   */
+  record ForgetAbsent(String group, long minAbsentMillis) implements OperatorCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.FOURTH;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.forgetAbsent(this);
+    }
+  }
+
   /** Stops waiting for the selected holders to release their leases, and revokes those leases. */
   record ForceHandover(HandoverSelector selector) implements OperatorCommand {
     @Override
@@ -223,6 +272,8 @@ public sealed interface OperatorCommand extends Command {
     R startReplicaTask(StartReplicaTask command);
 
     R forgetReplica(ForgetReplica command);
+
+    R forgetAbsent(ForgetAbsent command);
 
     R forceHandover(ForceHandover command);
 

@@ -10,12 +10,14 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.model.JobAttempt;
 import io.baton.coordinator.state.model.JobState;
+import io.baton.coordinator.state.model.Lifetime;
 import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides {@link JobCommand}s. Reads the state but does not change it.
@@ -66,7 +68,35 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
         || state.claim(new ClaimRef(lock.session(), lock.group(), lock.number())) != null) {
       return Decision.noChange();
     }
-    return job == null ? create(command, member) : change(job, command, member);
+    return mayHaveRunBeforeRetirement(command, job)
+        ? tooOld(command)
+        : job == null ? create(command, member) : change(job, command, member);
+  }
+
+  /**
+   * Returns whether a job's first claim might repeat one of a retired job whose name is not kept.
+   */
+  private boolean mayHaveRunBeforeRetirement(
+      JobCommand.RequestJob command, @Nullable JobState job) {
+    String group = command.lock().group();
+    long merged = state.lifetimes().retiredDueMillis(group, Lifetime.RetiredJob.OTHERS);
+    return merged != 0
+        && command.action() == JobCommand.Action.CLAIM
+        && !command.requested()
+        && command.dueMillis() <= merged
+        && (job == null
+                ? state.lifetimes().retiredDueMillis(group, command.lock().name())
+                : job.last().dueMillis())
+            == 0;
+  }
+
+  private static Decision tooOld(JobCommand.RequestJob command) {
+    return Decision.reject(
+        Code.INVALID,
+        "job.due_millis",
+        "group "
+            + command.lock().group()
+            + " no longer knows whether this due time has run, because it has forgotten the names of its oldest retired jobs; use a due time of the last 30 days");
   }
 
   private Decision create(JobCommand.RequestJob command, Member member) {

@@ -5,6 +5,7 @@ import io.baton.coordinator.state.Event;
 import io.baton.coordinator.state.JobEvent;
 import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.lifetime.JobSchedulers;
 import io.baton.coordinator.state.model.ClaimedDueTimes;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.JobAttempt;
@@ -55,8 +56,17 @@ final class JobRequestDecision {
     this.stored = job;
     this.update =
         supervised
-            ? JobReview.repair(job, command.requested() ? 0 : command.dueMillis(), now)
+            ? JobReview.repair(
+                continueRetired(state, job, now),
+                command.requested() ? 0 : command.dueMillis(),
+                now)
             : new JobUpdate(job);
+  }
+
+  /** Lets a new record continue after the latest due time of a retired job of the same name. */
+  private static JobState continueRetired(ClusterState state, JobState job, long now) {
+    long dueMillis = state.lifetimes().retiredDueMillis(job.group(), job.name());
+    return dueMillis == 0 ? job : job.continuingAfter(dueMillis, now);
   }
 
   Decision decide() {
@@ -65,7 +75,7 @@ final class JobRequestDecision {
       return storeOr(Decision.noChange());
     }
     if (command.action() == JobCommand.Action.REGISTER) {
-      register(job, command.schedule(), 0);
+      register(withScheduler(job), command.schedule(), 0);
       return storeOr(Decision.noChange());
     }
     if (command.requested()) {
@@ -90,6 +100,21 @@ final class JobRequestDecision {
               : conflict("an operator has suspended the job at this due time"));
     }
     return skips ? skip(job) : claim(job, checkDueTime(job));
+  }
+
+  /**
+   * Only a long-running member registers its jobs when it starts, so only its silence says
+   * anything.
+   */
+  private JobState withScheduler(JobState job) {
+    if (!supervised || JobAdmission.isCommandMember(member)) {
+      return job;
+    }
+    JobSchedulers schedulers =
+        job.supervision()
+            .schedulers()
+            .with(member, state.requireGroup(job.group()), state.jobs().size());
+    return job.with(job.supervision().with(schedulers));
   }
 
   private Decision skip(JobState job) {
@@ -209,7 +234,7 @@ final class JobRequestDecision {
       return conflict("a requested run has repeated the due time, and has succeeded");
     }
     if (last.status() == JobAttempt.Status.NEVER_RUN) {
-      return conflict("the due time was claimed before the leader's clock changed");
+      return conflict("the due time was claimed before, and its outcome is no longer known");
     }
     return last.attempts() >= Math.max(1, command.maxAttempts())
         ? conflict("the due time has used up its attempts")

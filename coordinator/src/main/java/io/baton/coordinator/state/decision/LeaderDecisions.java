@@ -11,6 +11,8 @@ import io.baton.coordinator.state.ReplicationEvent;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.lifetime.Drains;
+import io.baton.coordinator.state.lifetime.LifetimeDecisions;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FinalPosition;
 import io.baton.coordinator.state.model.HistoryRetention;
@@ -204,6 +206,11 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
     return new ReleaseDecisions(state).overdue(command);
   }
 
+  @Override
+  public Decision sweep(LeaderCommand.Sweep command) {
+    return new LifetimeDecisions(state).sweep(command);
+  }
+
   private List<Event> events(PendingDelay delay) {
     Event passed = new GroupEvent.WaitPassed(delay);
     return switch (delay.kind()) {
@@ -220,6 +227,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
           List.of(passed);
       case CATCH_UP -> List.of(catchUpEnded(delay));
       case ABSENCE -> List.of(absenceEnded(delay));
+      case DRAIN -> List.of(Drains.expiry(state, delay).orElse(passed));
       case RELEASE -> throw new IllegalStateException("only ReleaseOverdue may end " + delay);
       case PAUSE ->
           List.of(

@@ -7,15 +7,16 @@ import io.baton.coordinator.state.Event;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.GroupEvent;
 import io.baton.coordinator.state.LeaseEvent;
-import io.baton.coordinator.state.MemberEvent;
 import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.lifetime.LifetimeDecisions;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Lifetime.Name;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
@@ -28,7 +29,6 @@ import io.baton.coordinator.state.spec.InputValidation;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Decides {@link OperatorCommand}s. Reads the state but does not change it. */
@@ -346,88 +346,27 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     if (noGroup != null) {
       return noGroup;
     }
-    Group group = state.requireGroup(command.group());
-    boolean drained = group.info().operating().drained().containsKey(command.member());
-    if (drained
-        && command.drained()
-        && hasPinnedLease(group, holder -> holder.id().equals(command.member()))) {
-      return Decision.accept(new MemberEvent.MemberDrained(command.group(), command.member()));
-    }
-    if (drained == command.drained()) {
-      return Decision.noChange();
-    }
-    if (!command.drained()) {
-      return Decision.accept(new MemberEvent.MemberUndrained(command.group(), command.member()));
-    }
-    if (group.member(command.member()) == null && group.formerMember(command.member()) == null) {
-      return noMember("member", command.group(), command.member());
-    }
-    return group.info().operating().drained().size() >= StateLimits.MAX_DRAINED
-        ? precondition(
-            "member", "the limit of " + StateLimits.MAX_DRAINED + " drained members is reached")
-        : Decision.accept(new MemberEvent.MemberDrained(command.group(), command.member()));
+    return new DrainDecisions(state)
+        .decide(
+            Name.member(command.group(), command.member()), command.drained(), command.millis());
   }
 
   @Override
   public Decision drainHost(OperatorCommand.DrainHost command) {
     Outcome.Rejected wrong = InputValidation.host("host", command.host());
-    if (wrong != null) {
-      return new Decision.Reject(wrong);
-    }
-    boolean drained = state.hostDrains().containsKey(command.host());
-    if (drained
-        && command.drained()
-        && state.groups().values().stream()
-            .anyMatch(
-                group ->
-                    hasPinnedLease(group, holder -> holder.site().host().equals(command.host())))) {
-      return Decision.accept(new ClusterEvent.HostDrained(command.host()));
-    }
-    if (drained == command.drained()) {
-      return Decision.noChange();
-    }
-    if (!command.drained()) {
-      return Decision.accept(new ClusterEvent.HostUndrained(command.host()));
-    }
-    return state.hostDrains().size() >= StateLimits.MAX_DRAINED
-        ? precondition(
-            "host", "the limit of " + StateLimits.MAX_DRAINED + " drained hosts is reached")
-        : Decision.accept(new ClusterEvent.HostDrained(command.host()));
+    return wrong != null
+        ? new Decision.Reject(wrong)
+        : new DrainDecisions(state)
+            .decide(Name.host(command.host()), command.drained(), command.millis());
   }
 
   @Override
   public Decision drainZone(OperatorCommand.DrainZone command) {
     Outcome.Rejected wrong = InputValidation.zone("zone", command.zone());
-    if (wrong != null) {
-      return new Decision.Reject(wrong);
-    }
-    boolean drained = state.zoneDrains().containsKey(command.zone());
-    if (drained
-        && command.drained()
-        && state.groups().values().stream()
-            .anyMatch(
-                group ->
-                    hasPinnedLease(group, holder -> holder.site().zone().equals(command.zone())))) {
-      return Decision.accept(new ClusterEvent.ZoneDrained(command.zone()));
-    }
-    if (drained == command.drained()) {
-      return Decision.noChange();
-    }
-    if (!command.drained()) {
-      return Decision.accept(new ClusterEvent.ZoneUndrained(command.zone()));
-    }
-    return state.zoneDrains().size() >= StateLimits.MAX_DRAINED
-        ? precondition(
-            "zone", "the limit of " + StateLimits.MAX_DRAINED + " drained zones is reached")
-        : Decision.accept(new ClusterEvent.ZoneDrained(command.zone()));
-  }
-
-  /**
-   * Returns whether a selected member holds a lease that an aborted handover has pinned. If so,
-   * repeating the drain retries the handover.
-   */
-  private static boolean hasPinnedLease(Group group, Predicate<Member> holders) {
-    return HandoverDecisions.leasesOf(group, holders).anyMatch(Lease::isPinned);
+    return wrong != null
+        ? new Decision.Reject(wrong)
+        : new DrainDecisions(state)
+            .decide(Name.zone(command.zone()), command.drained(), command.millis());
   }
 
   @Override
@@ -503,6 +442,12 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
         : ReplicaMaintenance.forget(state.requireGroup(command.group()), command);
   }
 
+  @Override
+  public Decision forgetAbsent(OperatorCommand.ForgetAbsent command) {
+    Decision noGroup = command.group().isEmpty() ? null : noGroup(command.group());
+    return noGroup != null ? noGroup : new LifetimeDecisions(state).forget(command);
+  }
+
   // ------------------------------------------------------------------ lookups and rejections
 
   private @Nullable Decision noGroup(String name) {
@@ -528,7 +473,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     return slot;
   }
 
-  private static Decision noMember(String field, String group, String member) {
+  static Decision noMember(String field, String group, String member) {
     return Decision.reject(Code.NOT_FOUND, field, "group " + group + " has no member " + member);
   }
 

@@ -4,11 +4,13 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.ReplicationEvent;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.ReplicaRecord;
 import io.baton.coordinator.state.model.ReplicaTask;
 import io.baton.coordinator.state.model.ReplicatedData;
+import io.baton.coordinator.state.policy.AbsentCopies;
 import java.util.Locale;
 
 /**
@@ -51,10 +53,6 @@ final class ReplicaMaintenance {
     return Decision.accept(new ReplicationEvent.TaskRequested(member, command.kind()));
   }
 
-  /**
-   * Forgets a copy only beside a running primary, whose copy has the latest lineage. The floor then
-   * cannot fall, and copies without a lineage stay excluded.
-   */
   static Decision forget(Group group, OperatorCommand.ForgetReplica command) {
     ReplicatedData data = group.replication();
     String member = command.member();
@@ -68,16 +66,13 @@ final class ReplicaMaintenance {
     if (group.member(member) != null) {
       return refuse(member + " is present; stop its agent first");
     }
-    Lease lease = group.lease(0);
-    if (lease == null
-        || !lease.started()
-        || !data.isIntact(lease)
-        || lease.member().equals(member)) {
+    if (!AbsentCopies.hasOtherPrimary(group, member)) {
       return withoutPrimary(group);
     }
     return data.inSync().contains(member)
         ? refuse(member + " is still in the in-sync set; add another standby, or lower min-in-sync")
-        : Decision.accept(new ReplicationEvent.Forgotten(command.group(), member));
+        : Decision.accept(
+            new ReplicationEvent.Forgotten(command.group(), member, ChangeCause.REQUESTED));
   }
 
   private static Decision withoutReplication(Group group) {

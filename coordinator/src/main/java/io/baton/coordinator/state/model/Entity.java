@@ -21,7 +21,8 @@ public sealed interface Entity
         LockClaimState,
         LockEpoch,
         JobState,
-        ReplicatedData {
+        ReplicatedData,
+        Lifetime {
   /** Returns the key of this entity. */
   Key key();
 
@@ -43,7 +44,10 @@ public sealed interface Entity
     LOCK_EPOCH,
     JOB,
     REPLICATION,
-    ZONE_DRAIN
+    ZONE_DRAIN,
+    CLOCK,
+    ABSENCE,
+    RETIRED_JOB
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.baton.coordinator.state.model;
 
+import io.baton.coordinator.service.StateVerdict.Kind;
+import io.baton.coordinator.state.model.OperatingState.WithheldFailovers;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;

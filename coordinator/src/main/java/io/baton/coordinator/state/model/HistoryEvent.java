@@ -177,11 +177,11 @@ public record HistoryEvent(
     GROUP_ACKNOWLEDGED,
     /** An operator drained a member. */
     MEMBER_DRAINED(ViewPart.MEMBER),
-    /** An operator undrained a member. */
+    /** An operator undrained a member, or its drain ended. */
     MEMBER_UNDRAINED(ViewPart.MEMBER),
     /** An operator drained a host, which applies to all members on it. */
     HOST_DRAINED(ViewPart.MEMBERS_OF_HOST),
-    /** An operator undrained a host. */
+    /** An operator undrained a host, or its drain ended. */
     HOST_UNDRAINED(ViewPart.MEMBERS_OF_HOST),
     /** A switchover was requested, and waits until a successor can take the slot. */
     SWITCHOVER_PLANNED,
@@ -251,6 +251,8 @@ public record HistoryEvent(
     JOB_INTERRUPTED,
     /** An operator deleted the run record of a job. */
     JOB_DELETED("The run record of job {job} of group {group} was deleted."),
+    /** The run record of a job that no member schedules any more was forgotten. */
+    JOB_RETIRED("Job {job} of group {group} was retired, because {reason}."),
     /** An operator requested a run of a job. */
     JOB_RUN_REQUESTED("A run of job {job} of group {group} was requested."),
     /** No member claimed a requested run within the job's maximum lateness. */
@@ -291,14 +293,14 @@ public record HistoryEvent(
     /** An operator chose a primary regardless of the writes that it may lack. */
     DATA_LOSS_ACCEPTED,
     /** An operator drained a zone, which applies to all members in it. */
-    ZONE_DRAINED(ViewPart.MEMBERS_OF_ZONE, "Zone {zone} was marked as drained."),
-    /** An operator undrained a zone. */
-    ZONE_UNDRAINED(ViewPart.MEMBERS_OF_ZONE, "Zone {zone} is no longer drained."),
+    ZONE_DRAINED(ViewPart.MEMBERS_OF_ZONE),
+    /** An operator undrained a zone, or its drain ended. */
+    ZONE_UNDRAINED(ViewPart.MEMBERS_OF_ZONE),
     /** A member has been absent for {@code retain-absent}. */
     REPLICA_EXPIRED(
         ViewPart.NOTHING,
         "Group {group} no longer retains its log for the absent member {member}."),
-    /** An operator deleted the record of an absent member's copy. */
+    /** The record of an absent member's copy expired, or an operator deleted it. */
     REPLICA_FORGOTTEN(ViewPart.NOTHING, "Group {group} forgot the copy of member {member}."),
     /** An operator asked a member to restart its service or to copy its data again. */
     REPLICA_TASK_REQUESTED(

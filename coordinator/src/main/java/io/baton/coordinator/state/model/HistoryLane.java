@@ -37,6 +37,7 @@ public enum HistoryLane {
           JOB_OVERRUN,
           JOB_FUTURE_RECORD,
           JOB_RESCHEDULED,
+          JOB_RETIRED,
           JOB_SCHEDULE_CONFLICT ->
           JOB_PROBLEMS;
       case LEASE_GRANTED,

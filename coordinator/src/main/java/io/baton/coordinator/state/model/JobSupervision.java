@@ -1,19 +1,23 @@
 package io.baton.coordinator.state.model;
 
+import io.baton.coordinator.state.lifetime.JobSchedulers;
+
 /** The part of a run record that feature level 4 adds. Below that level it is {@link #NONE}. */
 public record JobSupervision(
     JobControl control,
     Admission admission,
     JobRuns runs,
     ClaimedDueTimes claimed,
-    ScheduleChanges scheduleChanges) {
+    ScheduleChanges scheduleChanges,
+    JobSchedulers schedulers) {
   public static final JobSupervision NONE =
       new JobSupervision(
           JobControl.NONE,
           Admission.NONE,
           JobRuns.NONE,
           ClaimedDueTimes.NONE,
-          ScheduleChanges.NONE);
+          ScheduleChanges.NONE,
+          JobSchedulers.NONE);
 
   /**
    * How long unfit members have left the job to fit ones.
@@ -27,22 +31,26 @@ public record JobSupervision(
   }
 
   public JobSupervision with(JobControl next) {
-    return new JobSupervision(next, admission, runs, claimed, scheduleChanges);
+    return new JobSupervision(next, admission, runs, claimed, scheduleChanges, schedulers);
   }
 
   public JobSupervision with(Admission next) {
-    return new JobSupervision(control, next, runs, claimed, scheduleChanges);
+    return new JobSupervision(control, next, runs, claimed, scheduleChanges, schedulers);
   }
 
   public JobSupervision with(JobRuns next) {
-    return new JobSupervision(control, admission, next, claimed, scheduleChanges);
+    return new JobSupervision(control, admission, next, claimed, scheduleChanges, schedulers);
   }
 
   public JobSupervision with(ClaimedDueTimes next) {
-    return new JobSupervision(control, admission, runs, next, scheduleChanges);
+    return new JobSupervision(control, admission, runs, next, scheduleChanges, schedulers);
   }
 
   public JobSupervision with(ScheduleChanges next) {
-    return new JobSupervision(control, admission, runs, claimed, next);
+    return new JobSupervision(control, admission, runs, claimed, next, schedulers);
+  }
+
+  public JobSupervision with(JobSchedulers next) {
+    return new JobSupervision(control, admission, runs, claimed, scheduleChanges, next);
   }
 }

@@ -1,5 +1,6 @@
 package io.baton.coordinator.state.model;
 
+import io.baton.coordinator.state.LeaseEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -128,11 +129,34 @@ public record OperatingState(
     return new OperatingState(pause, flappingSince, failovers, counted, drained, withheld, updated);
   }
 
+  /** Returns a copy without the failure count of one member. */
+  public OperatingState withoutFailuresOf(String member) {
+    Map<String, Integer> remaining = new TreeMap<>(failures);
+    remaining.remove(member);
+    return new OperatingState(
+        pause, flappingSince, failovers, counted, drained, withheld, remaining);
+  }
+
   /**
    * Returns a copy without failure counts, for a group in which no member has failed for a while.
    */
   public OperatingState withoutMemberFailures() {
     return new OperatingState(
         pause, flappingSince, failovers, counted, drained, withheld, Map.of());
+  }
+
+  /**
+   * Counts the failovers that a group would have performed automatically since its failover was set
+   * to observe mode. Each {@link LeaseEvent.FailoverWithheld} counts once, so the count is per
+   * slot.
+   *
+   * @param lastAtMillis the wall-clock time of the last withheld failover, or 0 if there was none
+   */
+  public record WithheldFailovers(long count, long lastAtMillis) {
+    static final WithheldFailovers NONE = new WithheldFailovers(0, 0);
+
+    public WithheldFailovers next(long atMillis) {
+      return new WithheldFailovers(count + 1, atMillis);
+    }
   }
 }

@@ -10,10 +10,13 @@ import io.baton.coordinator.state.spec.StateLimits;
  *
  * @param group the group, or empty for a cluster-wide delay
  * @param number distinguishes delays of the same kind: a slot, the revision of a failover, a
- *     session, or the membership that last reported a copy
+ *     session, or the membership that last reported a copy, or the revision of a drain
  * @param revision the revision at which the delay began
+ * @param elapsedHours how much of a {@linkplain #isLongTerm long-term} delay the sweeps have
+ *     counted, which a restart of the coordinators does not repeat
  */
-public record PendingDelay(String group, Kind kind, long number, long revision, long millis)
+public record PendingDelay(
+    String group, Kind kind, long number, long revision, long millis, int elapsedHours)
     implements Entity {
 
   /**
@@ -62,7 +65,23 @@ public record PendingDelay(String group, Kind kind, long number, long revision, 
     /** A free slot stops waiting for a successor to reach the previous holder's final offset. */
     CATCH_UP,
     /** The primary stops retaining its log for an absent member. */
-    ABSENCE
+    ABSENCE,
+    /** The drain ends. */
+    DRAIN
+  }
+
+  /** Creates a delay that has just begun. */
+  public PendingDelay(String group, Kind kind, long number, long revision, long millis) {
+    this(group, kind, number, revision, millis, 0);
+  }
+
+  /** Returns whether the delay can last for weeks, and no guarantee depends on its exact length. */
+  public boolean isLongTerm() {
+    return kind == Kind.PAUSE || kind == Kind.DRAIN || kind == Kind.ABSENCE;
+  }
+
+  public PendingDelay oneHourLater() {
+    return new PendingDelay(group, kind, number, revision, millis, elapsedHours + 1);
   }
 
   @Override

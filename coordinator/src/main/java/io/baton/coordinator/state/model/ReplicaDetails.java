@@ -34,4 +34,18 @@ public record ReplicaDetails(
   public ReplicaDetails {
     supportedTasks = supportedTasks.stream().distinct().sorted().toList();
   }
+
+  public ReplicaDetails detachedFor(long epoch) {
+    return new ReplicaDetails(
+        appliedOffset,
+        replayProblem,
+        warning,
+        restartReason,
+        detaches,
+        epoch,
+        nextSourceEpoch,
+        supportedTasks,
+        endedTask,
+        taskError);
+  }
 }

@@ -51,6 +51,20 @@ public record ReplicaReport(
     return Math.min(offset, details().appliedOffset().orElse(offset));
   }
 
+  public ReplicaReport withSequence(long next) {
+    return new ReplicaReport(
+        next,
+        dataId,
+        offset,
+        sourceEpoch,
+        positionRequest,
+        finalEpoch,
+        finalOffset,
+        standbyOffsets,
+        following,
+        reportedDetails);
+  }
+
   public ReplicaReport withoutStandbys() {
     return with(Map.of(), reportedDetails);
   }

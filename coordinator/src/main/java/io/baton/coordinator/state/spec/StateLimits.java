@@ -24,12 +24,14 @@ public final class StateLimits {
   /** The maximum deadline of a callback. */
   public static final long MAX_CALLBACK_MILLIS = 3_600_000;
 
-  public static final long DAY_MILLIS = 24L * 3_600_000;
+  public static final long HOUR_MILLIS = 3_600_000;
+
+  public static final long DAY_MILLIS = 24 * HOUR_MILLIS;
 
   /** The maximum {@code demote-deadline} from feature level 3 on. */
   public static final long MAX_DEMOTE_MILLIS = DAY_MILLIS;
 
-  /** The maximum duration of a timed pause. */
+  /** The maximum duration of a timed pause or drain. */
   public static final long MAX_PAUSE_MILLIS = 30 * DAY_MILLIS;
 
   /** The maximum lock delay, cool-down, grace period or flap window. */
@@ -86,6 +88,27 @@ public final class StateLimits {
   /** The number of former members that are kept for each group. */
   public static final int FORMER_MEMBERS_KEPT = 100;
 
+  /** After this absence, the drain of a name is no longer reported, and may have to make room. */
+  public static final int LONG_ABSENCE_HOURS = 10 * 24;
+
+  /** The number of drains of long-absent members that are kept for each group. */
+  public static final int LONG_ABSENT_DRAINS_KEPT = FORMER_MEMBERS_KEPT;
+
+  /** How long former members, absent copies and run records that are not in use are kept. */
+  public static final int UNUSED_KEPT_HOURS = 30 * 24;
+
+  /** The number of a group's retired jobs whose names are kept regardless of their age. */
+  public static final int RETIRED_JOBS_KEPT = 100;
+
+  /** The maximum number of records that one command forgets, so that watches can keep up. */
+  public static final int MAX_FORGOTTEN = 2_000;
+
+  /** The maximum number of schedulers that a run record lists. */
+  public static final int MAX_JOB_SCHEDULERS = 100;
+
+  /** The number of schedulers that all run records share. */
+  public static final int SHARED_JOB_SCHEDULERS = 400_000;
+
   /** The number of recent events that are kept in the cluster's history. */
   public static final int EVENTS_KEPT = 10_000;
 
@@ -104,7 +127,7 @@ public final class StateLimits {
   /** The maximum number of removed groups whose retained history is kept. */
   public static final int REMOVED_GROUPS_KEPT = 1_000;
 
-  /** The number of responses that are always cached for retries, regardless of their age. */
+  /** The number of responses that are cached for retries until a sweep finds them an hour old. */
   public static final int RESPONSES_KEPT = 10_000;
 
   /**

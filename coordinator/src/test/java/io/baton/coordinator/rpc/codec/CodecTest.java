@@ -356,7 +356,16 @@ class CodecTest {
 
   private static HistoryEvent event(HistoryEvent.Type type, ChangeCause cause) {
     Map<String, String> details =
-        Stream.of("coordinator", "lost", "renewed", "agent", "readiness", "host", "target", "wait")
+        Stream.of(
+                "coordinator",
+                "lost",
+                "renewed",
+                "agent",
+                "readiness",
+                "host",
+                "zone",
+                "target",
+                "wait")
             .collect(Collectors.toMap(name -> name, name -> "x"));
     details.put("ttl_millis", "3500");
     details.put("previous", "db-0");

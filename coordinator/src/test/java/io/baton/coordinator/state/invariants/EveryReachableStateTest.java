@@ -97,6 +97,8 @@ final class EveryReachableStateTest {
             HistoryEvent.Type.RESTORE_WAIT_SHORTENED,
             HistoryEvent.Type.OLD_COPY_NOTICED));
     appliedCommands.addAll(Set.of("Restore", "Witness"));
+    // No walk replaces the schedulers of an overdue job. The scenario names-jobs does.
+    events.add(HistoryEvent.Type.JOB_RETIRED);
     assertThat(events).containsExactly(HistoryEvent.Type.values());
     assertThat(appliedCommands).hasSameSizeAs(SealedRecords.of(Command.class));
   }

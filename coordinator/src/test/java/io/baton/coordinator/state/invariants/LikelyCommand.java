@@ -345,6 +345,15 @@ final class LikelyCommand {
       choices.add(new OperatorCommand.DrainZone(dice.pick("x", "y"), dice.oneIn(3)));
     }
     choices.add(new OperatorCommand.Pause(dice.pick("", group), dice.pick(0L, 1_000L)));
+    if (state.cluster().featureLevel() >= FeatureLevel.FOURTH) {
+      choices.add(
+          dice.pick(
+              new OperatorCommand.DrainMember(group, dice.pick(MEMBERS), true, 1_000),
+              new OperatorCommand.DrainHost(dice.pick("h1", "h2"), true, 1_000),
+              new OperatorCommand.DrainZone(dice.pick("x", "y"), true, 1_000)));
+      choices.add(new OperatorCommand.ForgetAbsent(dice.pick("", group), 0));
+      choices.add(new LeaderCommand.Sweep(state.lifetimes().clock().hours() + 1));
+    }
     choices.add(new OperatorCommand.Resume(""));
     choices.add(new OperatorCommand.Resume(group));
     choices.add(new OperatorCommand.Resume(group));

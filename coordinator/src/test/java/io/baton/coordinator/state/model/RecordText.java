@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.model;
 
 import io.baton.coordinator.state.SealedRecords;
+import io.baton.coordinator.state.model.OperatingState.WithheldFailovers;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.Preference;
 import java.lang.reflect.Constructor;

@@ -40,6 +40,7 @@ enum FieldKind {
           "JobAttempt.endedMillis", // Only a fixed delay depends on it, and no model has one.
           "JobRuns.recent", // It only decides what is displayed, and the time of a review.
           "JobRuns.overrunMillis", // No model reviews a job.
+          "JobSupervision.schedulers", // No model sweeps.
           "LockClaimState.restEndMillis", // The leader's timer reads it.
           "ClusterInfo.revision",
           "GracefulRelease.revision",

@@ -51,6 +51,9 @@ public final class CausesAreTrue extends Invariant {
   /** When the pause of each group ends by itself. The empty name stands for the cluster. */
   private final Map<String, Long> pauseEnds = new HashMap<>();
 
+  /** When each drain ends by itself, by the command that would end it earlier. */
+  private final Map<Command, Long> drainEnds = new HashMap<>();
+
   private final Map<String, Integer> regrantsSinceAcknowledgement = new HashMap<>();
   private final Set<Long> epochsWithSwitchover = new HashSet<>();
   private final Set<Long> epochsWithAbort = new HashSet<>();
@@ -105,6 +108,7 @@ public final class CausesAreTrue extends Invariant {
   public void onRestored() {
     losses.clear();
     pauseEnds.clear();
+    drainEnds.clear();
     cluster
         .groups()
         .forEach(group -> regrantsSinceAcknowledgement.put(group, Integer.MAX_VALUE / 2));
@@ -121,21 +125,14 @@ public final class CausesAreTrue extends Invariant {
     String group = event.group();
     HistoryEvent.Type type = event.type();
     return switch (type) {
-      case MEMBER_DRAINED, MEMBER_UNDRAINED ->
-          Objects.equals(
-              command,
-              new OperatorCommand.DrainMember(
-                  group, event.member(), type == HistoryEvent.Type.MEMBER_DRAINED));
-      case HOST_DRAINED, HOST_UNDRAINED ->
-          Objects.equals(
-              command,
-              new OperatorCommand.DrainHost(
-                  detail(event, "host"), type == HistoryEvent.Type.HOST_DRAINED));
-      case ZONE_DRAINED, ZONE_UNDRAINED ->
-          Objects.equals(
-              command,
-              new OperatorCommand.DrainZone(
-                  detail(event, "zone"), type == HistoryEvent.Type.ZONE_DRAINED));
+      case MEMBER_DRAINED, HOST_DRAINED, ZONE_DRAINED ->
+          Objects.equals(command, drainCommand(event, true, durationMillis(event)));
+      case MEMBER_UNDRAINED, HOST_UNDRAINED, ZONE_UNDRAINED ->
+          event.cause() == ChangeCause.DEADLINE_PASSED
+              ? cluster.scheduler().now()
+                      >= drainEnds.getOrDefault(drainCommand(event, false, 0), 0L)
+                  || !cluster.isWithinDriftBound()
+              : Objects.equals(command, drainCommand(event, false, 0));
       case GROUP_PAUSED, CLUSTER_PAUSED ->
           command instanceof OperatorCommand.Pause pause && pause.group().equals(group);
       case GROUP_RESUMED, CLUSTER_RESUMED ->
@@ -157,6 +154,27 @@ public final class CausesAreTrue extends Invariant {
           Objects.equals(command, new LockCommand.RevokeLock(group, detail(event, "lock")));
       default -> true;
     };
+  }
+
+  private static Command drainCommand(HistoryEvent event, boolean drained, long millis) {
+    return switch (event.type()) {
+      case HOST_DRAINED, HOST_UNDRAINED ->
+          new OperatorCommand.DrainHost(detail(event, "host"), drained, millis);
+      case ZONE_DRAINED, ZONE_UNDRAINED ->
+          new OperatorCommand.DrainZone(detail(event, "zone"), drained, millis);
+      default -> new OperatorCommand.DrainMember(event.group(), event.member(), drained, millis);
+    };
+  }
+
+  private static long durationMillis(HistoryEvent event) {
+    return Long.parseLong(event.details().getOrDefault("millis", "0"));
+  }
+
+  /** Returns the earliest end of a pause or a drain that begins now. A duration of 0 has no end. */
+  private long earliestEnd(long millis) {
+    return millis == 0
+        ? Long.MAX_VALUE
+        : cluster.scheduler().now() + (long) (millis * SimScheduler.MILLI * CLOCK_TOLERANCE);
   }
 
   private boolean isSwitchover(HistoryEvent event) {
@@ -267,9 +285,10 @@ public final class CausesAreTrue extends Invariant {
       case GROUP_PAUSED, CLUSTER_PAUSED -> {
         long millis =
             commands.of(event) instanceof OperatorCommand.Pause pause ? pause.millis() : 0;
-        long nanos = (long) (millis * SimScheduler.MILLI * CLOCK_TOLERANCE);
-        pauseEnds.put(group, millis == 0 ? Long.MAX_VALUE : cluster.scheduler().now() + nanos);
+        pauseEnds.put(group, earliestEnd(millis));
       }
+      case MEMBER_DRAINED, HOST_DRAINED, ZONE_DRAINED ->
+          drainEnds.put(drainCommand(event, false, 0), earliestEnd(durationMillis(event)));
       case GROUP_ACKNOWLEDGED -> regrantsSinceAcknowledgement.remove(group);
       case SWITCHOVER_PLANNED -> epochsWithSwitchover.add(event.epoch());
       case LEASE_RELEASE_ABORTED -> epochsWithAbort.add(event.epoch());

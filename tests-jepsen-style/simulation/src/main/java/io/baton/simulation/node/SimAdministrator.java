@@ -117,34 +117,46 @@ public final class SimAdministrator {
   // ------------------------------------------------------------------ actions triggered by faults
 
   public void drain(SimAgent agent, long nanos) {
-    drain(agent, true);
-    cluster.scheduler().after(nanos, () -> drain(agent, false));
+    drain(agent, true, durationMillis(nanos));
+    cluster.scheduler().after(nanos, () -> drain(agent, false, 0));
   }
 
-  private void drain(SimAgent agent, boolean drained) {
+  private void drain(SimAgent agent, boolean drained, long millis) {
     cluster
         .operator()
-        .sendWithRetries(new OperatorCommand.DrainMember(agent.group(), agent.member(), drained));
+        .sendWithRetries(
+            new OperatorCommand.DrainMember(agent.group(), agent.member(), drained, millis));
   }
 
   public void drainHost(SimAgent agent, long nanos) {
-    drainHost(agent.host(), true);
-    cluster.scheduler().after(nanos, () -> drainHost(agent.host(), false));
+    drainHost(agent.host(), true, durationMillis(nanos));
+    cluster.scheduler().after(nanos, () -> drainHost(agent.host(), false, 0));
   }
 
-  private void drainHost(String host, boolean drained) {
-    cluster.operator().sendWithRetries(new OperatorCommand.DrainHost(host, drained));
+  private void drainHost(String host, boolean drained, long millis) {
+    cluster.operator().sendWithRetries(new OperatorCommand.DrainHost(host, drained, millis));
   }
 
   public void drainZone(SimAgent agent, long nanos) {
-    drainZone(agent.zone(), true);
-    cluster.scheduler().after(nanos, () -> drainZone(agent.zone(), false));
+    drainZone(agent.zone(), true, durationMillis(nanos));
+    cluster.scheduler().after(nanos, () -> drainZone(agent.zone(), false, 0));
   }
 
-  private void drainZone(String zone, boolean drained) {
+  private void drainZone(String zone, boolean drained, long millis) {
     if (cluster.has(Feature.ZONES) && !zone.isEmpty()) {
-      cluster.operator().sendWithRetries(new OperatorCommand.DrainZone(zone, drained));
+      cluster.operator().sendWithRetries(new OperatorCommand.DrainZone(zone, drained, millis));
     }
+  }
+
+  /**
+   * Returns the duration of a drain, or 0 for none. A third of the drains end by themselves before
+   * the undrain. No random number is drawn, so that seeds keep their faults.
+   */
+  private long durationMillis(long faultNanos) {
+    long millis = faultNanos / SimScheduler.MILLI;
+    return millis % 3 == 0 && cluster.upgrades().clusterLevel() >= FeatureLevel.FOURTH
+        ? millis * 3 / 4
+        : 0;
   }
 
   /**
@@ -204,9 +216,9 @@ public final class SimAdministrator {
   public void undoDrainsAndPauses() {
     for (SimAgent each : cluster.agents()) {
       if (!each.host().isEmpty()) {
-        drain(each, false);
-        drainHost(each.host(), false);
-        drainZone(each.zone(), false);
+        drain(each, false, 0);
+        drainHost(each.host(), false, 0);
+        drainZone(each.zone(), false, 0);
       }
     }
     cluster.groups().forEach(this::resume);

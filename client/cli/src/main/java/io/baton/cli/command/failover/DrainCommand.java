@@ -2,6 +2,7 @@ package io.baton.cli.command.failover;
 
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.DryRunOption;
 import io.baton.cli.command.InterruptNotice;
 import io.baton.cli.output.PlainJson;
 import io.baton.cli.text.DrainText;
@@ -15,6 +16,7 @@ import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Deadline;
 import io.baton.operator.internal.DrainProgress;
 import io.baton.operator.internal.GrantEvents;
+import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.GetStatusRequest;
@@ -51,6 +53,15 @@ public final class DrainCommand extends ClusterSubcommand {
 
   @Mixin DrainTarget target = new DrainTarget();
 
+  @Mixin DryRunOption dryRun = new DryRunOption();
+
+  @Option(
+      names = "--for",
+      paramLabel = "DURATION",
+      description =
+          "Undrain automatically after this duration, at most 30d. Repeating a drain replaces its duration. Default: never.")
+  Duration duration = Duration.ZERO;
+
   @Option(
       names = "--force",
       description = "Revoke each lease without waiting for its holder to finish its work.")
@@ -86,7 +97,7 @@ public final class DrainCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    DrainRequest.Builder request = target.request(context);
+    DrainRequest.Builder request = target.request(context).setMillis(duration.toMillis());
     validateOptions();
     Duration timeout = context.timeoutOr(Duration.ZERO);
     if (!timeout.isZero()) {
@@ -111,6 +122,9 @@ public final class DrainCommand extends ClusterSubcommand {
       throw failure.code() == ExitCode.PRECONDITION ? explainIfLimited(cluster, failure) : failure;
     }
     DrainRequest drainRequest = request.build();
+    if (dryRun.isEnabled()) {
+      return DryRunOption.print(context, operator.previewDrain(drainRequest));
+    }
     Drain drain = force ? operator.forceDrain(drainRequest) : operator.drain(drainRequest);
     if (!wait) {
       context.print(
@@ -155,6 +169,10 @@ public final class DrainCommand extends ClusterSubcommand {
     if (force && abort) {
       throw new CommandFailure(ExitCode.USAGE, "--abort cannot be combined with --force");
     }
+    if (abort && (dryRun.isEnabled() || !duration.isZero())) {
+      throw new CommandFailure(
+          ExitCode.USAGE, "--abort cannot be combined with --dry-run or --for");
+    }
     if (skipHostCheck && !target.isHost()) {
       throw new CommandFailure(ExitCode.USAGE, "--skip-host-check requires --host");
     }
@@ -186,6 +204,9 @@ public final class DrainCommand extends ClusterSubcommand {
           context, drain.response(), PlainJson.of(drain.response()), stops, drain.discarded());
     } else {
       context.printText(DrainText.drained(target.name(), stops));
+      if (!duration.isZero()) {
+        context.printText("The drain ends after " + TimeFormats.setting(duration.toMillis()) + ".");
+      }
       drain.discarded().forEach(log -> context.printText(GrantEvents.describe(log)));
     }
   }

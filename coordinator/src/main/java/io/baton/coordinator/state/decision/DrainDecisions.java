@@ -1,0 +1,87 @@
+package io.baton.coordinator.state.decision;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.lifetime.DrainEnd;
+import io.baton.coordinator.state.lifetime.Drains;
+import io.baton.coordinator.state.model.DrainRecord;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Lifetime.Name;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.StateLimits;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Decides the drain or undrain of a member, a host or a zone. Reads the state but does not change
+ * it.
+ */
+final class DrainDecisions {
+  private final ClusterState state;
+
+  DrainDecisions(ClusterState state) {
+    this.state = state;
+  }
+
+  /** Decides the command for a valid name. The group of a member must exist. */
+  Decision decide(Name name, boolean drained, long millis) {
+    if (millis > StateLimits.MAX_PAUSE_MILLIS) {
+      return Decision.reject(
+          Outcome.Code.INVALID,
+          "millis",
+          millis + " exceeds the maximum of " + StateLimits.MAX_PAUSE_MILLIS);
+    }
+    DrainRecord before = Drains.find(state, name);
+    if (!drained) {
+      return before == null
+          ? Decision.noChange()
+          : Decision.accept(Drains.end(name, DrainEnd.REQUESTED));
+    }
+    if (before != null) {
+      return millis > 0 || isWorthRepeating(name, before)
+          ? Decision.accept(Drains.begin(name, millis))
+          : Decision.noChange();
+    }
+    Group group = state.group(name.group());
+    if (group != null
+        && group.member(name.name()) == null
+        && group.formerMember(name.name()) == null) {
+      return OperatorDecisions.noMember("member", name.group(), name.name());
+    }
+    return Drains.of(state, name.type(), name.group()).size() < StateLimits.MAX_DRAINED
+        ? Decision.accept(Drains.begin(name, millis))
+        : makeRoom(name, millis);
+  }
+
+  /**
+   * Repeating a drain removes its end, counts its absence anew, and retries the handovers of leases
+   * that an abort has pinned.
+   */
+  private boolean isWorthRepeating(Name name, DrainRecord drain) {
+    return state.pendingDelay(Drains.delayKey(name, drain)) != null
+        || state.lifetimes().absentHours(name) >= 0
+        || state.groups().values().stream()
+            .flatMap(group -> HandoverDecisions.leasesOf(group, name::selects))
+            .anyMatch(Lease::isPinned);
+  }
+
+  private Decision makeRoom(Name name, long millis) {
+    List<Name> absent = Drains.longAbsent(state, name.type(), name.group());
+    if (!absent.isEmpty()) {
+      return Decision.accept(
+          Drains.end(absent.get(0), DrainEnd.EVICTED), Drains.begin(name, millis));
+    }
+    String field = name.type().name().toLowerCase(Locale.ROOT);
+    String remedy =
+        state.cluster().featureLevel() < FeatureLevel.FOURTH
+            ? ""
+            : "; run baton forget --absent, and give the drains of short-lived "
+                + field
+                + "s an end with --for";
+    return Decision.reject(
+        Outcome.Code.PRECONDITION,
+        field,
+        "the limit of " + StateLimits.MAX_DRAINED + " drained " + field + "s is reached" + remedy);
+  }
+}
