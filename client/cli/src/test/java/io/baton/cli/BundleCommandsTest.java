@@ -139,16 +139,26 @@ final class BundleCommandsTest {
   }
 
   @Test
-  void renewalDoesNotOverwriteTheCertificateOfAnotherName() {
+  void renewalWritesNoKeyToADirectoryThatIsNowSomeoneElses(@TempDir Path shared)
+      throws IOException {
     withCa("certs init");
     withCa("certs issue ann --to " + directory.resolve("out"));
     withCa("certs issue bob --to " + directory.resolve("out"));
+    withCa("certs issue eve --to " + shared);
+    Files.writeString(shared.resolve("tls.key"), "bait");
+    Path copy = Files.createDirectory(directory.resolve("copy"));
+    Files.copy(directory.resolve("out/tls.crt"), copy.resolve("tls.crt"));
+    Files.writeString(copy.resolve("tls.key"), "bait");
 
-    CommandRun run = withCa("certs renew");
+    assertThat(withCa("certs renew").code()).isZero();
+    assertThat(withCa("certs renew").code()).isZero();
 
-    assertThat(run.code()).isEqualTo(1);
-    assertThat(run.err()).contains("baton certs issue ann");
-    assertThat(leaf("out").getSubjectX500Principal().getName()).isEqualTo("CN=bob");
+    assertThat(
+            Stream.of("ann", "out", "eve")
+                .map(each -> leaf(each).getSubjectX500Principal().getName()))
+        .containsExactly("CN=ann", "CN=bob", "CN=eve");
+    assertThat(shared.resolve("tls.key")).hasContent("bait");
+    assertThat(copy.resolve("tls.key")).hasContent("bait");
     assertThat(withCa("certs renew carl").code()).isEqualTo(6);
   }
 

@@ -113,9 +113,13 @@ public final class CaDirectory {
   public void forget(String name) throws IOException {
     for (Issuance each : records()) {
       if (each.name().equals(name)) {
-        Files.deleteIfExists(recordFile(each));
+        forget(each);
       }
     }
+  }
+
+  void forget(Issuance issuance) throws IOException {
+    Files.deleteIfExists(recordFile(issuance));
   }
 
   /** Returns all records, ordered by name. */

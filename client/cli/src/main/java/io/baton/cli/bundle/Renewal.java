@@ -4,12 +4,16 @@ import static io.baton.tls.CredentialDirectory.CERTIFICATE;
 import static io.baton.tls.CredentialDirectory.KEY;
 import static io.baton.tls.CredentialDirectory.TOKEN;
 
+import io.baton.tls.CertifiedKey;
+import io.baton.tls.CredentialFiles;
 import io.baton.tls.Keys;
+import io.baton.tls.Pem;
 import io.baton.tls.PrivateFile;
 import io.baton.tls.authority.Authority;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -45,18 +49,33 @@ public final class Renewal {
     List<Issuance> all = new ArrayList<>(ca.records());
     List<X509Certificate> own = List.of(ca.authority().certificate());
     for (Path directory : CaDirectory.entries(ca.parent())) {
-      Optional<X509Certificate> leaf = Certificates.leafIn(directory.resolve(CERTIFICATE));
-      if (leaf.isPresent()
-          && Files.exists(directory.resolve(KEY))
-          && Certificates.isSigned(leaf.get(), own)
-          && all.stream().noneMatch(each -> ca.output(each).equals(directory))) {
-        String name = Keys.name(leaf.get());
-        if (!name.contains("/")) {
-          all.add(ca.inDirectory(name, Authority.hostsIn(directory, name), directory));
-        }
+      Optional<String> name = holder(directory, own).filter(text -> !text.contains("/"));
+      if (name.isPresent() && all.stream().noneMatch(each -> ca.output(each).equals(directory))) {
+        all.add(ca.inDirectory(name.get(), Authority.hostsIn(directory, name.get()), directory));
       }
     }
     return all;
+  }
+
+  /**
+   * Returns whose certificate from one of the CAs the directory holds. It must hold the key too,
+   * because anyone can copy a certificate into a directory of their own.
+   */
+  private static Optional<String> holder(Path directory, List<X509Certificate> authorities) {
+    List<X509Certificate> signed =
+        Certificates.in(directory.resolve(CERTIFICATE)).stream()
+            .filter(
+                each -> each.getBasicConstraints() < 0 && Certificates.isSigned(each, authorities))
+            .toList();
+    if (signed.isEmpty() || !Files.isRegularFile(directory.resolve(KEY))) {
+      return Optional.empty();
+    }
+    try {
+      CertifiedKey own = CertifiedKey.of(CredentialFiles.readPem(directory.resolve(KEY)), signed);
+      return Optional.of(Keys.name(own.chain().get(0)));
+    } catch (IOException | GeneralSecurityException withoutKey) {
+      return Optional.empty();
+    }
   }
 
   /** Renews the CA's own certificate if it would expire too soon, and returns whether it did. */
@@ -69,35 +88,60 @@ public final class Renewal {
     return true;
   }
 
-  /** Writes the new credentials, or returns why they are skipped and what to do. */
-  public Optional<String> renew(Issuance issuance) throws IOException, GeneralSecurityException {
-    Path output = ca.output(issuance);
-    if (issuance.form() == Issuance.Form.SERVICE_WITH_TOKEN) {
-      return repack(issuance, output);
+  /** Thrown if credentials cannot be renewed. The message says why, and what to do. */
+  public static final class SkippedException extends Exception {
+    SkippedException(String message) {
+      super(message);
     }
-    Optional<X509Certificate> present = Certificates.leafIn(output.resolve(CERTIFICATE));
-    if (present.isPresent() && !Keys.name(present.get()).equals(issuance.name())) {
-      String hosts =
-          issuance.hosts().isEmpty() ? "" : " --host " + String.join(",", issuance.hosts());
-      return Optional.of(
-          "%s now holds the certificate of %s; run: baton certs issue %s%s"
-              .formatted(output, Keys.name(present.get()), issuance.name(), hosts));
+  }
+
+  /** Writes the new credentials, and returns their directory or bundle. */
+  public Path renew(Issuance recorded)
+      throws IOException, GeneralSecurityException, SkippedException {
+    if (recorded.form() == Issuance.Form.SERVICE_WITH_TOKEN) {
+      return repack(recorded);
     }
+    Issuance issuance = recorded.form() == Issuance.Form.DIRECTORY ? relocate(recorded) : recorded;
     ca.issue(issuance, until);
     ca.record(issuance);
-    return Optional.empty();
+    if (!issuance.equals(recorded)) {
+      ca.forget(recorded);
+    }
+    return ca.output(issuance);
+  }
+
+  /**
+   * Chooses the default directory if the recorded one holds another name's credentials, or is
+   * elsewhere and holds none. It may have been temporary, and belong to another user by now.
+   */
+  private Issuance relocate(Issuance recorded) throws GeneralSecurityException, SkippedException {
+    String name = recorded.name();
+    List<X509Certificate> trusted = Pem.certificates(ca.authority().trusted());
+    Optional<String> holder = holder(ca.output(recorded), trusted);
+    boolean isBesideCa = !Path.of(recorded.output()).isAbsolute();
+    if (holder.map(name::equals).orElse(isBesideCa)) {
+      return recorded;
+    }
+    Issuance moved = Issuance.ofDirectory(name, recorded.hosts(), name);
+    if (!Files.exists(ca.output(moved), LinkOption.NOFOLLOW_LINKS)) {
+      return moved;
+    }
+    throw new SkippedException(
+        "%s no longer holds its certificate and key, and %s exists; move that directory away"
+            .formatted(ca.output(recorded), ca.output(moved)));
   }
 
   /** Only the cluster can replace a token, so its bundle gets just the CA and the endpoints. */
-  private Optional<String> repack(Issuance issuance, Path file) throws IOException {
+  private Path repack(Issuance issuance) throws IOException, SkippedException {
+    Path file = ca.output(issuance);
     String token = tokenIn(file);
     if (token.isEmpty()) {
-      return Optional.of(
+      throw new SkippedException(
           "its token is no longer in %s; run: baton bundle service %s --token"
               .formatted(file, issuance.name()));
     }
     PrivateFile.write(file, ca.withToken(issuance, token).toJson());
-    return Optional.empty();
+    return file;
   }
 
   private static String tokenIn(Path file) throws IOException {

@@ -133,9 +133,6 @@ public final class ServiceInstallation {
   }
 
   private String adoptUnits(ServiceSetup setup) throws IOException, InterruptedException {
-    if (ServiceSetup.removeUser(target, group)) {
-      SystemdService.reloadUnits();
-    }
     return new UnitInstallation(group)
         .install(
             workload.units(),

@@ -35,18 +35,13 @@ record ServiceSetup(EnvironmentFile environment, String user) {
   void write(InstallTarget target, String group) throws IOException {
     Path dropIn = dropIn(target, group);
     if (user.isEmpty()) {
-      var unused = removeUser(target, group);
+      Files.deleteIfExists(dropIn);
     } else {
       InstallTarget.createDirectories(Objects.requireNonNull(dropIn.getParent()));
       PrivateFile.write(dropIn, "# Written by baton install.\n[Service]\nUser=" + user + "\n");
       InstallTarget.setMode(dropIn, "rw-r--r--");
     }
     PrivateFile.write(environmentFile(target, group), environment.text());
-  }
-
-  /** Deletes the drop-in, and returns whether there was one. */
-  static boolean removeUser(InstallTarget target, String group) throws IOException {
-    return Files.deleteIfExists(dropIn(target, group));
   }
 
   boolean hasWorkload() {
@@ -122,6 +117,6 @@ record ServiceSetup(EnvironmentFile environment, String user) {
   }
 
   private static Path dropIn(InstallTarget target, String group) {
-    return target.path("/etc/systemd/system/baton-run@" + group + ".service.d/baton-user.conf");
+    return target.path(ServiceEnvironment.userDropIn(group));
   }
 }

@@ -166,7 +166,7 @@ final class MeasurementsTest {
     }
 
     assertThat(cluster.onlyFindingText())
-        .contains("used by n1, n2, this CLI, expires in 3d", "certs init");
+        .contains("used by n1, n2, this CLI, expires in 3d", "certs renew");
   }
 
   @Test

@@ -20,6 +20,9 @@ public final class CertificateRules {
   /** Tools that renew automatically issue certificates for 90 days or less. */
   private static final long MAX_AUTOMATIC_LIFETIME_MILLIS = Duration.ofDays(100).toMillis();
 
+  private static final String INSTALL =
+      ", then run baton install with each new bundle, or copy the new files over the old ones; no restart is needed";
+
   private CertificateRules() {}
 
   /**
@@ -91,15 +94,13 @@ public final class CertificateRules {
 
   private static Remedy renewal(CertificateValidity certificate) {
     return certificate.getAuthority()
-        ? Remedy.advice(
-            "create a new CA (baton certs init --ca DIR), add it to every ca.crt, reissue all certificates from it, and remove the old CA from every ca.crt")
+        ? new Remedy("renew the CA and its certificates" + INSTALL, "baton certs renew")
         : renewal(certificate.getName());
   }
 
   static Remedy renewal(String name) {
     return new Remedy(
-        "issue a new certificate, and copy its files over the old ones; no restart is needed",
-        "baton certs issue " + Remedy.argument(name, "NAME"));
+        "renew the certificate" + INSTALL, "baton certs renew " + Remedy.argument(name, "NAME"));
   }
 
   private static String users(MemberCertificate used) {

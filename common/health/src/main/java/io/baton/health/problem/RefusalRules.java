@@ -110,7 +110,7 @@ final class RefusalRules {
       case REFUSAL_CAUSE_TOKEN_UNKNOWN ->
           Remedy.advice(
               condition
-                  + "give it its account's current token, or a new one from baton access token");
+                  + "give it its account's current token, or a new one from baton access token or baton bundle service --token");
       case REFUSAL_CAUSE_DENIED ->
           refusal.hasNeeded()
               ? new Remedy(condition + "allow that", grant(refusal.getNeeded()))

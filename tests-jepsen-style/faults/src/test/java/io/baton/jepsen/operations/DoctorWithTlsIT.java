@@ -68,14 +68,18 @@ final class DoctorWithTlsIT {
   private void invalidCertificatesOfAFollower() throws InterruptedException {
     String id = cluster.id((cluster.awaitLeader(Doctor.TIMEOUT) + 1) % cluster.size());
     String name = "coordinator-" + id;
-    String renewal = "baton certs issue " + name;
+    String renewal = "baton certs renew " + name;
     issue(name + " --valid 1d");
     doctor.expect(10, finding("certificate-ending", name, renewal));
     issue(name + " --valid 10s");
     doctor.expect(10, finding("certificate-expired", name, renewal));
     issue(name + " --host elsewhere.example");
     doctor.expect(
-        10, finding("certificate-host", id, renewal + " --host elsewhere.example,127.0.0.1"));
+        10,
+        finding(
+            "certificate-host",
+            id,
+            "baton certs issue " + name + " --host elsewhere.example,127.0.0.1"));
     issue(name + " --host 127.0.0.1");
   }
 
@@ -83,7 +87,7 @@ final class DoctorWithTlsIT {
     Finding refused = finding("credentials-refused", "", Credentials.VARIABLE);
     as("").expect(8, refused);
     issue("late --valid 1s");
-    as("late").expect(8, finding("certificate-expired", "late", "baton certs issue late"), refused);
+    as("late").expect(8, finding("certificate-expired", "late", "baton certs renew late"), refused);
     admin.run("baton certs init --ca other; baton certs issue stranger --ca other");
     as("stranger")
         .with("BATON_ENDPOINTS", cluster.apiAddress(0))

@@ -62,11 +62,11 @@ public final class CertsRenewCommand implements Runnable {
           each.form() == Issuance.Form.SERVICE_WITH_TOKEN
               ? "it keeps its token"
               : "valid until " + expiry.truncatedTo(ChronoUnit.SECONDS);
-      renewal
-          .renew(each)
-          .ifPresentOrElse(
-              reason -> skipped.add(each.name() + " was not renewed, because " + reason),
-              () -> context.print(CaOptions.shorten(directory.output(each)) + ": " + what));
+      try {
+        context.print(CaOptions.shorten(renewal.renew(each)) + ": " + what);
+      } catch (Renewal.SkippedException e) {
+        skipped.add(each.name() + " was not renewed, because " + e.getMessage());
+      }
     }
     context.printText(
         "Install each bundle on its machines with baton install, and copy each directory over its"

@@ -15,6 +15,11 @@ public final class ServiceEnvironment {
 
   private ServiceEnvironment() {}
 
+  /** Returns the path of the drop-in with the service's user, which goes with the file. */
+  public static String userDropIn(String group) {
+    return "/etc/systemd/system/baton-run@" + group + ".service.d/baton-user.conf";
+  }
+
   /** Returns the text, or throws if systemd would not pass a value on unchanged. */
   static String text(List<String> options, Map<String, String> variables) {
     StringBuilder text = new StringBuilder(HEADER).append(line("OPTIONS", words(options)));
