@@ -12,8 +12,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
@@ -28,8 +28,8 @@ final class MemberCertificates {
   private record Use(X509Certificate certificate, boolean showsRenewal) {}
 
   private static final class Users {
-    final SortedSet<String> groups = new TreeSet<>();
-    final SortedSet<String> members = new TreeSet<>();
+    final NavigableSet<String> groups = new TreeSet<>();
+    final NavigableSet<String> members = new TreeSet<>();
     long confirmedMillis;
   }
 

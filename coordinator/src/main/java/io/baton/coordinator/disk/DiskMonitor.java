@@ -75,8 +75,16 @@ public final class DiskMonitor implements AutoCloseable {
     long syncNanos = fastestSyncNanos.getAndSet(NO_SYNC);
     long sinceProbeNanos = System.nanoTime() - lastProbeNanos;
     String failure = reading.failure();
+    // A busy machine makes an fsync look slow too. Only a test write can tell the difference.
+    boolean unconfirmed =
+        syncNanos != NO_SYNC && isSlowMicros.test(TimeUnit.NANOSECONDS.toMicros(syncNanos));
     boolean suspicious =
-        !failure.isEmpty() || (syncNanos == NO_SYNC && (seemsSlow() || logIsBehind.getAsBoolean()));
+        unconfirmed
+            || !failure.isEmpty()
+            || (syncNanos == NO_SYNC && (seemsSlow() || logIsBehind.getAsBoolean()));
+    if (unconfirmed) {
+      syncNanos = NO_SYNC;
+    }
     if (sinceProbeNanos >= (suspicious ? SUSPICIOUS_PROBE_NANOS : ROUTINE_PROBE_NANOS)) {
       try {
         syncNanos = Math.min(syncNanos, probe());

@@ -30,6 +30,8 @@ public final class FsyncProbe {
    */
   private static final long TIME_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  private static final Path SCHEDULER_STATISTICS = Path.of("/proc/thread-self/schedstat");
+
   private FsyncProbe() {}
 
   /** Runs the probe in a directory. Blocks without a timeout if the disk stalls. */
@@ -48,10 +50,24 @@ public final class FsyncProbe {
     }
   }
 
-  /** Returns the duration of a single write in nanoseconds. Blocks if the disk stalls. */
+  /**
+   * Returns the duration of a single write in nanoseconds, without the time that the thread waited
+   * for a CPU. Blocks if the disk stalls.
+   */
   static long measureOnce(Path directory) throws IOException {
     try (FileChannel file = open(directory)) {
-      return write(file);
+      long before = cpuWaitNanos();
+      long nanos = write(file);
+      return Math.max(0, nanos - Math.max(0, cpuWaitNanos() - before));
+    }
+  }
+
+  /** Returns this thread's total time in the run queue, or 0 if the system does not tell. */
+  private static long cpuWaitNanos() {
+    try {
+      return Long.parseLong(Files.readString(SCHEDULER_STATISTICS).split(" ", 3)[1]);
+    } catch (IOException | RuntimeException notLinux) {
+      return 0;
     }
   }
 

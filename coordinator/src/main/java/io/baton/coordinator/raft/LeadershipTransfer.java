@@ -8,8 +8,9 @@ import io.baton.coordinator.service.VoterChanges.MembershipException;
 import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.model.Actor;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.StringJoiner;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -67,7 +68,7 @@ record LeadershipTransfer(RaftConfig config, RatisLog log, PeerClients peers) {
       throw rejection(Code.NOT_FOUND, "to", "coordinator " + target + " is not a voter");
     }
     long committed = log.status().committedIndex();
-    StringJoiner obstacles = new StringJoiner(", ").setEmptyValue("there is no other coordinator");
+    NavigableSet<String> obstacles = new TreeSet<>();
     for (PeerStatus peer : log.successors()) {
       Optional<RaftPeer> voter = RaftPeers.find(voters, peer.id());
       if (voter.isPresent() && (target.isEmpty() || target.equals(peer.id()))) {
@@ -78,7 +79,9 @@ record LeadershipTransfer(RaftConfig config, RatisLog log, PeerClients peers) {
         obstacles.add(peer.id() + " " + obstacle.get());
       }
     }
-    throw rejection(Code.PRECONDITION, "to", "cannot transfer leadership: " + obstacles);
+    String why =
+        obstacles.isEmpty() ? "there is no other coordinator" : String.join(", ", obstacles);
+    throw rejection(Code.PRECONDITION, "to", "cannot transfer leadership: " + why);
   }
 
   private Optional<String> obstacle(

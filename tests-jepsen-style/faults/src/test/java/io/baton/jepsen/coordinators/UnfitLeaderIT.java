@@ -118,7 +118,7 @@ final class UnfitLeaderIT {
   @Tag(Tier.SOAK)
   void aSlowLeaderHandsOverOnlyToAFastCoordinator() throws Exception {
     long before = handovers();
-    IntStream.range(0, 3).forEach(index -> disk(index).fsyncDelay(Duration.ofMillis(100)));
+    IntStream.range(0, 3).forEach(index -> disk(index).fsyncDelay(Duration.ofMillis(300)));
     IntStream.range(0, 3).forEach(index -> problems.awaitProblem("disk-slow " + cluster.id(index)));
     await().during(Duration.ofSeconds(15)).atMost(TIMEOUT).until(() -> handovers() == before);
 
