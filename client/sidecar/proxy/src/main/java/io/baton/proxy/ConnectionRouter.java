@@ -26,13 +26,19 @@ final class ConnectionRouter {
    */
   static final Duration FAILURE_PENALTY = Duration.ofSeconds(5);
 
-  /** A client connection. Neither method blocks. */
+  /** A client connection. No method blocks. */
   interface Connection {
     /** Connects to the given backend. */
     void routeTo(Backend target);
 
     /** Disconnects from the current backend, which no longer qualifies. */
     void disconnect();
+
+    /**
+     * Sends nothing more to the current backend, which has stopped, and disconnects once its last
+     * response has been delivered. May be called repeatedly.
+     */
+    void retire();
   }
 
   private static final class BackendState {
@@ -52,7 +58,7 @@ final class ConnectionRouter {
   private final Map<Backend, BackendState> backends = new LinkedHashMap<>();
   private final Duration drainTimeout;
   private final LongSupplier nanoClock;
-  private Routes routes = Routes.toActive(Optional.empty(), Optional.empty());
+  private Routes routes = Routes.toActive(Optional.empty());
   private long turns;
 
   ConnectionRouter() {
@@ -146,7 +152,7 @@ final class ConnectionRouter {
 
   /** Sets the only backend. An empty value means that no member is active. */
   void setActive(Optional<Backend> next) {
-    setRoutes(Routes.toActive(next, Optional.empty()));
+    setRoutes(Routes.toActive(next));
   }
 
   /**
@@ -163,6 +169,8 @@ final class ConnectionRouter {
         (backend, state) -> {
           if (qualified.contains(backend) || next.finishing().test(backend)) {
             state.unqualifiedSinceNanos = null;
+          } else if (next.awaitsSuccessor()) {
+            List.copyOf(state.connections).forEach(Connection::retire);
           } else {
             drain(state);
           }

@@ -27,6 +27,10 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   private final Set<Backend> tried = new HashSet<>();
   private @Nullable Channel server;
   private int attempt;
+  private boolean retired;
+
+  /** The direction from the client to the member. The router's thread reads this field too. */
+  private volatile @Nullable Relay requests;
 
   /**
    * Creates the handler for a newly accepted connection.
@@ -92,8 +96,30 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     if (server == null) {
       registerAgain();
     } else {
-      counters.disconnects.increment();
+      counters.disconnects.add(retired ? 0 : 1);
       closeBoth();
+    }
+  }
+
+  @Override
+  public void retire() {
+    // The event loop reads its sockets before it runs its tasks, so the task alone would be late.
+    Relay established = requests;
+    if (established != null) {
+      established.refuseData();
+    }
+    client.eventLoop().execute(this::onBackendStopped);
+  }
+
+  private void onBackendStopped() {
+    Relay established = requests;
+    if (established == null) {
+      registerAgain();
+    } else if (!retired) {
+      retired = true;
+      counters.disconnects.increment();
+      established.refuseData();
+      LastResponse.await(established.opposite(), client.eventLoop(), this::closeBoth);
     }
   }
 
@@ -141,7 +167,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     openChannels.add(opened);
     counters.held.decrement();
     counters.routed.increment();
-    Relay.between(client, opened, counters);
+    requests = Relay.between(client, opened, counters);
   }
 
   /**

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Relay extends ChannelInboundHandlerAdapter {
   private static final long LAST_RESPONSE_TIMEOUT_SECONDS = 10;
+  private static final int BULKY_BYTES = 16 << 10;
 
   private final DuplexChannel sender;
   private final DuplexChannel receiver;
@@ -34,6 +35,15 @@ final class Relay extends ChannelInboundHandlerAdapter {
   /** Whether this direction has nothing more to forward. */
   private boolean finished;
 
+  /** Whether the sender has sent data, and the other side has sent none since. */
+  private boolean sentLast;
+
+  /** Whether that data has arrived in large pieces, so that buffers may hold more of it. */
+  private boolean bulky;
+
+  private long lastReadNanos = System.nanoTime();
+  private volatile boolean refusing;
+
   private Relay(DuplexChannel sender, DuplexChannel receiver, LongAdder bytes) {
     this.sender = sender;
     this.receiver = receiver;
@@ -41,12 +51,47 @@ final class Relay extends ChannelInboundHandlerAdapter {
     this.lastWrite = receiver.newSucceededFuture();
   }
 
-  /** Forwards data in both directions, and closes both channels when the connection ends. */
-  static void between(DuplexChannel client, DuplexChannel member, ProxyCounters counters) {
+  /**
+   * Forwards data in both directions, and closes both channels when the connection ends.
+   *
+   * @return the direction from the client to the member
+   */
+  static Relay between(DuplexChannel client, DuplexChannel member, ProxyCounters counters) {
     Relay requests = new Relay(client, member, counters.bytesToMembers);
     Relay responses = new Relay(member, client, counters.bytesToClients);
     requests.start(responses);
     responses.start(requests);
+    return requests;
+  }
+
+  Relay opposite() {
+    return opposite;
+  }
+
+  /** Makes any further data from the sender reset the connection. Thread-safe. */
+  void refuseData() {
+    refusing = true;
+  }
+
+  /** Returns the {@link System#nanoTime} at which data last arrived from the sender. */
+  long lastReadNanos() {
+    return lastReadNanos;
+  }
+
+  boolean isBulky() {
+    return bulky;
+  }
+
+  /**
+   * Returns whether the receiver seems to expect data: it has sent last, or a write to it is in
+   * progress, or the end of the stream is on its way to it.
+   */
+  boolean isExpected() {
+    return opposite.sentLast || !lastWrite.isDone() || sender.isInputShutdown();
+  }
+
+  boolean isOpen() {
+    return receiver.isOpen();
   }
 
   private void start(Relay oppositeDirection) {
@@ -58,7 +103,17 @@ final class Relay extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    bytes.add(((ByteBuf) message).readableBytes());
+    ByteBuf data = (ByteBuf) message;
+    if (refusing) {
+      data.release();
+      closeBoth();
+      return;
+    }
+    bulky = (bulky && sentLast) || !data.isWritable() || data.readableBytes() >= BULKY_BYTES;
+    sentLast = true;
+    opposite.sentLast = false;
+    lastReadNanos = System.nanoTime();
+    bytes.add(data.readableBytes());
     lastWrite = receiver.writeAndFlush(message).addListener(written -> onWritten(written.cause()));
   }
 

@@ -20,7 +20,11 @@ final class RoutePolicy {
   static Routes routes(ProxyTarget target, GroupSnapshot group, LagReading reading) {
     if (target instanceof ProxyTarget.Active active) {
       Optional<ActiveMember> owner = group.ownerOf(active.slot());
-      return Routes.toActive(owner.flatMap(Backend::of), addressProblem(owner.stream()));
+      Optional<ActiveMember> releasing = Optional.ofNullable(group.releasing().get(active.slot()));
+      return Routes.toActive(
+          owner.flatMap(Backend::of),
+          releasing.flatMap(Backend::of),
+          addressProblem(owner.stream()));
     }
     if (target instanceof ProxyTarget.Passives passives) {
       return toPassives(passives, group, reading);
@@ -29,6 +33,7 @@ final class RoutePolicy {
         started(group.actives()),
         List.of(),
         started(group.releasing())::contains,
+        false,
         addressProblem(group.actives().values().stream()));
   }
 
@@ -75,6 +80,7 @@ final class RoutePolicy {
         qualified,
         fallback,
         backend -> false,
+        false,
         excluded.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", excluded)));
   }
 

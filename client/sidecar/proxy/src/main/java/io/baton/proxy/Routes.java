@@ -10,19 +10,34 @@ import java.util.function.Predicate;
  * @param preferred the backends for new connections
  * @param fallback the backends for new connections if no preferred backend accepts them
  * @param finishing selects the backends that get no new connections, but keep their open ones
+ * @param awaitsSuccessor whether the slot has no active member. Until it has one, a backend that
+ *     has stopped gets no more data, but its last responses are still delivered.
  * @param problem what an operator should know about these routes
  */
 record Routes(
     List<Backend> preferred,
     List<Backend> fallback,
     Predicate<Backend> finishing,
+    boolean awaitsSuccessor,
     Optional<String> problem) {
   /**
-   * Returns the routes to a single active member. While there is none, connections stay open, so
-   * that a member that stops gracefully can finish responding to them.
+   * Returns the routes to a single active member.
+   *
+   * @param releasing the holder that is finishing its work in a planned handover
    */
-  static Routes toActive(Optional<Backend> active, Optional<String> problem) {
-    return new Routes(active.stream().toList(), List.of(), backend -> active.isEmpty(), problem);
+  static Routes toActive(
+      Optional<Backend> active, Optional<Backend> releasing, Optional<String> problem) {
+    return new Routes(
+        active.stream().toList(),
+        List.of(),
+        backend -> releasing.equals(Optional.of(backend)),
+        active.isEmpty(),
+        problem);
+  }
+
+  /** Returns the routes to a single active member while no handover is in progress. */
+  static Routes toActive(Optional<Backend> active) {
+    return toActive(active, Optional.empty(), Optional.empty());
   }
 
   boolean contains(Backend backend) {

@@ -39,6 +39,11 @@ final class BalancingTest {
     }
 
     @Override
+    public void retire() {
+      state = "retired";
+    }
+
+    @Override
     public void disconnect() {
       state = "closed";
     }

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 final class ConnectionRouterTest {
   private static final Backend FIRST = target("a", 17);
   private static final Backend SECOND = target("b", 23);
+  private static final Routes RELEASING_FIRST =
+      Routes.toActive(Optional.empty(), Optional.of(FIRST), Optional.empty());
 
   private final ConnectionRouter router = new ConnectionRouter();
   private final List<String> events = new ArrayList<>();
@@ -26,16 +28,19 @@ final class ConnectionRouterTest {
   }
 
   @Test
-  void disconnectsAConnectionOnlyWhenTheNextMemberIsActive() {
+  void retiresAConnectionWhenItsMemberHasStoppedAndDisconnectsItWhenTheNextIsActive() {
     router.setActive(Optional.of(FIRST));
     router.register(connection("x"));
 
-    router.setActive(Optional.empty());
+    router.setRoutes(RELEASING_FIRST);
     router.register(connection("y"));
     assertThat(events).containsExactly("x to a");
 
+    router.setActive(Optional.empty());
+    assertThat(events).containsExactly("x to a", "x retired");
+
     router.setActive(Optional.of(SECOND));
-    assertThat(events).containsExactly("x to a", "x disconnected", "y to b");
+    assertThat(events).containsExactly("x to a", "x retired", "x disconnected", "y to b");
   }
 
   @Test
@@ -44,7 +49,7 @@ final class ConnectionRouterTest {
     router.register(connection("x"));
 
     router.setActive(Optional.of(target("a", 17)));
-    router.setActive(Optional.empty());
+    router.setRoutes(RELEASING_FIRST);
     router.setActive(Optional.of(FIRST));
 
     assertThat(events).containsExactly("x to a");
@@ -81,6 +86,11 @@ final class ConnectionRouterTest {
       @Override
       public void disconnect() {
         events.add(name + " disconnected");
+      }
+
+      @Override
+      public void retire() {
+        events.add(name + " retired");
       }
     };
   }

@@ -65,6 +65,20 @@ final class TcpProxyTest {
     Objects.requireNonNull(group.get()).changed(watch.latest);
   }
 
+  private void setReleasing(long epoch, String address) {
+    ActiveMember holder = new ActiveMember(0, epoch, "m" + epoch, address, Map.of(), true);
+    watch.latest =
+        new GroupSnapshot(
+            "jobs",
+            epoch,
+            true,
+            1,
+            new TreeMap<>(),
+            new TreeMap<>(),
+            new TreeMap<>(Map.of(0, holder)));
+    Objects.requireNonNull(group.get()).changed(watch.latest);
+  }
+
   /**
    * A backend that reads each request to its end, and responds with its name followed by the
    * request.
@@ -144,7 +158,7 @@ final class TcpProxyTest {
       open.getOutputStream().write("before".getBytes(StandardCharsets.UTF_8));
       await().atMost(TIMEOUT).until(() -> proxy.connections() == 2);
 
-      setActive(7, "");
+      setReleasing(7, one.address());
       CompletableFuture<String> held = CompletableFuture.supplyAsync(() -> send("hello"));
       await().atMost(TIMEOUT).until(() -> proxy.connections() == 3);
       open.getOutputStream().write(" during".getBytes(StandardCharsets.UTF_8));
