@@ -404,6 +404,8 @@ public final class AgentBuilder {
    *   <li>{@code /passive}: the member is on standby.
    *   <li>{@code /ready}: the member is active or on standby. Use this for rollouts.
    *   <li>{@code /live}: the process does not need a restart.
+   *   <li>{@code /healthy}: the service is neither unhealthy nor failing at each start, or no
+   *       coordinator is connected.
    *   <li>{@code /role}: all of this as JSON, always with status 200.
    *   <li>{@code /metrics}: Prometheus metrics, if the service has Micrometer's Prometheus
    *       registry.

@@ -23,7 +23,7 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   private final Map<MemberWarning, String> warnings = new EnumMap<>(MemberWarning.class);
   private @Nullable Agent agent;
   private Readiness readiness = Readiness.SYNCING;
-  private String reason = "";
+  private String reason = "baton run is starting";
   private String startProblem = "";
   private String programProblem = "";
   private volatile String refusal = "";
@@ -40,6 +40,8 @@ final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   synchronized void attach(Agent started) {
     agent = started;
     started.observe((name, active) -> onActiveMembersChanged());
+    // The agent's default reason speaks of the Java API.
+    publish();
   }
 
   private synchronized void onActiveMembersChanged() {

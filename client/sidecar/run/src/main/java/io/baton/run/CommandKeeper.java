@@ -219,7 +219,7 @@ final class CommandKeeper {
   private boolean isFinished(ProgramExit exit) {
     status.log(exit.describe("the command"));
     if (!exit.isSuccess() || !mode.canFinish()) {
-      metrics.failures.incrementAndGet();
+      metrics.onFailure();
       crashes.failed(exit.describe("the command"), wasKilled(exit));
       return false;
     }
@@ -245,10 +245,8 @@ final class CommandKeeper {
       giveUp(exit.describe("the command"));
       return false;
     }
-    status.log(
-        "restarting the command in "
-            + TimeUnit.NANOSECONDS.toSeconds(delayNanos.getAsLong())
-            + " s");
+    long delaySeconds = TimeUnit.NANOSECONDS.toSeconds(delayNanos.getAsLong());
+    status.log("restarting the command" + (delaySeconds == 0 ? "" : " in " + delaySeconds + " s"));
     TimeUnit.NANOSECONDS.sleep(delayNanos.getAsLong());
     return true;
   }

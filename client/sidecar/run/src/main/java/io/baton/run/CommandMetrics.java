@@ -1,5 +1,6 @@
 package io.baton.run;
 
+import io.baton.agent.internal.health.CrashLoop;
 import io.baton.metrics.MeterGroup;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -9,6 +10,27 @@ final class CommandMetrics {
   final AtomicLong starts = new AtomicLong();
   final AtomicLong failures = new AtomicLong();
   final AtomicLong handovers = new AtomicLong();
+  private volatile CrashLoop crashLoop = new CrashLoop(System::nanoTime);
+
+  /** Makes starts and failures count towards the {@code /healthy} endpoint. */
+  void reportTo(CrashLoop detector) {
+    crashLoop = detector;
+  }
+
+  void onStart() {
+    starts.incrementAndGet();
+    crashLoop.onStart();
+  }
+
+  /** Records a restart by systemd, which is not one of the supervisor's starts. */
+  void onForeignStart() {
+    crashLoop.onStart();
+  }
+
+  void onFailure() {
+    failures.incrementAndGet();
+    crashLoop.onFailure();
+  }
 
   void register(MeterGroup meters, BooleanSupplier isRunning) {
     meters.flag("baton_run_command_up", "Whether the command is running.", isRunning);

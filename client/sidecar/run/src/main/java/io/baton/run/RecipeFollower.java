@@ -91,7 +91,7 @@ final class RecipeFollower {
         if (command.isRunning()) {
           throw e;
         }
-        metrics.failures.incrementAndGet();
+        metrics.onFailure();
         log(command.awaitExit().describe("the command"));
       }
     }

@@ -75,7 +75,7 @@ final class SupervisedCommand {
       kill();
       throw e;
     }
-    metrics.starts.incrementAndGet();
+    metrics.onStart();
   }
 
   /** Returns the exit of the latest instance. */

@@ -4,6 +4,7 @@ import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.health.Check;
 import io.baton.agent.internal.runtime.AgentMeters;
+import io.baton.agent.internal.runtime.CrashLoops;
 import io.baton.agent.internal.runtime.FloatingIpCheck;
 import io.baton.agent.internal.runtime.GroupTimes;
 import io.baton.metrics.MeterGroup;
@@ -120,6 +121,7 @@ public final class Supervisor implements AutoCloseable {
       marker.deleteEarlier();
     }
     status.attach(agent);
+    metrics.reportTo(CrashLoops.of(agent, group));
     AgentMeters.of(agent)
         .orElseThrow()
         .addToPage(

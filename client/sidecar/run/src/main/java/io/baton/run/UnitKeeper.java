@@ -80,7 +80,7 @@ final class UnitKeeper {
   }
 
   void startUnits() throws IOException, InterruptedException {
-    metrics.starts.incrementAndGet();
+    metrics.onStart();
     units.start();
   }
 
@@ -204,7 +204,7 @@ final class UnitKeeper {
       case RUNNING, CHANGING -> {}
       case STOPPED -> throw new IOException(finding.description());
       case RESTARTED, FAILED -> {
-        metrics.failures.incrementAndGet();
+        metrics.onFailure();
         crashes.failed(finding.description(), false);
         long delayNanos =
             restarts
@@ -214,6 +214,8 @@ final class UnitKeeper {
         if (finding.condition() == Condition.FAILED) {
           TimeUnit.NANOSECONDS.sleep(delayNanos);
           startUnits();
+        } else {
+          metrics.onForeignStart();
         }
       }
     }

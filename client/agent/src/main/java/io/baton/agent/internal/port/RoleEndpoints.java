@@ -92,9 +92,17 @@ public final class RoleEndpoints {
           response(snapshot.isReady() && !snapshot.isActive() && !snapshot.stopping(), snapshot);
       case "/ready", "/readyz" -> response(snapshot.isReady(), snapshot);
       case "/live", "/livez" -> response(!snapshot.stuck(), snapshot);
+      case "/healthy" -> health(snapshot.defect());
       case "/role" -> response(OK, snapshot);
       default -> new JsonResponse(NOT_FOUND, "{\"error\":\"no such page\"}\n");
     };
+  }
+
+  private static JsonResponse health(Optional<String> defect) {
+    return new JsonResponse(
+        defect.isEmpty() ? OK : UNAVAILABLE,
+        "{\"healthy\":%b,\"why\":%s}\n"
+            .formatted(defect.isEmpty(), JsonStrings.string(defect.orElse(""))));
   }
 
   private static JsonResponse response(boolean passed, RoleSnapshot snapshot) {

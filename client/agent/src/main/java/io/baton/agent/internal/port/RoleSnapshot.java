@@ -3,6 +3,7 @@ package io.baton.agent.internal.port;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Readiness;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The state of a member in one group at a point in time.
@@ -14,6 +15,7 @@ import java.util.List;
  *     now
  * @param stuck whether a callback is still running after it was interrupted, so that only a restart
  *     helps
+ * @param crashLooping whether the service fails soon after each start
  * @param reason the reason for the readiness
  * @param activeMembers all active members of the group
  */
@@ -26,6 +28,7 @@ public record RoleSnapshot(
     boolean joined,
     boolean connected,
     boolean stuck,
+    boolean crashLooping,
     Readiness readiness,
     String reason,
     List<ActiveMember> activeMembers) {
@@ -36,5 +39,20 @@ public record RoleSnapshot(
   /** Returns whether the member is active, or could become active. */
   boolean isReady() {
     return joined && (isActive() || readiness == Readiness.READY);
+  }
+
+  /**
+   * Returns why the member should be replaced, if it should. Without coordinators, services fail
+   * for reasons that no replacement cures, and all at once, so only a stuck callback counts then.
+   */
+  Optional<String> defect() {
+    if (stuck) {
+      return Optional.of("a callback has not returned although it was interrupted");
+    } else if (!connected) {
+      return Optional.empty();
+    } else if (crashLooping) {
+      return Optional.of("the service fails soon after each start");
+    }
+    return readiness == Readiness.UNHEALTHY ? Optional.of(reason) : Optional.empty();
   }
 }

@@ -178,6 +178,7 @@ public final class AgentEngine {
         !unjoined.contains(group),
         core.isConnected(),
         groupRuntime.isStuck(),
+        groupRuntime.crashLoop().isLooping(),
         effective.readiness(),
         effective.detail(),
         groupRuntime.membersView().active());

@@ -8,6 +8,7 @@ import io.baton.agent.Lease;
 import io.baton.agent.LeaseTask;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.health.CrashLoop;
 import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.health.MemberHealth;
 import io.baton.agent.internal.health.ReadinessEvaluator;
@@ -45,6 +46,7 @@ final class GroupRuntime {
   private final Runnable tasksReturned;
   private final ActiveLeases active = new ActiveLeases();
   private final TaskGate gate = new TaskGate();
+  private final CrashLoop crashLoop;
   private final Map<LeaseLifecycle, HeldLease> leases = new HashMap<>();
   private final Map<Integer, HeldLease> heldLeases = new ConcurrentSkipListMap<>();
   private final Map<HeldLease, Boolean> notifiedLeases = new ConcurrentHashMap<>();
@@ -78,6 +80,7 @@ final class GroupRuntime {
             : new ReplicaRoleListener(settings.listener(), replica);
     this.settings = settings;
     this.clock = clock;
+    this.crashLoop = new CrashLoop(clock::nanos);
     this.calls = calls;
     this.deferred = deferred;
     this.health = health;
@@ -117,6 +120,10 @@ final class GroupRuntime {
 
   ActiveLeases active() {
     return active;
+  }
+
+  CrashLoop crashLoop() {
+    return crashLoop;
   }
 
   TaskGate gate() {
@@ -274,6 +281,7 @@ final class GroupRuntime {
   /** Records a failure of the member, along with the last call's exception if there is one. */
   void recordFailure(String reason) {
     failure = reason;
+    crashLoop.onFailure();
     CallbackRun last = calls.currentCall();
     cause = last == null ? null : last.thrown();
   }
@@ -385,7 +393,10 @@ final class GroupRuntime {
   void onPhaseChanged(LeaseLifecycle lifecycle) {
     switch (lifecycle.phase()) {
       case WAITING -> {}
-      case STARTING -> heldLeases.put(lifecycle.slot(), lease(lifecycle));
+      case STARTING -> {
+        heldLeases.put(lifecycle.slot(), lease(lifecycle));
+        crashLoop.onStart();
+      }
       case ACTIVE -> {
         if (!lifecycle.isReleaseRequested()) {
           active.add(lease(lifecycle));

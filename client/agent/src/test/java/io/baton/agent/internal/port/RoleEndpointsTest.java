@@ -39,6 +39,25 @@ final class RoleEndpointsTest {
   }
 
   @Test
+  void healthyEndpointFailsForABrokenServiceInAnyRole() {
+    assertThat(status(ACTIVE, "/healthy")).isEqualTo(200);
+    assertThat(status(PASSIVE, "/healthy")).isEqualTo(200);
+    assertThat(status(snapshot(0, false, true, false, Readiness.SYNCING), "/healthy"))
+        .isEqualTo(200);
+    assertThat(status(snapshot(0, false, true, false, Readiness.UNHEALTHY), "/healthy"))
+        .isEqualTo(503);
+    assertThat(status(snapshot(17, false, true, false, Readiness.UNHEALTHY), "/healthy"))
+        .isEqualTo(503);
+    assertThat(status(snapshot(0, true, true, true, Readiness.READY), "/healthy")).isEqualTo(503);
+  }
+
+  @Test
+  void healthyEndpointPassesWithoutCoordinators() {
+    assertThat(status(snapshot(0, false, false, false, Readiness.UNHEALTHY), "/healthy"))
+        .isEqualTo(200);
+  }
+
+  @Test
   void aStoppingMemberReturnsTheDrainingStatusIfRequested() {
     RoleSnapshot stopping = snapshot(0, true, true, false, Readiness.READY);
 
@@ -102,6 +121,7 @@ final class RoleEndpointsTest {
         joined,
         joined,
         stuck,
+        false,
         readiness,
         "it says \"hi\"",
         epoch == 0 ? List.of() : List.of(new ActiveMember(0, 17, "a", "a:80", Map.of(), true)));

@@ -13,12 +13,15 @@ import io.baton.agent.RoleListener;
 import io.baton.agent.health.CheckSettings;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ErrorDetail;
+import io.baton.testing.FreePorts;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -116,6 +119,35 @@ final class ProblemReportingTest {
       awaitNoProblem(agent);
       assertThat(log.warnings()).containsExactly("group orders: " + expected);
     }
+  }
+
+  @Test
+  void theHealthEndpointFailsAfterThreeFailedStarts() throws IOException {
+    RoleListener broken =
+        new RoleListener() {
+          @Override
+          public void onActive(Lease lease) {
+            throw new IllegalStateException("port 80 is taken");
+          }
+
+          @Override
+          public void onPassive(Cause cause) {}
+        };
+    String http = "127.0.0.1:" + FreePorts.one();
+    try (Agent agent = builder().listener(broken).readiness(Readiness.READY).http(http).start()) {
+      awaitNoProblem(agent);
+      for (int i = 0; i < 3; i++) {
+        assertThat(statusOf("http://" + http + "/healthy")).isEqualTo(200);
+        long epoch = coordinator.grant("orders");
+        await().until(() -> coordinator.hasReceivedStopped(epoch));
+      }
+
+      assertThat(statusOf("http://" + http + "/healthy")).isEqualTo(503);
+    }
+  }
+
+  private static int statusOf(String url) throws IOException {
+    return ((HttpURLConnection) URI.create(url).toURL().openConnection()).getResponseCode();
   }
 
   @Test

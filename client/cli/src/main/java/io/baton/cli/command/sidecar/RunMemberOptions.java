@@ -33,7 +33,8 @@ final class RunMemberOptions {
   @Option(
       names = "--http",
       paramLabel = "HOST:PORT",
-      description = "Where to serve /active, /passive, /ready, /live, /role and /metrics.")
+      description =
+          "Where to serve /active, /passive, /ready, /live, /healthy, /role and /metrics.")
   String http = "";
 
   @Option(
