@@ -58,16 +58,19 @@ metadata:
   labels:
     app.kubernetes.io/name: baton
     app.kubernetes.io/instance: "baton"
+  annotations:
+    baton.io/chart: baton
 spec:
   clusterIP: None
   # The coordinators must be able to resolve each other before any of them becomes ready.
   publishNotReadyAddresses: true
   selector:
     app: "baton"
+  # A mesh must not parse these ports. Each can carry TLS and plaintext: "http" has both plain probes and HTTPS.
   ports:
-    - {name: api, port: 7000, targetPort: api}
-    - {name: http, port: 7001, targetPort: http}
-    - {name: raft, port: 7002, targetPort: raft}
+    - {name: api, port: 7000, targetPort: api, appProtocol: tcp}
+    - {name: http, port: 7001, targetPort: http, appProtocol: tcp}
+    - {name: raft, port: 7002, targetPort: raft, appProtocol: tcp}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -93,8 +96,14 @@ spec:
         app: "baton"
         app.kubernetes.io/name: baton
         app.kubernetes.io/instance: "baton"
+        # Otherwise a client's Istio sidecar would send its own TLS to ports that have no sidecar to end it.
+        security.istio.io/tlsMode: disabled
       annotations:
         checksum/settings: 4a5ea9b3b47eacd97c75d11c025b8577063997c534b62adfbd423d5f578f5b1d
+        config.linkerd.io/skip-inbound-ports: 7000,7001,7002
+        config.linkerd.io/skip-outbound-ports: 7000,7001,7002
+        traffic.sidecar.istio.io/excludeInboundPorts: 7000,7001,7002
+        traffic.sidecar.istio.io/excludeOutboundPorts: 7000,7001,7002
     spec:
       automountServiceAccountToken: false
       # Service links would add BATON_* environment variables, which collide with Baton's settings.

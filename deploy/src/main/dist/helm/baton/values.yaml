@@ -1,5 +1,10 @@
-# The procedures are in docs/operations/kubernetes.md. The release's name and namespace become part of the coordinators'
-# IDs and addresses, so they cannot change after the first start.
+# The procedures are in docs/operations/kubernetes.md. A parent chart may also set "enabled", for the condition of its
+# dependency, and "global", which this chart does not read.
+
+# The NAME of the objects. With the namespace, it becomes part of the coordinators' IDs and addresses, so it cannot change
+# after the first start. Default: the release's name, or RELEASE-baton if this chart is a dependency of a release that is
+# not named "baton". An existing installation keeps its name.
+fullnameOverride: ""
 
 # The name of the Baton cluster, and the "cluster" label of its metrics. It cannot change after the first start.
 cluster: prod
@@ -16,7 +21,7 @@ image:
 imagePullSecrets: []
 
 tls:
-  # The Secret with the coordinators' ca.crt, tls.crt and tls.key. Default: RELEASE-coordinators.
+  # The Secret with the coordinators' ca.crt, tls.crt and tls.key. Default: NAME-coordinators.
   secretName: ""
   certManager:
     # Has cert-manager write the Secret. Otherwise, create it before you install the chart.
@@ -63,7 +68,7 @@ podMonitor:
   labels: {}
   # The alert rules assume at most 15s.
   interval: 10s
-  # The Secret with Prometheus's client certificate. cert-manager writes it if enabled. Default: RELEASE-prometheus.
+  # The Secret with Prometheus's client certificate. cert-manager writes it if enabled. Default: NAME-prometheus.
   secretName: ""
 prometheusRule:
   # The rules cover all Baton clusters that a Prometheus scrapes, so enable them in one release only.
@@ -100,6 +105,9 @@ javaOptions: ""
 # More environment variables, such as BATON_ON_FAILOVER_AUTHORIZATION from a Secret.
 extraEnv: []
 
+# Keeps Baton's ports out of Istio's and Linkerd's sidecars. Baton has its own mTLS, and its leases would otherwise depend
+# on the sidecars.
+bypassSidecars: true
 podLabels: {}
 podAnnotations: {}
 # If your platform assigns user IDs, set runAsUser, runAsGroup and fsGroup to null.

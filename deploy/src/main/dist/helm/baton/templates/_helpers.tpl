@@ -1,6 +1,6 @@
 {{/* The labels that select the coordinators. A StatefulSet's selector is immutable, so these must never change. */}}
 {{- define "baton.selector" -}}
-app: {{ .Release.Name | quote }}
+app: {{ include "baton.fullname" . | quote }}
 {{- end }}
 
 {{- define "baton.labels" -}}
@@ -10,8 +10,8 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 
 {{/* The host name of a coordinator. Takes a list of the root context and the pod's ordinal. */}}
 {{- define "baton.host" -}}
-{{- $release := (first .).Release -}}
-{{ $release.Name }}-{{ last . }}.{{ $release.Name }}.{{ $release.Namespace }}.svc
+{{- $name := include "baton.fullname" (first .) -}}
+{{ $name }}-{{ last . }}.{{ $name }}.{{ (first .).Release.Namespace }}.svc
 {{- end }}
 
 {{/* The API addresses of the first three coordinators, which do not change with the number of replicas. */}}
@@ -20,11 +20,11 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
 {{- define "baton.tlsSecret" -}}
-{{ .Values.tls.secretName | default (printf "%s-coordinators" .Release.Name) }}
+{{ .Values.tls.secretName | default (printf "%s-coordinators" (include "baton.fullname" .)) }}
 {{- end }}
 
 {{- define "baton.prometheusSecret" -}}
-{{ .Values.podMonitor.secretName | default (printf "%s-prometheus" .Release.Name) }}
+{{ .Values.podMonitor.secretName | default (printf "%s-prometheus" (include "baton.fullname" .)) }}
 {{- end }}
 
 {{/* The contents of baton.yaml, except for the list of coordinators. */}}
@@ -35,6 +35,17 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- $_ := set $settings "backup" (dict "dir" "/var/backups/baton" "interval" .Values.backup.interval "keep" .Values.backup.keep) -}}
 {{- end -}}
 {{ mergeOverwrite (deepCopy (.Values.config | default dict)) $settings | toYaml }}
+{{- end }}
+
+{{/* Pod annotations that keep Baton's connections out of a mesh's sidecars, followed by the user's own. */}}
+{{- define "baton.podAnnotations" -}}
+{{- $annotations := dict -}}
+{{- if .Values.bypassSidecars -}}
+{{- range list "traffic.sidecar.istio.io/excludeInboundPorts" "traffic.sidecar.istio.io/excludeOutboundPorts" "config.linkerd.io/skip-inbound-ports" "config.linkerd.io/skip-outbound-ports" -}}
+{{- $_ := set $annotations . "7000,7001,7002" -}}
+{{- end -}}
+{{- end -}}
+{{- with mergeOverwrite $annotations (.Values.podAnnotations | default dict) }}{{ toYaml . }}{{ end -}}
 {{- end }}
 
 {{/* The pod settings that the coordinators and the Job share. */}}

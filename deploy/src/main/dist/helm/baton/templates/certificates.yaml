@@ -2,13 +2,13 @@
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
-  name: {{ .Release.Name }}-coordinators
+  name: {{ include "baton.fullname" . }}-coordinators
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "baton.labels" . | nindent 4 }}
 spec:
   secretName: {{ include "baton.tlsSecret" . }}
-  commonName: coordinator-{{ .Release.Name }}
+  commonName: coordinator-{{ include "baton.fullname" . }}
   # Always five names, so that scaling needs no new certificate.
   dnsNames:
     {{- range until 5 }}
@@ -22,7 +22,7 @@ spec:
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
-  name: {{ .Release.Name }}-prometheus
+  name: {{ include "baton.fullname" . }}-prometheus
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "baton.labels" . | nindent 4 }}

@@ -1,7 +1,11 @@
 {{- /* Rejects mistakes that values.schema.json cannot detect or explain. Renders nothing. */ -}}
 
-{{- if not (regexMatch "^[a-z][a-z0-9-]{0,51}$" .Release.Name) }}
-{{- fail (printf "the release name %q cannot be used in host names; start with a letter, and use at most 52 characters from a-z, 0-9 and -" .Release.Name) }}
+{{- if not (regexMatch "^[a-z][a-z0-9-]{0,51}$" (include "baton.fullname" .)) }}
+{{- fail (printf "the name %q cannot be used in host names; choose a release name or fullnameOverride that starts with a letter, and has at most 52 characters from a-z, 0-9 and -" (include "baton.fullname" .)) }}
+{{- end }}
+
+{{- if and (hasKey .Values "enabled") (not .Values.enabled) }}
+{{- fail (printf "enabled is false, but only a parent chart can disable this one, with \"condition: %s.enabled\" in its dependency" .Chart.Name) }}
 {{- end }}
 
 {{- range list "cluster" "coordinators" "backup" "node.id" "node.data-dir" "tls.ca" "tls.cert" "tls.key" }}
@@ -31,12 +35,12 @@
 
 {{- /* The lookups find nothing in "helm template". A restore may change the cluster's size and name. */ -}}
 {{- if not .Values.maintenance }}
-{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "baton.fullname" .) }}
 {{- if gt (int .spec.replicas) (int $.Values.replicas) }}
 {{- fail (printf "replicas is %v, but the StatefulSet has %v, and stopped coordinators still count towards the quorum; to shrink the cluster, first run 'baton coordinator remove' for the last pods, and then 'kubectl scale'" $.Values.replicas .spec.replicas) }}
 {{- end }}
 {{- end }}
-{{- with lookup "v1" "ConfigMap" .Release.Namespace .Release.Name }}
+{{- with lookup "v1" "ConfigMap" .Release.Namespace (include "baton.fullname" .) }}
 {{- $current := (dig "data" "baton.yaml" "" . | fromYaml).cluster }}
 {{- if and $current (ne (toString $current) $.Values.cluster) }}
 {{- fail (printf "cluster is %q, but the existing cluster is named %q and cannot be renamed" $.Values.cluster (toString $current)) }}

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "baton.fullname" . }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "baton.labels" . | nindent 4 }}
@@ -12,7 +12,7 @@ data:
     coordinators:
       {{- range until (int .Values.replicas) }}
       {{- $host := include "baton.host" (list $ .) }}
-      - id: {{ $.Release.Name }}-{{ . }}
+      - id: {{ include "baton.fullname" $ }}-{{ . }}
         api: {bind: "0.0.0.0:7000", advertise: "{{ $host }}:7000"}
         http: {bind: "0.0.0.0:7001", advertise: "{{ $host }}:7001"}
         raft: {bind: "0.0.0.0:7002", advertise: "{{ $host }}:7002"}

@@ -2,7 +2,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ .Release.Name }}-groups
+  name: {{ include "baton.fullname" . }}-groups
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "baton.labels" . | nindent 4 }}
@@ -17,7 +17,7 @@ data:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: {{ .Release.Name }}-groups
+  name: {{ include "baton.fullname" . }}-groups
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "baton.labels" . | nindent 4 }}
@@ -36,8 +36,11 @@ spec:
     metadata:
       labels:
         {{- include "baton.labels" . | nindent 8 }}
-        {{- with .Values.podLabels }}{{ toYaml . | nindent 8 }}{{ end }}
-      {{- with .Values.podAnnotations }}
+        {{- /* A sidecar that keeps running would keep the Job from completing. */}}
+        {{- $labels := ternary (dict "sidecar.istio.io/inject" "false") (dict) (not (empty .Values.bypassSidecars)) }}
+        {{- with mergeOverwrite $labels (.Values.podLabels | default dict) }}{{ toYaml . | nindent 8 }}{{ end }}
+      {{- $annotations := ternary (dict "linkerd.io/inject" "disabled") (dict) (not (empty .Values.bypassSidecars)) }}
+      {{- with mergeOverwrite $annotations (.Values.podAnnotations | default dict) }}
       annotations:
         {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -62,6 +65,6 @@ spec:
             {{- include "baton.volumeMounts" . | nindent 12 }}
       volumes:
         - name: config
-          configMap: {name: {{ .Release.Name }}-groups}
+          configMap: {name: {{ include "baton.fullname" . }}-groups}
         {{- include "baton.volumes" . | nindent 8 }}
 {{- end }}

@@ -2,7 +2,7 @@
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "baton.fullname" . }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "baton.labels" . | nindent 4 }}

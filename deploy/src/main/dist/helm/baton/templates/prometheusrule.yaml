@@ -2,7 +2,7 @@
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "baton.fullname" . }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "baton.labels" . | nindent 4 }}

@@ -1,12 +1,12 @@
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "baton.fullname" . }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "baton.labels" . | nindent 4 }}
 spec:
-  serviceName: {{ .Release.Name }}
+  serviceName: {{ include "baton.fullname" . }}
   # Must match the number of coordinators in baton.yaml. Scaling does not change the Raft membership; use "baton
   # coordinator add" and "baton coordinator remove" for that.
   replicas: {{ .Values.replicas }}
@@ -20,11 +20,15 @@ spec:
       labels:
         {{- include "baton.selector" . | nindent 8 }}
         {{- include "baton.labels" . | nindent 8 }}
+        {{- if and .Values.bypassSidecars (not (hasKey (.Values.podLabels | default dict) "security.istio.io/tlsMode")) }}
+        # Otherwise a client's Istio sidecar would send its own TLS to ports that have no sidecar to end it.
+        security.istio.io/tlsMode: disabled
+        {{- end }}
         {{- with .Values.podLabels }}{{ toYaml . | nindent 8 }}{{ end }}
       annotations:
         {{- /* A changed setting restarts the pods. Scaling does not, because the membership is replicated. */}}
         checksum/settings: {{ include "baton.settings" . | sha256sum }}
-        {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
+        {{- with include "baton.podAnnotations" . }}{{ nindent 8 . }}{{ end }}
     spec:
       {{- include "baton.pod" . | nindent 6 }}
       terminationGracePeriodSeconds: 30
@@ -107,7 +111,7 @@ spec:
             {{- include "baton.volumeMounts" . | nindent 12 }}
       volumes:
         - name: config
-          configMap: {name: {{ .Release.Name }}}
+          configMap: {name: {{ include "baton.fullname" . }}}
         {{- include "baton.volumes" . | nindent 8 }}
         {{- if and .Values.backup.enabled .Values.backup.existingClaim }}
         - name: backups

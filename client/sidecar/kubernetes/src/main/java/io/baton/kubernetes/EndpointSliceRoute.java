@@ -4,6 +4,7 @@ import static io.baton.kubernetes.SliceContents.lacksOwner;
 import static io.baton.kubernetes.SliceContents.withOwner;
 
 import io.baton.kubernetes.RouteStatus.Result;
+import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
@@ -32,12 +33,14 @@ final class EndpointSliceRoute implements ActiveRoute {
   private final KubernetesClient client;
   private final String namespace;
   private final String serviceName;
+  private final PodReferences pods;
   private boolean mayChangeOwners = true;
 
   EndpointSliceRoute(KubernetesClient client, String namespace, String serviceName) {
     this.client = client;
     this.namespace = namespace;
     this.serviceName = serviceName;
+    this.pods = new PodReferences(client, namespace);
   }
 
   @Override
@@ -71,7 +74,7 @@ final class EndpointSliceRoute implements ActiveRoute {
       throw new RouteException(Result.FAILED, obstacle.get());
     }
     if (address.isPresent()) {
-      fill(current, address.get(), service, stamp);
+      fill(current, target.active().orElseThrow().member(), address.get(), service, stamp);
     }
     if (!mayChangeOwners && slices.stream().anyMatch(slice -> lacksOwner(slice, service))) {
       warnings.add(
@@ -128,10 +131,22 @@ final class EndpointSliceRoute implements ActiveRoute {
   }
 
   private void fill(
-      @Nullable EndpointSlice slice, InetSocketAddress address, Service service, RouteStamp stamp) {
+      @Nullable EndpointSlice slice,
+      String member,
+      InetSocketAddress address,
+      Service service,
+      RouteStamp stamp) {
+    // A failed lookup keeps what an earlier one, or another replica's, has found for this lease.
+    Optional<ObjectReference> pod =
+        pods.find(member, address.getHostString())
+            .or(
+                () ->
+                    slice != null && stamp.isSameLease(RouteStamp.read(slice, STAMP))
+                        ? SliceContents.podOf(slice, address)
+                        : Optional.empty());
     EndpointSlice desired =
         (slice == null ? newSlice(address) : slice.edit())
-            .withEndpoints(SliceContents.endpoint(address))
+            .withEndpoints(SliceContents.endpoint(address, pod))
             .withPorts(SliceContents.ports(service, address))
             .build();
     if (slice == null) {

@@ -3,6 +3,7 @@ package io.baton.kubernetes;
 import static java.util.Objects.requireNonNullElse;
 
 import io.baton.agent.ActiveMember;
+import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
@@ -36,6 +37,14 @@ final class SliceContents {
     return requireNonNullElse(slice.getEndpoints(), List.of());
   }
 
+  /** Returns the pod that the slice names for this address. */
+  static Optional<ObjectReference> podOf(EndpointSlice slice, InetSocketAddress address) {
+    return endpointsOf(slice).stream()
+        .filter(endpoint -> endpoint.getAddresses().contains(address.getHostString()))
+        .findFirst()
+        .map(Endpoint::getTargetRef);
+  }
+
   static boolean isSameRouting(EndpointSlice one, EndpointSlice other) {
     return endpointsOf(one).equals(endpointsOf(other)) && portsOf(one).equals(portsOf(other));
   }
@@ -66,9 +75,10 @@ final class SliceContents {
         .build();
   }
 
-  static Endpoint endpoint(InetSocketAddress address) {
+  static Endpoint endpoint(InetSocketAddress address, Optional<ObjectReference> pod) {
     return new EndpointBuilder()
         .withAddresses(address.getHostString())
+        .withTargetRef(pod.orElse(null))
         .withNewConditions()
         .withReady(true)
         .endConditions()
@@ -86,6 +96,7 @@ final class SliceContents {
           new EndpointPortBuilder()
               .withName(port.getName() == null ? "" : port.getName())
               .withProtocol(port.getProtocol() == null ? "TCP" : port.getProtocol())
+              .withAppProtocol(port.getAppProtocol())
               .withPort(ports.isEmpty() ? address.getPort() : numberOf(port))
               .build());
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.testing.Area;
 import io.baton.testing.KubernetesApiServer;
 import io.baton.testing.Need;
+import io.baton.testing.Release;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the Helm chart and the examples with Helm and a real API server. No pod runs. */
 @Tag(Tier.SOAK)
 @Tag(Area.KUBERNETES)
-@Requires(Need.KUBERNETES)
+@Requires({Need.KUBERNETES, Need.RELEASES})
 @Timeout(300)
 final class ChartTest {
   private static final String DIST = "../../../deploy/src/main/dist";
@@ -119,6 +120,118 @@ final class ChartTest {
   }
 
   @Test
+  void aDependencySharesNoNameOrSelectorWithItsParent() throws Exception {
+    createRestrictedNamespace("parent");
+    String install =
+        "helm upgrade --install shop " + parentChart(CHART, true) + " -n parent --no-hooks";
+    String objects =
+        "kubectl -n parent get services,configmaps,statefulsets,poddisruptionbudgets -o name";
+
+    run(install + " --set baton.enabled=false");
+    assertThat(run(objects).lines()).containsExactly("service/shop");
+
+    run(install + " --set baton.enabled=true,global.region=eu,baton.groups.reports.ttl=10s");
+    assertThat(run(objects).lines().map(line -> line.replaceAll(".*/", "")))
+        .containsExactlyInAnyOrder(
+            "shop", "shop-baton", "shop-baton", "shop-baton", "shop-baton", "shop-baton-groups");
+    assertThat(
+            run(
+                "kubectl -n parent get statefulset shop-baton -o jsonpath={.spec.selector.matchLabels}"))
+        .isEqualTo("{\"app\":\"shop-baton\"}");
+    assertThat(run("kubectl -n parent get configmap shop-baton -o yaml"))
+        .contains("id: shop-baton-2", "shop-baton-2.shop-baton.parent.svc:7002");
+
+    assertThat(run(install + " --set baton.fullnameOverride=other", 1))
+        .contains("cannot be renamed");
+  }
+
+  @Test
+  void theOverriddenNameReplacesTheReleaseNameEverywhere() throws Exception {
+    String objects =
+        run(
+            "helm template shop "
+                + CHART
+                + " --set fullnameOverride=leases,groups.a.ttl=5s,podMonitor.enabled=true,"
+                + "prometheusRule.enabled=true,tls.certManager.enabled=true,tls.certManager.issuerRef.name=ca");
+
+    assertThat(objects.lines().filter(line -> line.contains("shop")))
+        .allMatch(line -> line.contains("app.kubernetes.io/instance") || line.contains("--reason"));
+    assertThat(objects).contains("leases-4.leases.default.svc", "secretName: leases-coordinators");
+  }
+
+  @Test
+  void aDependencyOfTheReleasedChartKeepsItsName() throws Exception {
+    createRestrictedNamespace("released");
+    String released = Release.V0_3_0.home().resolve("helm/baton").toString();
+    String get =
+        "kubectl -n released get statefulsets -o 'jsonpath={.items[*].metadata.name} {.items[*].spec.selector}'";
+    run("helm install shop " + parentChart(released, false) + " -n released");
+    String before = run(get);
+    String parent = parentChart(CHART, false);
+
+    run("helm upgrade shop " + parent + " -n released");
+    assertThat(run(get)).isEqualTo(before).startsWith("shop ");
+    run("helm upgrade shop " + parent + " -n released --set baton.enabled=true");
+    assertThat(run(get)).isEqualTo(before);
+
+    assertThat(run("helm template shop " + parent, 1)).contains("set baton.fullnameOverride");
+    assertThat(run("helm template shop " + parent + " --set baton.enabled=true"))
+        .contains("serviceName: shop-baton");
+    assertThat(run("helm install new " + parent + " -n released --dry-run=server"))
+        .contains("serviceName: new-baton");
+  }
+
+  @Test
+  void aMeshIsToldToLeaveThePortsAlone() throws Exception {
+    createRestrictedNamespace("mesh");
+    run(
+        helm(
+            "install",
+            "mesh",
+            "podAnnotations.config\\.linkerd\\.io/skip-outbound-ports=7000-7010"));
+    String getPods = "kubectl -n mesh get statefulset baton -o jsonpath={.spec.template.metadata}";
+
+    assertThat(run("kubectl -n mesh get service baton -o 'jsonpath={.spec.ports[*].appProtocol}'"))
+        .isEqualTo("tcp tcp tcp");
+    assertThat(run(getPods))
+        .contains(
+            "excludeInboundPorts\":\"7000,7001,7002", "excludeOutboundPorts\":\"7000,7001,7002")
+        .contains("tlsMode\":\"disabled", "skip-outbound-ports\":\"7000-7010");
+
+    run(helm("upgrade", "mesh", "bypassSidecars=false"));
+    assertThat(run(getPods)).doesNotContain("istio", "linkerd");
+  }
+
+  /**
+   * Writes a chart that depends on Baton's, and may have a Service that is named after the release.
+   */
+  private static String parentChart(String dependency, boolean withService) throws Exception {
+    Path parent = Files.createTempDirectory(directory, "parent");
+    run(
+        "mkdir %1$s/charts %1$s/templates && cp -rL %2$s %1$s/charts"
+            .formatted(parent, dependency));
+    Files.writeString(
+        parent.resolve("Chart.yaml"),
+        """
+        apiVersion: v2
+        name: shop
+        version: 1.0.0
+        dependencies: [{name: baton, version: ">=0.0.0-0", condition: baton.enabled}]
+        """);
+    if (withService) {
+      Files.writeString(
+          parent.resolve("templates/service.yaml"),
+          """
+          apiVersion: v1
+          kind: Service
+          metadata: {name: "{{ .Release.Name }}"}
+          spec: {selector: {app: "{{ .Release.Name }}"}, ports: [{port: 80}]}
+          """);
+    }
+    return parent.toString();
+  }
+
+  @Test
   void thePrometheusRuleContainsTheShippedAlerts() throws Exception {
     assertThat(run(helm("template", "baton", "prometheusRule.enabled=true")))
         .containsIgnoringWhitespaces(Files.readString(Path.of(DIST, "monitoring/alerts.yml")));
@@ -132,6 +245,8 @@ final class ChartTest {
     "groups.Reports.ttl=5s, Reports",
     "groups.a.group=b, groups.a.group is not allowed",
     "config.node.id=a, config.node.id is set by the chart",
+    "enabled=false, condition: baton.enabled",
+    "fullnameOverride=Shop, cannot be used in host names",
     "podLabels.app=a, the label app is set by the chart",
     "tls.certManager.enabled=true, requires tls.certManager.issuerRef.name"
   })

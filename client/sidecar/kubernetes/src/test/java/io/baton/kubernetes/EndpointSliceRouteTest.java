@@ -4,8 +4,11 @@ import static io.baton.kubernetes.Views.active;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.kubernetes.RouteStatus.Result;
+import io.baton.testing.KubernetesRole;
+import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,6 +75,61 @@ final class EndpointSliceRouteTest extends RouteContract {
     router().update(active(11, "c", "[2001:db8::9]:8080"), CLUSTER);
     assertThat(router().update(active(12, "d", "[2001:db8::a]:8080"), CLUSTER)).isEqualTo(ROUTED);
     assertThat(receivers()).containsExactly("2001:db8::a");
+  }
+
+  @Test
+  void copiesTheApplicationProtocolFromTheService() {
+    admin
+        .services()
+        .inNamespace(namespace)
+        .withName("jobs")
+        .patch("{\"spec\":{\"ports\":[{\"port\":80,\"appProtocol\":\"grpc\"}]}}");
+
+    router().update(onA(10), CLUSTER);
+
+    assertThat(slices().get(0).getPorts().get(0).getAppProtocol()).isEqualTo("grpc");
+  }
+
+  @Test
+  void refersToTheActivePodOnlyIfItMayReadItAndTheAddressMatches() throws Exception {
+    String uid = createPod("a", A);
+    createPod("b", "192.0.2.200");
+    List<String> rules = new ArrayList<>(role().rules());
+    rules.addAll(
+        KubernetesRole.documentedIn(GUIDE.resolveSibling("../reference/routing.md"), "Istio")
+            .rules());
+    var mayReadPods = router(route(clientWith(new KubernetesRole(rules))));
+
+    assertThat(router().update(onA(10), CLUSTER)).isEqualTo(ROUTED);
+    assertThat(pod()).isNull();
+
+    mayReadPods.update(onA(10), CLUSTER);
+    router().update(onA(10), CLUSTER);
+    assertThat(pod())
+        .extracting(ObjectReference::getKind, ObjectReference::getName, ObjectReference::getUid)
+        .containsExactly("Pod", "a", uid);
+
+    mayReadPods.update(onB(11), CLUSTER);
+    assertThat(receivers()).containsExactly("b");
+    assertThat(pod()).isNull();
+  }
+
+  private ObjectReference pod() {
+    return slices().get(0).getEndpoints().get(0).getTargetRef();
+  }
+
+  /** Returns the pod's UID. */
+  private String createPod(String name, String ip) {
+    create(
+        "apiVersion: v1\nkind: Pod\nmetadata: {name: %s}\nspec: {containers: [{name: a, image: a}]}"
+            .formatted(name));
+    return admin
+        .pods()
+        .inNamespace(namespace)
+        .withName(name)
+        .editStatus(pod -> pod.edit().editStatus().withPodIP(ip).endStatus().build())
+        .getMetadata()
+        .getUid();
   }
 
   @Test
