@@ -139,6 +139,7 @@ public enum Need {
   SPRING_EXAMPLE(new SpringExample()),
 
   NGINX(debian("nginx", "nginx")),
+  TRAEFIK(conda("traefik", "traefik", "traefik=3.7")),
   HAPROXY(debian("haproxy", "haproxy")),
 
   PROMETHEUS(

@@ -91,9 +91,19 @@ public final class RoutedService {
 
   /** Switches over to the other member, and waits until it is active. */
   public void switchover() throws InterruptedException {
+    group.awaitActive(beginSwitchover());
+  }
+
+  /** Requests a switchover to the other member, and returns that member without waiting. */
+  public String beginSwitchover() throws InterruptedException {
     String standby = other(awaitActiveAndStandby());
     group.switchoverTo(standby);
-    group.awaitActive(standby);
+    return standby;
+  }
+
+  /** Returns whether no member holds a started lease. */
+  public boolean hasNoActive() {
+    return group.actives().isEmpty();
   }
 
   /** Kills the service's processes on that member's machine, but not its supervisor or guard. */

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** An nginx that serves one text, which needs {@link Need#NGINX}. */
+/** An nginx that serves one text or a given site, which needs {@link Need#NGINX}. */
 public final class Nginx extends Server {
   /** Creates a server that is not running yet. */
   public Nginx(Machine machine) {
@@ -20,6 +20,11 @@ public final class Nginx extends Server {
 
   /** Sets the text, which takes effect at the next start or reload. */
   public void serve(String text) {
+    configure("server { listen %s; return 200 \"%s\"; }".formatted(address(), text));
+  }
+
+  /** Sets the contents of the {@code http} block, which must listen on {@link #port}. */
+  public void configure(String site) {
     machine()
         .write(
             directory() + "/nginx.conf",
@@ -33,13 +38,10 @@ public final class Nginx extends Server {
               proxy_temp_path temp;
               scgi_temp_path temp;
               uwsgi_temp_path temp;
-              server {
-                listen %s;
-                return 200 "%s";
-              }
+              %s
             }
             """
-                .formatted(address(), text));
+                .formatted(site));
   }
 
   @Override
