@@ -139,6 +139,7 @@ final class PagesTest {
             "client/cli",
             "client/fence-jdbc",
             "client/integrations/spring/core",
+            "client/sidecar/proxy",
             "client/sidecar/run",
             "common/files",
             "common/http",
