@@ -35,6 +35,7 @@ final class SecuredService {
     cluster = testbed.prepareCluster(plan);
     MutualTls.require(testbed);
     cluster.startAll();
+    cluster.awaitServing(0, TIMEOUT.multipliedBy(2));
     cluster.awaitServing();
     access = testbed.operator().access();
     access.grant(
