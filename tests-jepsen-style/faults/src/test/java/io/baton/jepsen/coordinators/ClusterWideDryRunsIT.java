@@ -8,12 +8,17 @@ import io.baton.agent.runtime.AgentRuntime;
 import io.baton.agent.watch.GroupWatch;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.jepsen.cluster.SupervisorProcess;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
+import io.baton.operator.ClusterAdmin;
 import io.baton.operator.ExitCode;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.ChangeAccessRequest;
+import io.baton.proto.v1.Coordinator;
+import io.baton.proto.v1.PreviewCoordinatorRemovalRequest;
+import io.baton.proto.v1.RemoveCoordinatorRequest;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import io.baton.tls.PrivateFile;
@@ -50,6 +55,38 @@ final class ClusterWideDryRunsIT {
     checkRemoval(testbed, service);
 
     service.assertNeverInterrupted();
+  }
+
+  @Test
+  void aReplacementIsAcceptedOnceTheNewCoordinatorIsRunning(Testbed testbed) throws Exception {
+    LocalCluster cluster = testbed.startCluster(1);
+    int added = cluster.plan();
+    ClusterAdmin admin = testbed.operator().cluster();
+    PreviewCoordinatorRemovalRequest request =
+        PreviewCoordinatorRemovalRequest.newBuilder()
+            .setRemoval(RemoveCoordinatorRequest.newBuilder().setId("n1"))
+            .setReplacement(
+                AddCoordinatorRequest.newBuilder()
+                    .setId("n2")
+                    .setRaftAddress(cluster.raftAddress(added))
+                    .setApiAddress(cluster.apiAddress(added)))
+            .build();
+    assertThatThrownBy(() -> admin.previewRemoval(request))
+        .hasMessageContaining("no coordinator responds");
+
+    cluster.start(added);
+    await()
+        .atMost(SecuredService.TIMEOUT)
+        .pollInterval(Duration.ofSeconds(1))
+        .ignoreException(CommandFailure.class)
+        .until(() -> admin.previewRemoval(request).getAccepted());
+
+    String replace =
+        "baton coordinator replace n1 n2 --raft %s --api %s"
+            .formatted(cluster.raftAddress(added), cluster.apiAddress(added));
+    assertThat(testbed.shell().run(replace + " --dry-run")).contains("1 of 1 voters");
+    assertThat(admin.coordinators()).extracting(Coordinator::getId).containsExactly("n1");
+    assertThat(testbed.shell().run(replace)).contains("n2 has caught up");
   }
 
   private static void checkClientsOfAFollower(SecuredService service) throws Exception {
@@ -112,25 +149,6 @@ final class ClusterWideDryRunsIT {
         .containsPattern("web +host-2 +active +stops");
     assertThat(service.baton(remove + "--allow-shrink " + cluster.id(failed)))
         .contains("no further failure");
-
-    int added = cluster.plan();
-    String replace =
-        "coordinator replace --dry-run %s n4 --raft %s --api %s"
-            .formatted(cluster.id(failed), cluster.raftAddress(added), cluster.apiAddress(added));
-    assertThat(service.run(replace, ExitCode.PRECONDITION)).contains("no coordinator responds");
-    testbed.shell().run("baton certs issue coordinator-n4 --host 127.0.0.1");
-    cluster.configure(
-        added, OperatorShell.tlsFlags(testbed.directory().resolve("coordinator-n4"), "require"));
-    cluster.start(added);
-    await()
-        .atMost(SecuredService.TIMEOUT)
-        .pollInterval(Duration.ofSeconds(3))
-        .untilAsserted(
-            () ->
-                assertThat(service.baton(replace)).contains("3 of 3 voters", "tolerate 1 failure"));
-    assertThat(testbed.operator().cluster().coordinators()).hasSize(3);
-
-    service.baton(replace.replace(" --dry-run", ""));
   }
 
   private static int follower(SecuredService service, int offset) throws InterruptedException {
