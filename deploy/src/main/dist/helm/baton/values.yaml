@@ -2,7 +2,7 @@
 # dependency, and "global", which this chart does not read.
 
 # The NAME of the objects. With the namespace, it becomes part of the coordinators' IDs and addresses, so it cannot change
-# after the first start. Default: the release's name, or RELEASE-baton if this chart is a dependency of a release that is
+# after the first start. Default: the release's name, or RELEASE-baton if a parent chart sets "enabled" and its release is
 # not named "baton". An existing installation keeps its name.
 fullnameOverride: ""
 

@@ -31,10 +31,10 @@ cached, because finding it takes a request.
 {{ $existing | default $wanted }}
 {{- else if or (not (contains "/charts/" .Template.BasePath)) (eq .Release.Name .Chart.Name) -}}
 {{ .Release.Name }}
-{{- else if or $list (hasKey .Values "enabled") -}}
+{{- else if hasKey .Values "enabled" -}}
 {{- /* Version 0.3.0 rejected "enabled", so these values are not from one of its installations. */ -}}
 {{ $prefixed }}
 {{- else -}}
-{{- fail (printf "cannot look up the coordinators' name without access to the cluster; set %s.fullnameOverride to %q if they were installed with version 0.3.0 of this chart, and to %q otherwise" .Chart.Name .Release.Name $prefixed) -}}
+{{ .Release.Name }}
 {{- end -}}
 {{- end }}

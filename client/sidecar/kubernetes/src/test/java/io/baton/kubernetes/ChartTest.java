@@ -174,10 +174,10 @@ final class ChartTest {
     run("helm upgrade shop " + parent + " -n released --set baton.enabled=true");
     assertThat(run(get)).isEqualTo(before);
 
-    assertThat(run("helm template shop " + parent, 1)).contains("set baton.fullnameOverride");
+    assertThat(run("helm template shop " + parent)).contains("serviceName: shop\n");
     assertThat(run("helm template shop " + parent + " --set baton.enabled=true"))
         .contains("serviceName: shop-baton");
-    assertThat(run("helm install new " + parent + " -n released --dry-run=server"))
+    assertThat(run("helm install new " + parent + " -n released --dry-run=server --set baton.enabled=true"))
         .contains("serviceName: new-baton");
   }
 
