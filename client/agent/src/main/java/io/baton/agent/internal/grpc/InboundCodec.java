@@ -35,9 +35,10 @@ import io.baton.proto.v1.SessionGone;
 import io.baton.proto.v1.Welcome;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.util.List;
-import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -300,11 +301,13 @@ public final class InboundCodec {
     };
   }
 
-  /** A handshake that merely times out shows a busy or absent coordinator. */
+  /** A handshake that times out or is cut off shows a busy or absent coordinator. */
   private static boolean isTlsFailure(@Nullable Throwable cause) {
     return cause != null
         && !(cause instanceof SslHandshakeTimeoutException)
-        && (cause instanceof SSLException || isTlsFailure(cause.getCause()));
+        && (cause instanceof SSLHandshakeException
+            || cause instanceof NotSslRecordException
+            || isTlsFailure(cause.getCause()));
   }
 
   private static KnownLeader hint(LeaderAddress leader) {
