@@ -13,6 +13,7 @@ import io.baton.coordinator.state.model.JobTiming;
 import io.baton.coordinator.state.model.Lineage;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.ReplicaDetails;
 import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.spec.GroupSetting;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * A fleet in which no name lasts. Each day both services are deployed under new member names, one
@@ -34,6 +36,9 @@ final class ChangingFleet {
   private static final int JOBS = 5;
   private static final long ASYNCHRONOUS = 2;
   private static final long JOB_PERIOD_MILLIS = 6 * StateLimits.HOUR_MILLIS;
+
+  private static final ReplicaDetails DETACHES =
+      new ReplicaDetails(OptionalLong.empty(), "", "", "", true, 0, 0, List.of(), 0, "");
 
   private final SimulatedLeader leader;
   private final List<String> jobs = new ArrayList<>();
@@ -163,16 +168,17 @@ final class ChangingFleet {
     Lineage latest = data.lineages().latest();
     ReplicaReport report =
         new ReplicaReport(
-            data.replica(member.id()).lastReport().sequence() + 1,
-            "data-" + member.id(),
-            100,
-            latest.epoch(),
-            data.succession().positionRequest(),
-            0,
-            0,
-            Map.of(),
-            latest.epoch() != 0,
-            null);
+                data.replica(member.id()).lastReport().sequence() + 1,
+                "data-" + member.id(),
+                100,
+                latest.epoch(),
+                data.succession().positionRequest(),
+                0,
+                0,
+                Map.of(),
+                latest.epoch() != 0,
+                DETACHES.detachedFor(latest.epoch()))
+            .atLevel(leader.state().cluster().featureLevel());
     leader.accept(
         new AgentCommand.ReportReplica(
             member.session(), "db", member.joinRevision(), report, null, ""));

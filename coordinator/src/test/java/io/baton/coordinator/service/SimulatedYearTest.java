@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs a {@link ChangingFleet} for months without any housekeeping, and then lets the built CLI
  * check a coordinator that has the resulting state.
  */
-@Tag(Tier.GATE)
 @Tag(Area.OPERATIONS)
 final class SimulatedYearTest {
   /** With {@code -Dyear.level=3}, the year shows what the end of life of names prevents. */
@@ -38,6 +37,7 @@ final class SimulatedYearTest {
   @TempDir Path directory;
 
   @Test
+  @Tag(Tier.GATE)
   void aYearOfChangingNamesEndsHealthyAndSmall() throws Exception {
     try (SimulatedLeader leader = startedDaysAgo(365, LEVEL)) {
       ChangingFleet fleet = new ChangingFleet(leader);
@@ -63,6 +63,7 @@ final class SimulatedYearTest {
   }
 
   @Test
+  @Tag(Tier.SOAK)
   void theNamesOfLevel3EndAfterTheLevelIsRaised() throws Exception {
     try (SimulatedLeader leader = startedDaysAgo(52, FeatureLevel.THIRD)) {
       ChangingFleet fleet = new ChangingFleet(leader);
