@@ -119,6 +119,8 @@ final class BundleCommandsTest {
     Authority.in(ca).issue("old", List.of("o1"), soon, directory.resolve("old"));
     Authority.create(directory.resolve("other-ca"), soon)
         .issue("foreign", List.of(), soon, directory.resolve("foreign"));
+    Authority.in(ca).issue("admin", List.of(), soon, directory.resolve("admin.bak"));
+    X509Certificate backup = leaf("admin.bak");
     Bundle before = bundle("n1");
     X509Certificate web = leaf("keys/web");
     X509Certificate foreign = leaf("foreign");
@@ -135,6 +137,7 @@ final class BundleCommandsTest {
     assertThat(leaf("old").getNotAfter()).isAfter(soon);
     assertThat(Authority.hostsIn(directory.resolve("old"), "old")).containsExactly("o1");
     assertThat(leaf("foreign")).isEqualTo(foreign);
+    assertThat(leaf("admin.bak")).isEqualTo(backup);
     assertThat(ca.resolve("ca.crt")).hasContent(trusted);
   }
 
@@ -146,7 +149,7 @@ final class BundleCommandsTest {
     withCa("certs issue bob --to " + directory.resolve("out"));
     withCa("certs issue eve --to " + shared);
     Files.writeString(shared.resolve("tls.key"), "bait");
-    Path copy = Files.createDirectory(directory.resolve("copy"));
+    Path copy = Files.createDirectory(directory.resolve("bob"));
     Files.copy(directory.resolve("out/tls.crt"), copy.resolve("tls.crt"));
     Files.writeString(copy.resolve("tls.key"), "bait");
 

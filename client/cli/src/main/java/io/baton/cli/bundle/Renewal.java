@@ -42,14 +42,15 @@ public final class Renewal {
   }
 
   /**
-   * Returns the records, and the CA's other certificates in the directories beside it. Releases
-   * before 0.4.0 kept no records, and wrote certificates there by default.
+   * Returns the records, and the CA's other certificates in their default directories beside it,
+   * because releases before 0.4.0 kept no records. A copy under another name is left alone.
    */
   public List<Issuance> candidates() throws IOException, GeneralSecurityException {
     List<Issuance> all = new ArrayList<>(ca.records());
     List<X509Certificate> own = List.of(ca.authority().certificate());
     for (Path directory : CaDirectory.entries(ca.parent())) {
-      Optional<String> name = holder(directory, own).filter(text -> !text.contains("/"));
+      Optional<String> name =
+          holder(directory, own).filter(String.valueOf(directory.getFileName())::equals);
       if (name.isPresent() && all.stream().noneMatch(each -> ca.output(each).equals(directory))) {
         all.add(ca.inDirectory(name.get(), Authority.hostsIn(directory, name.get()), directory));
       }

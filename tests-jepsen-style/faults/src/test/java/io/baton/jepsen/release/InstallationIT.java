@@ -59,12 +59,12 @@ final class InstallationIT {
     assertThat(cluster.userOf(n1, "baton-run@jobs")).isEqualTo("scheduler");
     assertThat(cluster.on(n1, "stat -c '%U:%G %a' /etc/baton/{tls,credentials/jobs}/tls.key"))
         .isEqualTo("root:baton 640\nscheduler:root 600");
+    checks.assertOkAndBackedUp();
     checks.assertMistakesAreRefused();
     deployment.startUnitWithToken();
     List<String> leases = cluster.leases();
     checks.assertRenewalRestartsNothing(deployment);
     assertThat(cluster.leases()).hasSize(2).isEqualTo(leases);
-    checks.assertOkAndBackedUp();
 
     assertThat(cluster.on(n1, "dpkg --verify baton")).isEmpty();
     assertThat(cluster.on(n1, "systemd-analyze verify baton-{server,run@jobs}.service")).isEmpty();
