@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Installs bundles below a temporary root. InstallationIT covers owners and systemd. */
 final class InstallationTest {
-  private static final Instant LATER = Instant.now().plus(Duration.ofDays(1));
+  private static final Instant LATER = Instant.parse("2999-01-01T00:00:00Z");
   private static final Workload NOTHING = new Workload(List.of(), List.of(), List.of(), "");
 
   @TempDir Path desk;
