@@ -99,6 +99,9 @@ final class EveryReachableStateTest {
     appliedCommands.addAll(Set.of("Restore", "Witness"));
     // No walk replaces the schedulers of an overdue job. The scenario names-jobs does.
     events.add(HistoryEvent.Type.JOB_RETIRED);
+    // Few walks change one account's tokens more than once at level 4. TokensTest covers that.
+    events.addAll(Set.of(HistoryEvent.Type.TOKEN_ISSUED, HistoryEvent.Type.OLD_TOKENS_CHANGED));
+    appliedCommands.addAll(Set.of("ChangeToken", "ExpireTokens"));
     assertThat(events).containsExactly(HistoryEvent.Type.values());
     assertThat(appliedCommands).hasSameSizeAs(SealedRecords.of(Command.class));
   }
