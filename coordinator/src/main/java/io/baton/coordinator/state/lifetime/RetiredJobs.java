@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,7 @@ final class RetiredJobs {
   private final Group group;
   private final Collection<JobState> jobs;
   private final List<Member> working;
-  private @Nullable Map<String, TreeSet<Long>> registrationsBySchedule;
+  private @Nullable Map<String, NavigableSet<Long>> registrationsBySchedule;
 
   RetiredJobs(ClusterState state, Group group) {
     this.group = group;
@@ -106,13 +107,13 @@ final class RetiredJobs {
   }
 
   private boolean hasSuccessor(JobState job) {
-    TreeSet<Long> registrations = registrationsBySchedule().get(job.schedule().description());
+    NavigableSet<Long> registrations = registrationsBySchedule().get(job.schedule().description());
     long lastSeenMillis = Math.max(job.scheduledMillis(), job.last().startedMillis());
     Long next = registrations == null ? null : registrations.higher(lastSeenMillis);
     return next != null && next <= job.missedDueMillis() + job.latenessMillis();
   }
 
-  private Map<String, TreeSet<Long>> registrationsBySchedule() {
+  private Map<String, NavigableSet<Long>> registrationsBySchedule() {
     if (registrationsBySchedule == null) {
       registrationsBySchedule = new TreeMap<>();
       for (JobState job : jobs) {

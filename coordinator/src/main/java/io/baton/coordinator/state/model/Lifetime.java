@@ -16,12 +16,19 @@ public sealed interface Lifetime extends Entity {
    * @param group the group of a member or a job, and otherwise empty
    */
   record Name(Type type, String group, String name) {
-    /** What is named. The constants' order is part of the key on disk. */
+    /** What is named. */
     public enum Type {
-      HOST,
-      ZONE,
-      MEMBER,
-      JOB
+      HOST(0),
+      ZONE(1),
+      MEMBER(2),
+      JOB(3);
+
+      /** The number that identifies the type in a key on disk. */
+      private final int code;
+
+      Type(int code) {
+        this.code = code;
+      }
     }
 
     public static Name host(String host) {
@@ -43,7 +50,7 @@ public sealed interface Lifetime extends Entity {
     /** Written by hand like that of {@link Key}, because a sweep hashes every unused name. */
     @Override
     public int hashCode() {
-      return 31 * (31 * type.ordinal() + group.hashCode()) + name.hashCode();
+      return 31 * (31 * type.code + group.hashCode()) + name.hashCode();
     }
 
     @Override
@@ -118,7 +125,7 @@ public sealed interface Lifetime extends Entity {
     }
 
     public static Key keyOf(Name name) {
-      return new Key(Kind.ABSENCE, name.group(), name.name(), name.type().ordinal());
+      return new Key(Kind.ABSENCE, name.group(), name.name(), name.type().code);
     }
   }
 
