@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonParser;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.testing.Area;
@@ -13,6 +14,7 @@ import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +98,10 @@ final class BundlesIT {
     String address = "127.0.0.1:" + FreePorts.consecutive(3);
     String steps = admin.run("baton bundle coordinator n4=" + address + " --replaces n1" + PATIENT);
     start("n4");
+    Await.until(
+        "n4 to wait for its addition",
+        Duration.ofMinutes(2),
+        () -> testbed.machine("n4").readLog("server").contains("baton coordinator add"));
 
     admin.run(steps.replaceFirst("(?s).*(baton coordinator replace [^\n]*).*", "$1") + PATIENT);
 
