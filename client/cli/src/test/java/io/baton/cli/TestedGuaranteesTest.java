@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Verifies that each guarantee in the manual names a check, and that those checks exist. */
 final class TestedGuaranteesTest {
   private static final Pattern NUMBERED = Pattern.compile("(?m)^(\\d+\\.) \\*\\*(.+?)\\.\\*\\*");
-  private static final String CLASS_NAME = "([A-Z][a-z]+){2,}(IT)?";
+  private static final String CLASS_NAME = "([A-Z][a-z]+)+([A-Z][a-z]+|IT)";
 
   private final Page guarantees = Page.of(Page.ROOT.resolve("docs/concepts/guarantees.md"));
   private final Page tests = Page.of(Page.ROOT.resolve("docs/reference/tested-guarantees.md"));
