@@ -17,6 +17,7 @@ import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.RaiseLevelRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -61,7 +62,12 @@ public final class StatusCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     Operator operator = context.operator(cluster);
-    GetStatusResponse fullStatus = fetchStatus(operator, read.local);
+    GetStatusResponse fullStatus;
+    try {
+      fullStatus = fetchStatus(operator, read.local);
+    } catch (CommandFailure failure) {
+      throw failure.code() == ExitCode.NO_LEADER ? withProblems(failure, cluster) : failure;
+    }
     GetStatusResponse status = group.isEmpty() ? fullStatus : filterByGroup(fullStatus);
     StatusDiagnosis diagnosis =
         StatusDiagnosis.of(
@@ -83,6 +89,25 @@ public final class StatusCommand extends ClusterSubcommand {
               check ? verdict.text() : ClusterStatusText.render(diagnosis, possibleLevel, display));
     }
     return check ? exitCode(verdict.health()) : ExitCode.OK;
+  }
+
+  /**
+   * Adds what a coordinator without a leader can still tell: which ones are down, and what to do.
+   */
+  private CommandFailure withProblems(CommandFailure noLeader, ClusterClient cluster) {
+    try {
+      GetStatusResponse local = context.operator(cluster).localStatus();
+      StatusDiagnosis diagnosis =
+          StatusDiagnosis.of(local, List.of(), respondingCoordinators(cluster, local));
+      if (!diagnosis.facts().isLeaderless()) {
+        return noLeader;
+      }
+      List<String> lines = new ArrayList<>(noLeader.lines());
+      lines.addAll(StatusVerdict.ofCluster(diagnosis).lines());
+      return new CommandFailure(ExitCode.NO_LEADER, lines);
+    } catch (CommandFailure unknown) {
+      return noLeader;
+    }
   }
 
   /**
