@@ -29,6 +29,7 @@ public final class ProblemMonitor implements StatusFacts, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ProblemMonitor.class);
   private static final long MIN_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long MAX_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final int MAX_ONSETS = 1_000;
 
   /** The pause between two periodic reads, as a multiple of the time that the last one took. */
@@ -61,7 +62,8 @@ public final class ProblemMonitor implements StatusFacts, AutoCloseable {
     } catch (RuntimeException e) {
       LOG.warn("failed to derive the list of problems", e);
     }
-    schedule(Math.max(MIN_PAUSE_NANOS, PAUSE_FACTOR * (System.nanoTime() - startNanos)));
+    long pauseNanos = PAUSE_FACTOR * (System.nanoTime() - startNanos);
+    schedule(Math.max(MIN_PAUSE_NANOS, Math.min(MAX_PAUSE_NANOS, pauseNanos)));
   }
 
   /**
