@@ -265,8 +265,7 @@ step('the page reports the loss of another coordinator, of the quorum, and of it
   const leader = await cluster.leader();
   const [other, last] = cluster.ids.filter((id) => id !== follower).sort((a, b) => (a === leader) - (b === leader));
   cluster.kill(other);
-  await waitForText(page, '#problems', `${other} is not responding to the leader`);
-  await waitForText(page, '#problems', 'one more coordinator failure would lose the quorum');
+  await waitForText(page, '#problems', `${other} is not responding to the leader; one more coordinator failure`);
   cluster.kill(last);
   await waitForText(page, '#overview', 'No contact with a leader');
   await waitForText(page, row('payments'), /^Unknown.*unknown$/);
