@@ -264,11 +264,6 @@ final class CoordinatorServer {
                         List.of(
                             peerService, doctor, new LoggingEndpoint(own.id(), auth, levels)))));
 
-    ProblemMonitor problems =
-        resources.add(new ProblemMonitor(api.inProcess(), () -> isLeader(log)));
-    api.publish(failures);
-    api.publish(problems);
-    metrics.problems(problems::read);
     api.connectPeers(peers::channel);
     if (config.node().grpcHealth() == GrpcHealth.READINESS) {
       api.reportAlive();
@@ -322,6 +317,11 @@ final class CoordinatorServer {
           readiness.close();
           drainAndTransferLeadership(node, core, log);
         };
+    ProblemMonitor problems =
+        resources.add(new ProblemMonitor(api.inProcess(), () -> isLeader(log)));
+    api.publish(failures);
+    api.publish(problems);
+    metrics.problems(problems::read);
     api.startServing();
     if (config.node().grpcHealth() == GrpcHealth.STARTUP) {
       api.ignoreReadiness();

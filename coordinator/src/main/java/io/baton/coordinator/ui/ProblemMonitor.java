@@ -42,7 +42,7 @@ public final class ProblemMonitor implements StatusFacts, AutoCloseable {
 
   private volatile List<Problem> latest = List.of();
 
-  /** Starts the monitor. */
+  /** Starts the monitor. The Raft log must already be started. */
   public ProblemMonitor(InProcessApi api, BooleanSupplier isLeader) {
     this.reader = new LocalStateReader(api, GroupScope.ALL);
     this.isLeader = isLeader;
