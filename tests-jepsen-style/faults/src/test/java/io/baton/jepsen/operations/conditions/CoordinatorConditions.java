@@ -56,7 +56,7 @@ final class CoordinatorConditions {
             .shows(WARNING, "disk-full", "read-only", "has 200 MB free")
             .advises("free up disk space", CoordinatorConditions::freeAllDisks),
         condition("a slow disk")
-            .when(scene -> disk(scene, "n3").fsyncDelay(Duration.ofMillis(150)))
+            .when(scene -> disk(scene, "n3").fsyncDelay(Duration.ofMillis(400)))
             .shows(WARNING, "disk-slow", "an fsync on n3 takes")
             .advises("dedicated local SSD", scene -> disk(scene, "n3").fsyncDelay(Duration.ZERO)),
         condition("a failing backup")
