@@ -6,7 +6,6 @@ import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.model.HistoryEvent.Type;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.RecentFailures;
 import java.util.List;
@@ -41,7 +40,7 @@ final class FailureTrackerTest {
   @Test
   void leasesThatWereHeldTogetherAndLostTogetherAreNoLoop() {
     for (long epoch = 1; epoch <= 10; epoch++) {
-      event(Type.LEASE_ENDED, epoch, ChangeCause.SESSION_EXPIRED);
+      event(HistoryEvent.Type.LEASE_ENDED, epoch, ChangeCause.SESSION_EXPIRED);
     }
 
     assertThat(published(GroupScope.ALL)).isEmpty();
@@ -52,19 +51,19 @@ final class FailureTrackerTest {
     loop(ChangeCause.CRASHED);
     assertThat(published(new GroupScope(true, List.of("shop")))).isEmpty();
 
-    event(Type.GROUP_REMOVED, 0, ChangeCause.REQUESTED);
+    event(HistoryEvent.Type.GROUP_REMOVED, 0, ChangeCause.REQUESTED);
     assertThat(published(GroupScope.ALL)).isEmpty();
   }
 
   private void loop(ChangeCause cause) {
     for (int i = 0; i < 4; i++) {
       long epoch = ++revision;
-      event(Type.LEASE_REVOKED, epoch, cause);
-      event(Type.LEASE_ENDED, epoch, cause);
+      event(HistoryEvent.Type.LEASE_REVOKED, epoch, cause);
+      event(HistoryEvent.Type.LEASE_ENDED, epoch, cause);
     }
   }
 
-  private void event(Type type, long epoch, ChangeCause cause) {
+  private void event(HistoryEvent.Type type, long epoch, ChangeCause cause) {
     revision++;
     tracker.onEvent(
         new HistoryEvent(
