@@ -39,6 +39,8 @@ public final class Main {
 
   /** Runs one command line and exits the process with its exit code. */
   public static void main(String[] args) throws IOException {
+    // A member reports its other problems through Agent.problems().
+    System.setProperty("org.slf4j.simpleLogger.log.io.baton.agent.credentials", "warn");
     // The command of "baton run" must get its arguments byte for byte.
     String[] arguments =
         InheritedEnvironment.wasSavedByLauncher() ? NativeText.exactArguments(args) : args;

@@ -79,6 +79,19 @@ final class AccessImpactTest {
   }
 
   @Test
+  void anAdminIsToldThatAChangeLocksThemOut() {
+    access.setEnforced(true);
+    String admin = access.get().getAccounts(0).getName();
+
+    DryRunResult preview =
+        access.preview(ChangeAccessRequest.newBuilder().setRevoke(admin).build());
+
+    assertThat(preview.getImpact().getClientsList())
+        .extracting(AffectedClient::getName)
+        .containsExactly(admin);
+  }
+
+  @Test
   void aGrantWithATokenCannotDropWhatItsSenderMayNotKnow() {
     access.grant(account("oncall", AccessRole.ACCESS_ROLE_OPERATOR, "web").build());
     access.grant(account("team-*", AccessRole.ACCESS_ROLE_VIEWER, "web").build());

@@ -47,7 +47,8 @@ public final class Credentials implements AutoCloseable {
   private final OpenStreams openStreams = new OpenStreams();
   private volatile FileContents contents = FileContents.NONE;
   private volatile @Nullable Keys keys;
-  private volatile Runnable certificateListener = () -> {};
+  private volatile Runnable changeListener = () -> {};
+  private volatile String filesProblem = "";
   private volatile boolean warnsOfExpiry;
 
   private interface Source {
@@ -266,12 +267,21 @@ public final class Credentials implements AutoCloseable {
   }
 
   /**
-   * Sets what the thread of {@link #startReloading} runs after it has loaded another own
-   * certificate.
+   * Returns why the files could not be reloaded twice in a row, or an empty string. The process
+   * could then not start with them either.
    */
-  public void onNewCertificate(Runnable listener) {
+  public String filesProblem() {
+    return filesProblem;
+  }
+
+  /**
+   * Sets what the thread of {@link #startReloading} runs if the coordinators should take another
+   * look: after it has loaded another own certificate, after a new token was rejected, and when
+   * {@link #filesProblem} begins or ends.
+   */
+  public void onChange(Runnable listener) {
     if (!equals(NONE)) {
-      certificateListener = listener;
+      changeListener = listener;
     }
   }
 
@@ -285,16 +295,24 @@ public final class Credentials implements AutoCloseable {
           info.accept("credentials were renewed" + validity());
         }
         if (!ownChain().equals(previous)) {
-          certificateListener.run();
+          changeListener.run();
         }
-        openStreams.moveTo(token(), warning);
+        openStreams.moveTo(
+            token(),
+            rejection -> {
+              warning.accept(rejection);
+              changeListener.run();
+            });
         lastWarning = "";
+        setFilesProblem("");
       } catch (IOException | RuntimeException e) {
         String problem =
             "cannot reload the credentials, keeping the current ones: " + e.getMessage();
         if (!problem.equals(lastWarning)) {
           warning.accept(problem);
         }
+        // The first failure may have caught the files in the middle of a renewal.
+        setFilesProblem(lastWarning.isEmpty() ? "" : String.valueOf(e.getMessage()));
         lastWarning = problem;
       }
       if (warnsOfExpiry && canServe()) {
@@ -302,6 +320,14 @@ public final class Credentials implements AutoCloseable {
             .check(ValidityPeriod.firstToExpire(keys().chain()), Instant.now())
             .ifPresent(warning);
       }
+    }
+  }
+
+  private void setFilesProblem(String problem) {
+    boolean changed = problem.isEmpty() != filesProblem.isEmpty();
+    filesProblem = problem;
+    if (changed) {
+      changeListener.run();
     }
   }
 

@@ -29,6 +29,13 @@ public final class Dialer {
   public static final Metadata.Key<String> PROCESS =
       Metadata.Key.of("baton-process", Metadata.ASCII_STRING_MARSHALLER);
 
+  /**
+   * The header with which an agent says that its {@linkplain Credentials#filesProblem files are
+   * unusable}.
+   */
+  public static final Metadata.Key<String> UNUSABLE_FILES =
+      Metadata.Key.of("baton-unusable-files", Metadata.ASCII_STRING_MARSHALLER);
+
   /** The prefix of a token in the {@link #AUTHORIZATION} header. */
   public static final String BEARER = "Bearer ";
 

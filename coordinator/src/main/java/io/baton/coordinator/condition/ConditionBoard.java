@@ -12,6 +12,7 @@ import io.baton.proto.v1.CoordinatorCondition;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Refusal;
 import io.baton.proto.v1.RefusalCause;
+import io.baton.proto.v1.UnusableCredentials;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  */
 public final class ConditionBoard implements ConditionExchange, StatusFacts {
   private static final int MAX_PEERS = 16;
+  private static final int MAX_UNUSABLE_CREDENTIALS = 50;
 
   /** Refusals count only from a peer that has reported since the last two polls were due. */
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(40);
@@ -128,6 +130,7 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
     }
     status
         .addAllRefusals(RefusalView.of(refusals, state, scope))
+        .addAllUnusableCredentials(unusableCredentials(state, scope))
         .addAllMemberCertificates(
             MemberCertificates.due(state, clients, scope, status.getAtMillis()));
   }
@@ -142,5 +145,26 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
                 System.nanoTime() - report.receivedNanos() < FRESH_NANOS
                     ? report.condition().toBuilder()
                     : report.condition().toBuilder().clearRefusals());
+  }
+
+  private List<UnusableCredentials> unusableCredentials(ClusterState state, GroupScope scope) {
+    return state.sessions().stream()
+        .filter(
+            session ->
+                clients
+                    .ofSession(session.id())
+                    .flatMap(clients.processes()::current)
+                    .filter(caller -> caller.agent().hasUnusableFiles())
+                    .isPresent())
+        .flatMap(session -> session.memberships().entrySet().stream())
+        .filter(membership -> scope.covers(membership.getKey()))
+        .limit(MAX_UNUSABLE_CREDENTIALS)
+        .map(
+            membership ->
+                UnusableCredentials.newBuilder()
+                    .setGroup(membership.getKey())
+                    .setMember(membership.getValue())
+                    .build())
+        .toList();
   }
 }

@@ -27,6 +27,7 @@ public final class OwnCondition {
   private final DiskMonitor monitor;
   private final Optional<BackupOutcomes> backups;
   private final Supplier<List<CertificateValidity>> certificates;
+  private final Credentials credentials;
   private final FaultHistory history = new FaultHistory();
   private DiskFault fault = DiskFault.NONE;
   private long faultSinceMillis;
@@ -41,6 +42,7 @@ public final class OwnCondition {
     this.space = space;
     this.monitor = monitor;
     this.backups = backups;
+    this.credentials = credentials;
     this.certificates =
         credentials.isSecure() ? credentials.cachePerKeys(Certificates::of) : List::of;
   }
@@ -55,6 +57,7 @@ public final class OwnCondition {
             .setCoordinatorId(id)
             .setAtMillis(System.currentTimeMillis())
             .setDisk(disk())
+            .setTlsFilesProblem(credentials.filesProblem())
             .addAllCertificates(certificates.get());
     backups.map(OwnCondition::encode).ifPresent(condition::setBackup);
     return condition;

@@ -56,6 +56,7 @@ record AccessReview(AuthInterceptor auth, VoterChanges voterChanges, PeerWatcher
     ImpactBuilder all = new ImpactBuilder();
     all.addAll(change.ofMembers(grants));
     all.addAll(change.ofWatchers());
+    all.addAll(change.ofCaller(caller));
     boolean enables = change.enables();
     long unidentified = enables ? change.unidentifiedSessions() : 0;
     List<CoordinatorInfo> coordinators =

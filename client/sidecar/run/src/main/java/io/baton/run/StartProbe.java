@@ -4,6 +4,7 @@ import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
 import io.baton.run.os.InheritedEnvironment;
+import io.baton.run.os.Interpreters;
 import io.baton.run.os.Spawner;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,7 +32,7 @@ final class StartProbe {
   /** Returns why the command could not be started now, or an empty string. */
   String findProblem() throws InterruptedException {
     try {
-      String unused = Spawner.locate(program, inheritance);
+      Interpreters.check(Spawner.locate(program, inheritance), inheritance);
     } catch (IOException e) {
       return String.valueOf(e.getMessage());
     }

@@ -70,7 +70,7 @@ public final class DiskRules {
               id,
               id + " could not write a file in its data directory: " + disk.getFailure(),
               Remedy.advice(
-                  "check the kernel log on that machine; if the disk is faulty: baton coordinator replace "
+                  "free up space and inodes, and check the kernel log on that machine; if the disk is faulty: baton coordinator replace "
                       + id
                       + " NEW")));
     }

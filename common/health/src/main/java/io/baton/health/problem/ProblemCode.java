@@ -234,6 +234,11 @@ public enum ProblemCode {
    * its new token only when it reconnects, or when the old token ends.
    */
   OLD_TOKEN(Area.CREDENTIALS, Severity.WARNING),
+  /**
+   * A coordinator or a member cannot reload its credentials, for example because a certificate was
+   * replaced without its key. It keeps those that it has loaded, but could not restart.
+   */
+  CREDENTIALS_UNUSABLE(Area.CREDENTIALS, Severity.WARNING),
   /** A coordinator's certificate is from a CA that the CLI does not trust. */
   CERTIFICATE_UNTRUSTED(Area.CREDENTIALS, Severity.WARNING, Source.DOCTOR),
   /** A coordinator's certificate is for another host. */

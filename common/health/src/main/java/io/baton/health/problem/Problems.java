@@ -33,6 +33,7 @@ public final class Problems {
           DiskRules::check,
           BackupRules::check,
           CertificateRules::check,
+          CredentialFileRule::check,
           RefusalRules::check,
           DrainRules::checkCluster,
           OldTokenRule::check,

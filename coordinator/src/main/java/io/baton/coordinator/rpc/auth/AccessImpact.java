@@ -6,8 +6,10 @@ import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Account;
+import io.baton.proto.v1.AccessServiceGrpc;
 import io.baton.proto.v1.AffectedClient;
 import io.baton.proto.v1.AgentMessage;
+import io.baton.proto.v1.ChangeAccessRequest;
 import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.Impact;
 import io.baton.proto.v1.SessionServiceGrpc;
@@ -110,6 +112,24 @@ public final class AccessImpact {
                       .build())
           .ifPresent(impact::addClient);
     }
+    return impact.build();
+  }
+
+  /** Returns the caller of the change, if it could not change accounts afterwards. */
+  public Impact ofCaller(Caller caller) {
+    ImpactBuilder impact = new ImpactBuilder();
+    ChangeAccessRequest request = ChangeAccessRequest.getDefaultInstance();
+    String method = AccessServiceGrpc.getChangeAccessMethod().getFullMethodName();
+    effect(access -> check(access, caller, method, request))
+        .map(
+            effect ->
+                AffectedClient.newBuilder()
+                    .setName(caller.name())
+                    .setAddress(caller.address())
+                    .setActivity("makes this change (you)")
+                    .setEffect(effect)
+                    .build())
+        .ifPresent(impact::addClient);
     return impact.build();
   }
 

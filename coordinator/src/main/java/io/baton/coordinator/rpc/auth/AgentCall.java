@@ -9,10 +9,11 @@ import io.grpc.Metadata;
  *
  * @param process the value of {@link Dialer#PROCESS}, or an empty string for an older agent
  * @param startedMillis the wall-clock time of the call
+ * @param hasUnusableFiles whether the agent cannot reload its credentials
  */
-public record AgentCall(String process, long startedMillis) {
+public record AgentCall(String process, long startedMillis, boolean hasUnusableFiles) {
   /** The value for any other call. */
-  public static final AgentCall NONE = new AgentCall("", 0);
+  public static final AgentCall NONE = new AgentCall("", 0, false);
 
   static final String SESSION = SessionServiceGrpc.getSessionMethod().getFullMethodName();
   static final String WATCH = SessionServiceGrpc.getWatchLeaderMethod().getFullMethodName();
@@ -29,6 +30,9 @@ public record AgentCall(String process, long startedMillis) {
         process != null
             && process.length() >= MIN_PROCESS_CHARS
             && process.length() <= MAX_PROCESS_CHARS;
-    return new AgentCall(process != null && valid ? process : "", System.currentTimeMillis());
+    return new AgentCall(
+        process != null && valid ? process : "",
+        System.currentTimeMillis(),
+        headers.containsKey(Dialer.UNUSABLE_FILES));
   }
 }

@@ -18,6 +18,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The threads, connections and clock that the agents of a process share. Its public subclass is
@@ -80,11 +81,13 @@ public class SharedRuntime implements AutoCloseable {
         new CoordinatorChannels(
             threads.io(),
             threads.blocking(),
-            credentials.warningOfExpiry().startReloading(log::info, log::warn)),
+            credentials
+                .warningOfExpiry()
+                .startReloading(log::info, SharedRuntime::warnOfCredentials)),
         (closed, millis) -> {
           boolean unused = closed.await(millis, TimeUnit.MILLISECONDS);
         });
-    credentials.onNewCertificate(leaderWatches::reconnect);
+    credentials.onChange(leaderWatches::reconnect);
     LeaseWarmUp.runOnce(channels);
   }
 
@@ -214,5 +217,10 @@ public class SharedRuntime implements AutoCloseable {
     threads.shutdown();
     log.close();
     clock.close();
+  }
+
+  /** These warnings have a logger of their own, because {@code baton run} shows no others. */
+  private static void warnOfCredentials(String warning) {
+    LoggerFactory.getLogger("io.baton.agent.credentials").warn(warning);
   }
 }

@@ -120,6 +120,9 @@ public class CoordinatorChannels implements AutoCloseable {
         processId = UUID.randomUUID().toString();
       }
       headers.put(Dialer.PROCESS, processId);
+      if (!credentials.filesProblem().isEmpty()) {
+        headers.put(Dialer.UNUSABLE_FILES, "true");
+      }
     }
     return headers;
   }

@@ -63,6 +63,35 @@ final class CredentialConditions {
             .advises(
                 "copy the account's new token over the file \"token\"",
                 scene -> scene.run("cp new.token wiki/token")),
+        condition("a damaged token file")
+            .given(
+                scene -> {
+                  scene.cluster.grantAgent("chart", "chart", "*");
+                  scene.run(
+                      "mkdir chart; cp ca/ca.crt chart; baton access token chart --out chart/token");
+                  scene.useCredentials("chart");
+                  scene.service("chart", 2);
+                })
+            .when(
+                scene -> scene.run("cp chart/token good.token; head -c 20 good.token >chart/token"))
+            .shows(WARNING, "member-refused", "group chart", "its token is unknown")
+            .advises(
+                "its account's current token", scene -> scene.run("cp good.token chart/token")),
+        condition("a member's certificate without its key")
+            .given(scene -> serviceWithCertificate(scene, "forum"))
+            .when(scene -> scene.run("cp forum/tls.crt good.crt; cp viewer/tls.crt forum"))
+            .shows(WARNING, "credentials-unusable", "forum-1 of forum could not restart")
+            .advises(
+                "restore a matching set of files", scene -> scene.run("cp good.crt forum/tls.crt")),
+        condition("a coordinator's certificate without its key")
+            .when(
+                scene ->
+                    scene.run(
+                        "cp coordinator-n3/tls.crt good.crt; cp viewer/tls.crt coordinator-n3"))
+            .shows(WARNING, "credentials-unusable", "n3 could not restart")
+            .advises(
+                "restore a matching set of files",
+                scene -> scene.run("cp good.crt coordinator-n3/tls.crt")),
         condition("a coordinator's certificate about to expire")
             .when(scene -> scene.cluster.issue("coordinator-n3", DAY))
             .shows(WARNING, "certificate-ending", "certificate coordinator-n3", "expires in")

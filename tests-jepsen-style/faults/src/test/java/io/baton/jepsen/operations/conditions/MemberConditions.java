@@ -68,6 +68,21 @@ final class MemberConditions {
             .when(scene -> scene.machine("chat-2").run("rm server"))
             .shows(WARNING, "member-unhealthy", "chat-2", "cannot execute ./server")
             .advises("fix the cause", scene -> installProgram(scene, "chat-2")),
+        condition("a standby whose interpreter is missing")
+            .given(
+                scene -> {
+                  for (String id : List.of("cms-1", "cms-2")) {
+                    scene
+                        .machine(id)
+                        .run(
+                            "ln -s /bin/sh python; printf '#!%s/python\\nexec sleep 3600\\n' $PWD >app; chmod +x app");
+                    scene.supervise(id, LONG_TTL, "./app");
+                    scene.group("cms").awaitActive("cms-1");
+                  }
+                })
+            .when(scene -> scene.machine("cms-2").run("rm python"))
+            .shows(WARNING, "member-unhealthy", "cms-2", "the interpreter of ./app")
+            .advises("fix the cause", scene -> scene.machine("cms-2").run("ln -s /bin/sh python")),
         condition("a standby that cannot start")
             .given(scene -> scene.service("pay", 2))
             .when(

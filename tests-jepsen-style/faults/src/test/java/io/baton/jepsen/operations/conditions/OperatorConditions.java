@@ -32,18 +32,18 @@ final class OperatorConditions {
             .shows(WARNING, "host-drained", "host-files-1 is drained")
             .prints("baton undrain --host host-files-1"),
         condition("a manual failover")
-            .given(scene -> scene.service("ledger", 2, "failover: manual"))
-            .when(scene -> scene.member("ledger-1").group().fail("out of memory"))
+            .given(scene -> scene.service("ledger", 3, "failover: manual"))
+            .when(scene -> crash(scene, "ledger", "ledger-1"))
             .shows(WARNING, "manual-failover", "ledger is waiting for a manual failover")
             .overall(DOWN, DOWN.exitCode)
             .prints("baton failover ledger"),
         condition("an exhausted flap budget")
-            .given(scene -> scene.service("queue", 2, "flap-budget: 1"))
+            .given(scene -> scene.service("queue", 4, "flap-budget: 1"))
             .when(
                 scene -> {
-                  scene.member("queue-1").group().fail("out of memory");
+                  crash(scene, "queue", "queue-1");
                   scene.group("queue").awaitActive("queue-2");
-                  scene.member("queue-2").group().fail("out of memory");
+                  crash(scene, "queue", "queue-2");
                 })
             .shows(WARNING, "flapping", "queue has exhausted its flap budget")
             .overall(DOWN, DOWN.exitCode)
@@ -62,5 +62,17 @@ final class OperatorConditions {
                 })
             .shows(WARNING, "handover-pending", "export-1", "is finishing its work")
             .prints("--force"));
+  }
+
+  /** Lets the active member fail for good. A member that recovered would get its role back. */
+  private static void crash(Scene scene, String group, String member) {
+    scene.member(member).group().unhealthy("out of memory");
+    scene.member(member).group().fail("out of memory");
+    scene.waitUntil(
+        member + " has lost its lease",
+        () ->
+            scene.operator().groups().get(group).getLeasesList().stream()
+                .noneMatch(lease -> lease.getMember().equals(member)));
+    scene.stop(member);
   }
 }
