@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
@@ -58,7 +59,8 @@ class ReleasedWireTest {
         String name = source.getFileName().toString().replace(".proto", "");
         String outer = name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
         Class<?> type = Class.forName(ReleasedWireTest.class.getPackageName() + "." + outer);
-        files.add((FileDescriptor) type.getMethod("getDescriptor").invoke(null));
+        // If a message has the file's name, the class is that of the message.
+        files.add(((GenericDescriptor) type.getMethod("getDescriptor").invoke(null)).getFile());
       }
       return files;
     }
