@@ -54,7 +54,7 @@ final class CredentialConditions {
                 scene -> {
                   scene.cluster.grantAgent("wiki", "wiki", "*");
                   scene.run(
-                      "mkdir wiki; cp ca/ca.crt wiki; baton access token wiki --out wiki/token");
+                      "mkdir wiki; cp baton-ca/ca.crt wiki; baton access token wiki --out wiki/token");
                   scene.useCredentials("wiki");
                   scene.service("wiki", 2);
                 })
@@ -68,7 +68,7 @@ final class CredentialConditions {
                 scene -> {
                   scene.cluster.grantAgent("chart", "chart", "*");
                   scene.run(
-                      "mkdir chart; cp ca/ca.crt chart; baton access token chart --out chart/token");
+                      "mkdir chart; cp baton-ca/ca.crt chart; baton access token chart --out chart/token");
                   scene.useCredentials("chart");
                   scene.service("chart", 2);
                 })
@@ -111,7 +111,7 @@ final class CredentialConditions {
 
   /** Puts the CA into the state that it has a day before its end, when it limits what it issues. */
   private static void shortenCa(Scene scene) throws IOException, GeneralSecurityException {
-    var unused = Authority.in(scene.cluster.path("ca")).extend(Instant.now().plus(DAY));
+    var unused = Authority.in(scene.cluster.path("baton-ca")).extend(Instant.now().plus(DAY));
     SecuredCluster.IDS.forEach(id -> scene.run("baton certs issue coordinator-" + id));
   }
 }

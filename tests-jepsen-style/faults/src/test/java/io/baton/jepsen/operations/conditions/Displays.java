@@ -98,7 +98,7 @@ record Displays(SecuredCluster cluster, OpenPage page) {
   private Set<String> problemsInMetrics() {
     var coordinators = cluster.testbed().cluster();
     StringBuilder line =
-        new StringBuilder("curl -fsS --noproxy '*' -m 20 --cacert ca/ca.crt")
+        new StringBuilder("curl -fsS --noproxy '*' -m 20 --cacert baton-ca/ca.crt")
             .append(" --cert viewer/tls.crt --key viewer/tls.key");
     for (int i = 0; i < coordinators.size(); i++) {
       if (coordinators.isRunning(i)) {

@@ -46,7 +46,7 @@ record SecuredCluster(Testbed testbed) {
     // A long election timeout prevents spurious elections on a busy machine.
     LocalCluster cluster =
         testbed.prepareCluster(ClusterPlan.of(3).withFlags("--timing.election-timeout=1s..2s"));
-    var unused = Authority.create(path("ca"), Instant.now().plus(YEAR.multipliedBy(10)));
+    var unused = Authority.create(path("baton-ca"), Instant.now().plus(YEAR.multipliedBy(10)));
     Path launcher = unprivilegedLauncher();
     issue("admin", YEAR);
     issue("viewer", YEAR);
@@ -98,7 +98,7 @@ record SecuredCluster(Testbed testbed) {
   void issue(String name, Duration validity) throws IOException, GeneralSecurityException {
     List<String> hosts = name.startsWith("coordinator-") ? List.of("127.0.0.1") : List.of();
     var unused =
-        Authority.in(path("ca")).issue(name, hosts, Instant.now().plus(validity), path(name));
+        Authority.in(path("baton-ca")).issue(name, hosts, Instant.now().plus(validity), path(name));
   }
 
   void grantAgent(String name, String group, String members) {
