@@ -10,6 +10,7 @@ import io.baton.agent.job.Schedule;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -72,7 +73,7 @@ final class WorkConditions {
 
   /** Schedules a job that is due after the delay, and then not for a day. */
   private static void schedule(Scene scene, String member, Duration delay, JobTask task) {
-    Instant first = Instant.now().plus(delay);
+    Instant first = Instant.now().plus(delay).truncatedTo(ChronoUnit.MILLIS);
     Schedule daily =
         Schedule.of(
             "daily",
