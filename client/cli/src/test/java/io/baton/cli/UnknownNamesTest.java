@@ -36,7 +36,7 @@ final class UnknownNamesTest {
 
     assertThat(run.code()).as(run.err()).isZero();
     assertThat(run.err()).contains("no member is running on host vm2.example");
-    assertThat(cluster.baton("status --check").out()).contains("host vm2.example is drained");
+    assertThat(cluster.baton("status").out()).containsPattern("1 note:\\n.*vm2\\.example");
   }
 
   @Test
