@@ -160,7 +160,7 @@ final class DoctorIT {
 
   private void groupWithoutMembers() throws InterruptedException {
     baton("group create lonely");
-    doctor.expect(11, finding("no-active", "lonely", "baton status lonely"));
+    doctor.expect(11, finding("no-active", "lonely", "start a member of lonely"));
     baton("group delete lonely --yes");
   }
 
