@@ -8,6 +8,7 @@ import io.baton.agent.GroupHandle;
 import io.baton.agent.Lease;
 import io.baton.agent.Readiness;
 import io.baton.agent.RoleListener;
+import io.baton.agent.replication.ReplicaOperations;
 import io.baton.agent.replication.ReplicaStatus;
 import io.baton.agent.replication.ReplicatedService;
 import io.baton.agent.runtime.AgentRuntime;
@@ -24,7 +25,8 @@ import java.util.stream.Collectors;
  * A service with the Java agent in the test's JVM, with connections and credentials of its own. If
  * its group has replication, it is a database without writes. Its host and zone are named after it.
  */
-final class EmbeddedMember implements RoleListener, ReplicatedService, AutoCloseable {
+final class EmbeddedMember
+    implements RoleListener, ReplicatedService, ReplicaOperations, AutoCloseable {
   private static final long OFFSET = 10;
 
   volatile boolean failsToStart;
@@ -100,6 +102,16 @@ final class EmbeddedMember implements RoleListener, ReplicatedService, AutoClose
       throw new IOException("the primary refuses the connection");
     }
     following = true;
+  }
+
+  @Override
+  public Set<Kind> supported() {
+    return Set.of(Kind.DETACH);
+  }
+
+  @Override
+  public void detach() {
+    following = false;
   }
 
   @Override
