@@ -177,7 +177,11 @@ final class ChartTest {
     assertThat(run("helm template shop " + parent)).contains("serviceName: shop\n");
     assertThat(run("helm template shop " + parent + " --set baton.enabled=true"))
         .contains("serviceName: shop-baton");
-    assertThat(run("helm install new " + parent + " -n released --dry-run=server --set baton.enabled=true"))
+    assertThat(
+            run(
+                "helm install new "
+                    + parent
+                    + " -n released --dry-run=server --set baton.enabled=true"))
         .contains("serviceName: new-baton");
   }
 
