@@ -58,6 +58,13 @@ final class ReplaysTest {
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
+  void aCopyThatIsLongerThanEveryLaterPrimaryHasNoneOfTheirWrites() {
+    replay("beyond-every-source", Scenario.REPLICATION.withLevel(4), 1798598816412335L);
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void aHandoverNeedNotWaitForABackupAfterEveryCopyWasWiped() {
     replay("every-copy-wiped", Scenario.REPLICATION.withLevel(3), 1798478341L);
   }

@@ -124,8 +124,17 @@ final class CopyOrder implements Comparator<ReplicaRecord> {
    */
   private boolean isBeyondItsSources(ReplicaRecord copy) {
     Lineage source = lineages.get(copy.evidence().unconfirmedEpoch());
-    return lineages.after(copy.lineage()).size() == 1
-        && (endsBelow(source.primary(), copy) || endsBelow(lineages.latest().primary(), copy));
+    List<Lineage> later = lineages.after(copy.lineage());
+    if (later.size() == 1) {
+      return endsBelow(source.primary(), copy) || endsBelow(lineages.latest().primary(), copy);
+    }
+    // A primary that has moved on to another lineage no longer shows where its own ended.
+    return !later.isEmpty()
+        && later.stream()
+            .allMatch(
+                each ->
+                    data.replica(each.primary()).lineage() == each.epoch()
+                        && endsBelow(each.primary(), copy));
   }
 
   private boolean endsBelow(String member, ReplicaRecord copy) {
