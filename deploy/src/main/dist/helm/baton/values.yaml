@@ -106,8 +106,8 @@ javaOptions: ""
 extraEnv: []
 
 # Keeps Baton's ports out of Istio's and Linkerd's sidecars. Baton has its own mTLS, and its leases would otherwise depend
-# on the sidecars.
-bypassSidecars: true
+# on the sidecars. Set it in a mesh, together with the same exclusion for the members.
+bypassSidecars: false
 podLabels: {}
 podAnnotations: {}
 # If your platform assigns user IDs, set runAsUser, runAsGroup and fsGroup to null.

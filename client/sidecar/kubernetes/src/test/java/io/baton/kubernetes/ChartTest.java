@@ -192,7 +192,7 @@ final class ChartTest {
         helm(
             "install",
             "mesh",
-            "podAnnotations.config\\.linkerd\\.io/skip-outbound-ports=7000-7010"));
+            "bypassSidecars=true,podAnnotations.config\\.linkerd\\.io/skip-outbound-ports=7000-7010"));
     String getPods = "kubectl -n mesh get statefulset baton -o jsonpath={.spec.template.metadata}";
 
     assertThat(run("kubectl -n mesh get service baton -o 'jsonpath={.spec.ports[*].appProtocol}'"))
