@@ -39,6 +39,12 @@ final class CopyOrder implements Comparator<ReplicaRecord> {
     boolean isLongerAndMayBeAheadOf(Rank other) {
       return offset > other.offset && shared.most() > other.shared.least();
     }
+
+    Rank withAtMost(long limit) {
+      SharedLog limited =
+          new SharedLog(Math.min(shared.least(), limit), Math.min(shared.most(), limit));
+      return new Rank(limited, lineage, offset);
+    }
   }
 
   CopyOrder(ReplicatedData data) {
@@ -91,7 +97,12 @@ final class CopyOrder implements Comparator<ReplicaRecord> {
       lineage = lineages.get(lineage.parent());
       offset = upToFinal(lineage.epoch(), offset);
     }
-    return rank(lineage.epoch(), offset, unconfirmed);
+    Rank rank = rank(lineage.epoch(), offset, unconfirmed);
+    return unconfirmed
+            && copy.lineage() < reference.epoch()
+            && isBeyondAllFrom(reference.epoch(), copy)
+        ? rank.withAtMost(reference.latestForkOffset())
+        : rank;
   }
 
   private Rank rank(long lineage, long offset, boolean unconfirmed) {
@@ -128,13 +139,19 @@ final class CopyOrder implements Comparator<ReplicaRecord> {
     if (later.size() == 1) {
       return endsBelow(source.primary(), copy) || endsBelow(lineages.latest().primary(), copy);
     }
-    // A primary that has moved on to another lineage no longer shows where its own ended.
-    return !later.isEmpty()
-        && later.stream()
-            .allMatch(
-                each ->
-                    data.replica(each.primary()).lineage() == each.epoch()
-                        && endsBelow(each.primary(), copy));
+    return !later.isEmpty() && isBeyondAllFrom(later.get(0).epoch(), copy);
+  }
+
+  /**
+   * Returns whether a copy is longer than a lineage and all later ones, and so has no write of
+   * theirs. A primary that has moved on to another lineage no longer shows where its own ended.
+   */
+  private boolean isBeyondAllFrom(long epoch, ReplicaRecord copy) {
+    return lineages.after(epoch - 1).stream()
+        .allMatch(
+            each ->
+                data.replica(each.primary()).lineage() == each.epoch()
+                    && endsBelow(each.primary(), copy));
   }
 
   private boolean endsBelow(String member, ReplicaRecord copy) {
