@@ -255,11 +255,6 @@ final class ToyDatabase {
     }
 
     @Override
-    public ReplicaOperations replicaOperations() {
-      return this;
-    }
-
-    @Override
     public Set<Kind> supported() {
       return operations;
     }

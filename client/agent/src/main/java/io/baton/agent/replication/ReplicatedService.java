@@ -44,9 +44,12 @@ public interface ReplicatedService {
     return ReplicaCondition.of(Objects.requireNonNull(probe(), "probe() returned null"));
   }
 
-  /** Returns the service's optional operations. The agent asks once. */
+  /**
+   * Returns the service's optional operations. The agent asks once. The default is this object if
+   * it implements them, and otherwise none.
+   */
   default ReplicaOperations replicaOperations() {
-    return ReplicaOperations.NONE;
+    return this instanceof ReplicaOperations own ? own : ReplicaOperations.NONE;
   }
 
   /**
