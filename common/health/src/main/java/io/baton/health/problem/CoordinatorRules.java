@@ -58,7 +58,7 @@ final class CoordinatorRules {
               ProblemCode.API_UNREACHABLE,
               id,
               unresponsive(facts, coordinator) + ", but the leader has contact with it",
-              Remedy.advice("check the network path from this machine")));
+              Remedy.advice("fix that error, or check the network path from this machine")));
     }
     return Optional.empty();
   }

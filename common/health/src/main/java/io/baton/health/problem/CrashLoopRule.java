@@ -1,6 +1,7 @@
 package io.baton.health.problem;
 
 import io.baton.health.TimeText;
+import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.RecentFailures;
 import java.util.List;
 import java.util.function.Consumer;
@@ -70,7 +71,16 @@ public final class CrashLoopRule {
                 cause,
                 failures.getDetail().isEmpty() ? "" : ": " + failures.getDetail()),
         new Remedy(
-            "fix the cause in the service; to see all failures",
+            advice(failures.getCause()) + "; to see all failures",
             "baton history " + failures.getGroup() + " --handovers"));
+  }
+
+  /** A member that loses contact says nothing about its service. */
+  private static String advice(Cause cause) {
+    return switch (cause) {
+      case CAUSE_SESSION_EXPIRED, CAUSE_DISCONNECTED, CAUSE_LAPSED ->
+          "fix the cause on the members' machines, or in their network path to the coordinators";
+      default -> "fix the cause in the service";
+    };
   }
 }

@@ -3,6 +3,7 @@ package io.baton.health.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.health.GroupHealth;
+import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -182,6 +183,26 @@ class ProblemsTest {
     assertThat(texts(status))
         .hasSize(loops ? 1 : 0)
         .allMatch(text -> text.startsWith("web keeps failing"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CAUSE_SERVICE_FAILED, in the service", "CAUSE_LAPSED, network path"})
+  void theRemedyOfACrashLoopBlamesTheServiceOnlyIfItFailed(Cause cause, String advice) {
+    GetStatusResponse.Builder status =
+        GetStatusResponse.newBuilder()
+            .setAtMillis(4)
+            .addGroups(healthy())
+            .addRecentFailures(
+                RecentFailures.newBuilder()
+                    .setGroup("web")
+                    .setCause(cause)
+                    .addAllAtMillis(List.of(0L, 1L, 2L, 3L)));
+
+    assertThat(problems(status))
+        .singleElement()
+        .extracting(problem -> problem.remedy().advice())
+        .asString()
+        .contains(advice);
   }
 
   @Test
