@@ -75,6 +75,12 @@ final class MemberCredentialsIT {
         .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(member.log()).content().contains("CN=shop expires at"));
 
+    admin.run("cp admin/tls.crt shop");
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () -> assertThat(member.log()).content().contains("cannot reload the credentials"));
+
     admin.run("baton certs issue shop --valid 1s");
     await()
         .atMost(TIMEOUT)
