@@ -107,7 +107,7 @@ final class ReplicaDecisions {
         inSync = inSync.withOnly(after);
       }
     }
-    next = advanceLineages(next);
+    next = advanceLineages(next, dataFirst);
     boolean lost = held != null && data.isIntact(held) && !next.isIntact(held);
     if (dataFirst && held != null && !held.isRevoked() && !next.hasBegun(held)) {
       lost = change != DataChange.NONE || lacksConfirmedWrites(next, member);
@@ -168,14 +168,16 @@ final class ReplicaDecisions {
    * Moves each follower that has reached its source's start offset to that lineage. All are
    * checked, because the primary may report after them.
    */
-  private static ReplicatedData advanceLineages(ReplicatedData data) {
+  private static ReplicatedData advanceLineages(ReplicatedData data, boolean dataFirst) {
     ReplicatedData next = data;
     for (ReplicaRecord replica : data.replicas().values()) {
       Lineage source = data.lineages().get(replica.lastReport().sourceEpoch());
       if (replica.lastReport().hasData()
           && source.isReachedAt(replica.offset())
           && data.lineages().mayGain(source, replica)) {
-        next = next.with(replica.withLineage(source.epoch()));
+        ReplicaRecord advanced = replica.withLineage(source.epoch());
+        boolean first = dataFirst && replica.lineage() == 0;
+        next = next.with(first ? new UnconfirmedSources(data).onFirstLineage(advanced) : advanced);
       }
     }
     return next;

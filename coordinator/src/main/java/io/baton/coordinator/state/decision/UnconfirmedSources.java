@@ -38,11 +38,23 @@ final class UnconfirmedSources {
     } else if (changed && source == 0 && mayHaveReconnected(before, after)) {
       source = after.lineage();
     }
-    return after.with(
-        after
-            .evidence()
-            .withNextSource(details == null ? told : details.nextSourceEpoch())
-            .withUnconfirmed(differsFromLaterLineages(after) ? source : 0));
+    ReplicaRecord copy =
+        after.with(
+            after
+                .evidence()
+                .withNextSource(details == null ? told : details.nextSourceEpoch())
+                .withUnconfirmed(differsFromLaterLineages(after) ? source : 0));
+    return before.lineage() == 0 ? onFirstLineage(copy) : copy;
+  }
+
+  /**
+   * Returns the record of a copy that had no lineage so far. Nothing shows when it got its writes,
+   * so it may have reconnected if its source has moved on.
+   */
+  ReplicaRecord onFirstLineage(ReplicaRecord copy) {
+    boolean inDoubt =
+        !copy.evidence().unconfirmed() && differsFromLaterLineages(copy) && hasSourceMovedOn(copy);
+    return inDoubt ? copy.with(copy.evidence().withUnconfirmed(copy.lineage())) : copy;
   }
 
   /**
@@ -99,15 +111,17 @@ final class UnconfirmedSources {
 
   /** A replica continues by itself only with a log that it has not diverged from. */
   private boolean mayHaveReconnected(ReplicaRecord before, ReplicaRecord copy) {
-    ReplicaRecord source = data.replica(data.lineages().get(copy.lineage()).primary());
-    boolean movedOn =
-        source.lineage() != copy.lineage()
-            || hasStartedBetween(copy.lineage(), source.evidence().nextSourceEpoch());
-    return movedOn
-        && !source.member().equals(copy.member())
+    return hasSourceMovedOn(copy)
         && data.lineages().after(copy.lineage()).stream()
             .flatMap(later -> SharedLog.of(before, later.epoch(), data.lineages()).stream())
             .anyMatch(shared -> shared.most() == before.offset());
+  }
+
+  private boolean hasSourceMovedOn(ReplicaRecord copy) {
+    ReplicaRecord source = data.replica(data.lineages().get(copy.lineage()).primary());
+    return !source.member().equals(copy.member())
+        && (source.lineage() != copy.lineage()
+            || hasStartedBetween(copy.lineage(), source.evidence().nextSourceEpoch()));
   }
 
   /** The source does not matter while all lineages in question have the copy's whole log. */
