@@ -12,6 +12,7 @@ import io.baton.coordinator.state.model.ReplicaTask;
 import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Succession;
 import io.baton.coordinator.state.policy.AbsentCopies;
+import io.baton.coordinator.state.policy.LineageStart;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.ReplicationMode;
 import java.util.ArrayList;
@@ -221,10 +222,9 @@ final class ReplicationChanges {
     long accepted = before.acceptedMembership() == lease.joinRevision() ? lease.joinRevision() : 0;
     ReplicatedData next =
         data.with(before.withRequest(0).withAttempts(attempts).withLossAcceptedFor(accepted));
-    boolean synchronous = ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS;
     return data.replica(lease.member()).lastReport().details().detaches()
         ? next
-        : next.beginLineage(lease, synchronous, false);
+        : LineageStart.begin(group, next, lease, false);
   }
 
   /** At feature level 3, the grant itself begins the lineage. */

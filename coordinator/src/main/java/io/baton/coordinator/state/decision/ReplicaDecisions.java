@@ -19,6 +19,7 @@ import io.baton.coordinator.state.model.ReplicaRecord;
 import io.baton.coordinator.state.model.ReplicaReport;
 import io.baton.coordinator.state.model.ReplicatedData;
 import io.baton.coordinator.state.model.Succession;
+import io.baton.coordinator.state.policy.LineageStart;
 import io.baton.coordinator.state.spec.ReplicationMode;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
@@ -112,9 +113,7 @@ final class ReplicaDecisions {
     if (dataFirst && held != null && !held.isRevoked() && !next.hasBegun(held)) {
       lost = change != DataChange.NONE || lacksConfirmedWrites(next, member);
       if (!lost && report.hasData() && report.details().detachedForEpoch() == held.epoch()) {
-        boolean synchronous =
-            ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS;
-        next = next.beginLineage(held, synchronous, true);
+        next = LineageStart.begin(group, next, held, true);
         inSync = next.inSync();
       }
     }

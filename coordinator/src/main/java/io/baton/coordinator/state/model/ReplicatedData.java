@@ -99,15 +99,16 @@ public record ReplicatedData(
 
   /**
    * Returns a copy in which a holder's lineage begins, from feature level 4 on. This ends the
-   * conditions under which the holder was chosen. A final position that the holder has reached
-   * stays until the holder has started, because the lease may still have to return.
+   * conditions under which the holder was chosen. The final position may stay until the holder has
+   * started, because the lease may still have to return.
    *
    * @param exact whether the holder has stopped receiving
+   * @param lossless whether the holder has reached the final position, or is ahead of it
    */
-  public ReplicatedData beginLineage(Lease lease, boolean synchronous, boolean exact) {
+  public ReplicatedData beginLineage(
+      Lease lease, boolean synchronous, boolean exact, boolean lossless) {
     ReplicaRecord holder = replica(lease.member());
     FinalPosition last = succession.finalPosition();
-    boolean lossless = last != null && last.isReachedBy(holder, lineages);
     long served = lineages.lastServed().epoch();
     // Records from a backup may have missed whole lineages.
     ReplicatedData known =
