@@ -7,7 +7,6 @@ import io.baton.run.RunSettings;
 import io.baton.run.Supervisor;
 import io.baton.run.os.Signal;
 import io.baton.run.recipe.RecipeLocator;
-import io.baton.tls.Credentials;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -184,11 +183,7 @@ public final class RunCommand implements Callable<Integer> {
       if (units.install || units.uninstall) {
         units.setUp(context, group, parsed);
       } else {
-        // The agent's own log is off, so warnings about the credentials need a reader of their own.
-        Credentials credentials = context.credentials().warningOfExpiry();
-        try (credentials) {
-          supervise();
-        }
+        supervise();
       }
     } catch (IOException
         | UncheckedIOException
