@@ -144,14 +144,26 @@ final class CopyOrder implements Comparator<ReplicaRecord> {
 
   /**
    * Returns whether a copy is longer than a lineage and all later ones, and so has no write of
-   * theirs. A primary that has moved on to another lineage no longer shows where its own ended.
+   * theirs.
    */
   private boolean isBeyondAllFrom(long epoch, ReplicaRecord copy) {
     return lineages.after(epoch - 1).stream()
-        .allMatch(
-            each ->
-                data.replica(each.primary()).lineage() == each.epoch()
-                    && endsBelow(each.primary(), copy));
+        .filter(each -> mayHaveFed(each.primary(), copy))
+        .allMatch(each -> showsEnd(each) && endsBelow(each.primary(), copy));
+  }
+
+  /** Replicas follow only a primary that has started, but then reconnect to it by themselves. */
+  private boolean mayHaveFed(String primary, ReplicaRecord copy) {
+    return lineages.after(copy.lineage() - 1).stream()
+        .anyMatch(each -> each.primary().equals(primary) && !each.unstarted());
+  }
+
+  /** A primary that has followed another may have been rewound since. */
+  private boolean showsEnd(Lineage lineage) {
+    long current = data.replica(lineage.primary()).lineage();
+    return current == lineage.epoch()
+        || (current > lineage.epoch()
+            && lineages.after(lineage.epoch()).stream().allMatch(Lineage::unstarted));
   }
 
   private boolean endsBelow(String member, ReplicaRecord copy) {
