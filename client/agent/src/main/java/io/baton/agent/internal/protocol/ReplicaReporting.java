@@ -55,7 +55,13 @@ final class ReplicaReporting {
 
   /** Returns what to send, or null unless both the service and the group use replication. */
   @Nullable ReplicaUpdate current() {
-    boolean withheld = owesFirstResponse && update != null && !update.report().dataId().isEmpty();
-    return view == null || withheld ? null : update;
+    if (view == null || update == null) {
+      return null;
+    }
+    boolean withheld = owesFirstResponse && !update.report().dataId().isEmpty();
+    // An update from before the first view has no details, and would pass for that of an agent of
+    // 0.3.0, whose copy may follow any primary without announcing it.
+    boolean predatesView = view.details().accepted() && update.report().details() == null;
+    return withheld || predatesView ? null : update;
   }
 }

@@ -51,10 +51,22 @@ final class ReplicaReportingTest {
     assertThat(reporting.current()).isEqualTo(update("A", 0));
   }
 
+  @Test
+  void anUpdateWithoutDetailsIsWithheldFromAClusterThatAcceptsThem() {
+    assertThat(reporting.onUpdate(update("", 0))).isFalse();
+
+    assertThat(assign(0, new ViewDetails(true, 0, 0, 0, 1, 1, Map.of(), null))).isFalse();
+    assertThat(reporting.current()).isNull();
+  }
+
   private boolean assign(long positionRequest) {
+    return assign(positionRequest, ViewDetails.NONE);
+  }
+
+  private boolean assign(long positionRequest, ViewDetails details) {
     ReplicationView view =
         new ReplicationView(
-            false, positionRequest, InSyncSet.NONE, Map.of(), Set.of(), 0, null, ViewDetails.NONE);
+            false, positionRequest, InSyncSet.NONE, Map.of(), Set.of(), 0, null, details);
     return reporting.onAssignment(
         new InboundMessage.Assignment(
             1, 1, "db", 1, 0, 0, 0, 0, null, null, List.of(), null, List.of(), true, view, null,
