@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.raft.durability.StorageListener;
+import io.baton.coordinator.raft.durability.VoteFile;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import io.grpc.CallOptions;
@@ -20,6 +21,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.ServerSocket;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,8 +31,11 @@ import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -82,6 +87,34 @@ class RatisPitfallsTest {
             "createProxy",
             "channel",
             "hbChannel");
+  }
+
+  /** Ratis pitfall 39: both writes wait for a stalled disk, and the candidate's ends first. */
+  @Test
+  void aCandidateThatRenamesTheVoteFileFirstDoesNotStopTheCoordinator() throws IOException {
+    RaftPeerId self = RaftPeerId.valueOf("n1");
+    RaftStorageMetadataFile file =
+        new RaftStorageMetadataFile() {
+          private RaftStorageMetadata stored = RaftStorageMetadata.valueOf(1, self);
+
+          @Override
+          public RaftStorageMetadata getMetadata() {
+            return stored;
+          }
+
+          @Override
+          public void persist(RaftStorageMetadata next) throws IOException {
+            if (stored.getTerm() == 1) {
+              stored = RaftStorageMetadata.valueOf(2, self);
+              throw new NoSuchFileException("raft-meta.tmp");
+            }
+            stored = next;
+          }
+        };
+
+    VoteFile.raiseTerm(file, RaftStorageMetadata.valueOf(3, self));
+
+    assertThat(file.getMetadata().getTerm()).isEqualTo(3);
   }
 
   /** Ratis pitfall 41: as a later leader, the coordinator would send those entries to followers. */

@@ -204,9 +204,7 @@ public final class DurabilityGuard implements StorageListener {
       if (file.getMetadata().getTerm() < term) {
         // Ratis holds this lock while it votes, so no later vote is overwritten.
         synchronized (server) {
-          if (file.getMetadata().getTerm() < term) {
-            file.persist(RaftStorageMetadata.valueOf(term, server.getId()));
-          }
+          VoteFile.raiseTerm(file, RaftStorageMetadata.valueOf(term, server.getId()));
         }
       }
       voteFile.secure(file.getMetadata());

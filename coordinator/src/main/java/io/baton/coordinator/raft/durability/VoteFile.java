@@ -10,11 +10,13 @@ import io.baton.files.InputLimit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +58,26 @@ public final class VoteFile {
     if (!stored.equals(secured)) {
       sync(stored.getTerm());
       secured = stored;
+    }
+  }
+
+  /**
+   * Stores a term and a vote, unless that term or a later one is stored. A candidate writes the
+   * same temporary file without the server's lock (Ratis pitfall 39), and may rename it first.
+   */
+  public static void raiseTerm(RaftStorageMetadataFile file, RaftStorageMetadata next)
+      throws IOException {
+    try {
+      persistIfLater(file, next);
+    } catch (NoSuchFileException renamedByCandidate) {
+      persistIfLater(file, next);
+    }
+  }
+
+  private static void persistIfLater(RaftStorageMetadataFile file, RaftStorageMetadata next)
+      throws IOException {
+    if (file.getMetadata().getTerm() < next.getTerm()) {
+      file.persist(next);
     }
   }
 
