@@ -114,7 +114,8 @@ final class ReplicationChanges {
             .forEach(copy -> beginAbsence(group, copy));
         FinalPosition last = data.succession().finalPosition();
         Lease latest = group.leases().findFirst().orElse(last == null ? null : last.lease());
-        put(group, latest != null && latest.started() ? data : data.withStartUnknown());
+        ReplicatedData known = latest != null && latest.started() ? data : data.withStartUnknown();
+        put(group, known.withReconnectionsInDoubt());
         notifyMembers(group);
       }
     }

@@ -24,6 +24,12 @@ final class CopyEvidenceRules {
       return false;
     }
     long durable = before.evidence().durableOffset();
+    Lineage own = data.lineages().get(before.lineage());
+    if (own.isReachedAt(durable)
+        && !own.isReachedAt(report.offset())
+        && report.offset() >= own.forkOffset()) {
+      return true; // The log ends where it is unknown whether its lineage has begun.
+    }
     for (Lineage later : data.lineages().all()) {
       if (later.epoch() > before.lineage()) {
         durable = Math.min(durable, data.lineages().sharedOffset(before, later.epoch()).orElse(0));

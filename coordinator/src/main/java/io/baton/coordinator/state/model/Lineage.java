@@ -62,6 +62,11 @@ public record Lineage(
         parentUnconfirmed);
   }
 
+  Lineage withParentUnconfirmed() {
+    return new Lineage(
+        epoch, primary, parent, forkOffset, startOffset, highestOffset, exact, unstarted, true);
+  }
+
   /** Returns a copy that accounts for the last report of a copy in this lineage. */
   Lineage observe(ReplicaRecord replica) {
     ReplicaReport report = replica.lastReport();

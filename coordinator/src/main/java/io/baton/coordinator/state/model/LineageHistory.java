@@ -98,6 +98,32 @@ public record LineageHistory(List<Lineage> all) {
         : OptionalLong.of(Math.max(0, latest().highestOffset() - shared.getAsLong()));
   }
 
+  /**
+   * Returns whether a replica's log goes beyond the point at which the primary of its lineage was
+   * promoted again, before the given epoch. The replica may then have reconnected by itself.
+   */
+  boolean mayHaveReconnected(String member, long lineage, long offset, long beforeEpoch) {
+    String primary = get(lineage).primary();
+    return !primary.equals(member)
+        && after(lineage).stream()
+            .filter(later -> later.epoch() < beforeEpoch && later.primary().equals(primary))
+            .anyMatch(
+                later -> sharedOffset(lineage, offset, later.epoch()).orElse(offset) < offset);
+  }
+
+  /** Returns a copy in which the parents of holders that may have reconnected are unconfirmed. */
+  LineageHistory withReconnectionsInDoubt() {
+    return new LineageHistory(
+        all.stream()
+            .map(
+                each ->
+                    mayHaveReconnected(
+                            each.primary(), each.parent(), each.forkOffset(), each.epoch())
+                        ? each.withParentUnconfirmed()
+                        : each)
+            .toList());
+  }
+
   LineageHistory withUnstarted(long epoch, boolean unstarted) {
     return new LineageHistory(
         all.stream()

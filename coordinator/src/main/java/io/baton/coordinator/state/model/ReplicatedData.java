@@ -143,6 +143,17 @@ public record ReplicatedData(
         group, replicas, lineages.withUnstarted(latest.epoch(), unstarted), inSync, succession);
   }
 
+  /** Returns a copy that does not trust level 3 to have noticed a replica's reconnection. */
+  public ReplicatedData withReconnectionsInDoubt() {
+    Map<String, ReplicaRecord> next = new TreeMap<>(replicas);
+    next.replaceAll(
+        (member, copy) ->
+            lineages.mayHaveReconnected(member, copy.lineage(), copy.offset(), Long.MAX_VALUE)
+                ? copy.with(copy.evidence().withUnconfirmed(copy.lineage()))
+                : copy);
+    return new ReplicatedData(group, next, lineages.withReconnectionsInDoubt(), inSync, succession);
+  }
+
   private ReplicatedData withUnstarted(Lease lease, boolean unstarted) {
     return new ReplicatedData(
         group, replicas, lineages.withUnstarted(lease.epoch(), unstarted), inSync, succession);
