@@ -19,13 +19,14 @@ public final class LineageStart {
   public static ReplicatedData begin(Group group, ReplicatedData data, Lease lease, boolean exact) {
     boolean synchronous = ReplicationMode.of(group.info().spec()) == ReplicationMode.SYNCHRONOUS;
     return data.beginLineage(
-        lease, synchronous, exact, isAtFloor(data, data.replica(lease.member())));
+        lease, synchronous, exact, isAtFloor(group, data, data.replica(lease.member())));
   }
 
   /**
    * A holder that was stopped before it served may have handed over to a better copy than its own.
+   * The record of an absent one may be outdated, and its absence has ended the move.
    */
-  private static boolean isAtFloor(ReplicatedData data, ReplicaRecord holder) {
+  private static boolean isAtFloor(Group group, ReplicatedData data, ReplicaRecord holder) {
     FinalPosition last = data.succession().finalPosition();
     if (last == null) {
       return false;
@@ -33,6 +34,7 @@ public final class LineageStart {
     ReplicaRecord former = data.replica(last.lease().member());
     return last.isReachedBy(holder, data.lineages())
         || (last.isPlanned()
+            && group.member(former.member()) != null
             && last.isReachedBy(former, data.lineages())
             && new CopyOrder(data).isCertainlyAhead(holder, former));
   }
