@@ -96,14 +96,8 @@ spec:
         app: "baton"
         app.kubernetes.io/name: baton
         app.kubernetes.io/instance: "baton"
-        # Otherwise a client's Istio sidecar would send its own TLS to ports that have no sidecar to end it.
-        security.istio.io/tlsMode: disabled
       annotations:
         checksum/settings: 4a5ea9b3b47eacd97c75d11c025b8577063997c534b62adfbd423d5f578f5b1d
-        config.linkerd.io/skip-inbound-ports: 7000,7001,7002
-        config.linkerd.io/skip-outbound-ports: 7000,7001,7002
-        traffic.sidecar.istio.io/excludeInboundPorts: 7000,7001,7002
-        traffic.sidecar.istio.io/excludeOutboundPorts: 7000,7001,7002
     spec:
       automountServiceAccountToken: false
       # Service links would add BATON_* environment variables, which collide with Baton's settings.
