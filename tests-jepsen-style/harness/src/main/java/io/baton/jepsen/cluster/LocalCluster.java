@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -267,15 +268,16 @@ public final class LocalCluster implements AutoCloseable {
    * none. Uses only local reads.
    */
   public OptionalInt leader() {
-    Optional<GetStatusResponse> newest = Optional.empty();
-    for (int i = 0; i < nodes.size(); i++) {
-      Optional<GetStatusResponse> status = isRunning(i) ? localStatus(i) : Optional.empty();
-      if (status.isPresent()
-          && (newest.isEmpty() || status.get().getTerm() > newest.get().getTerm())) {
-        newest = status;
-      }
-    }
-    return newest.map(status -> index(status.getLeaderId())).orElse(OptionalInt.empty());
+    return IntStream.range(0, nodes.size())
+        .filter(this::isRunning)
+        .boxed()
+        .flatMap(i -> localStatus(i).stream())
+        // A coordinator with a stalled disk can know the term, but never learn its leader.
+        .max(
+            Comparator.comparingLong(GetStatusResponse::getTerm)
+                .thenComparing(status -> !status.getLeaderId().isEmpty()))
+        .map(status -> index(status.getLeaderId()))
+        .orElse(OptionalInt.empty());
   }
 
   /** Waits until the {@link #leader} serves a linearizable read, and returns its index. */
