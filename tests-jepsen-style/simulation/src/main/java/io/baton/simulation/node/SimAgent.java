@@ -153,7 +153,7 @@ public final class SimAgent implements SimMachine {
 
   private void taskReturned() {
     callbacks.taskReturned();
-    runStep(process, () -> core.tick(currentInstant()));
+    runStep(process, () -> core.onTasksReturned(currentInstant(), group()));
   }
 
   private SimCallbacks newCallbacks() {

@@ -1,6 +1,11 @@
 package io.baton.agent.internal.protocol;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.GroupStates.Summary;
+import io.baton.agent.internal.protocol.InboundMessage.Assignment;
+import io.baton.agent.internal.protocol.InboundMessage.ClaimState;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * AgentInstant} that was read inside that lock. The core handles the input, and then does
  * everything else that is due. A {@link #tick} is therefore harmless at any time, and a tick at or
  * soon after {@link #nextWakeNanos} is all that the core needs to make progress without messages.
+ *
+ * <p>An input visits only the groups that it concerns, and those that are due; see {@link
+ * GroupStates}. Keepalives and changes of the session concern all groups.
  */
 public final class AgentCore {
   private static final int MAX_LISTED = 5;
@@ -29,7 +37,7 @@ public final class AgentCore {
   private final SessionState session;
   private final StreamState stream;
   private final ShutdownTiming shutdown;
-  private final Map<String, GroupMemberState> members = new LinkedHashMap<>();
+  private final GroupStates groups;
   private final Map<String, Long> viewRevisions = new LinkedHashMap<>();
   private final RevisionGate gate = new RevisionGate();
   private final JoinIds joinIds = new JoinIds();
@@ -37,6 +45,7 @@ public final class AgentCore {
   private int suspensions;
   private int unmeasuredSuspensions;
   private boolean running;
+  private boolean wasSynced;
   private AgentInstant now = new AgentInstant(0, 0);
 
   /** Creates a core, which does nothing until {@link #start}. */
@@ -52,9 +61,7 @@ public final class AgentCore {
     session = new SessionState(config.agentId(), config.forOneCommand(), gate);
     stream = new StreamState(context, session, new LeaderSelector(config.endpoints(), random));
     shutdown = new ShutdownTiming(config.closeNanos());
-    for (MemberConfig member : config.members()) {
-      members.put(member.group(), new GroupMemberState(member, context));
-    }
+    groups = new GroupStates(config.members(), context);
   }
 
   // ------------------------------------------------------------------ inputs
@@ -64,7 +71,7 @@ public final class AgentCore {
     suspensions = at.suspensions();
     unmeasuredSuspensions = at.unmeasuredSuspensions();
     running = true;
-    members.values().forEach(member -> member.onProcessStart(at.nanos()));
+    groups.all().forEach(member -> member.onProcessStart(at.nanos()));
     beginInput(at);
     evaluate();
   }
@@ -98,7 +105,7 @@ public final class AgentCore {
           && session.maySwitchTo(refusal.devClusterId())) {
         followDevCluster(refusal.devClusterId());
       } else {
-        stream.onClosed(reason, at.nanos(), lossAtRisk());
+        stream.onClosed(reason, at.nanos(), lossAtRisk(groups.summary()));
       }
     }
     evaluate();
@@ -117,7 +124,7 @@ public final class AgentCore {
 
   private void loseSession() {
     session.clear();
-    members.values().forEach(member -> member.sessionGone(now.nanos()));
+    visitAll().forEach(member -> member.sessionGone(now.nanos()));
   }
 
   /** Handles a leader hint, which may arrive on any connection. */
@@ -133,7 +140,7 @@ public final class AgentCore {
    */
   public PromiseResponse onPromiseRequest(AgentInstant at, PromiseRequest request) {
     beginInput(at);
-    GroupMemberState member = members.get(request.group());
+    GroupMemberState member = visit(request.group());
     PromiseResponse response;
     if (member == null) {
       response = PromiseResponse.refused("the peer does not belong to group " + request.group());
@@ -154,8 +161,7 @@ public final class AgentCore {
    * @param millis the duration of the promise, or 0 if the member refused
    */
   public void onPromiseResponse(AgentInstant at, String group, long number, long millis) {
-    beginInput(at);
-    member(group).onPromiseResponse(number, millis, at);
+    beginInput(at, group).onPromiseResponse(number, millis, at);
     evaluate();
   }
 
@@ -171,22 +177,25 @@ public final class AgentCore {
       long epoch,
       CallbackType callback,
       @Nullable String error) {
-    beginInput(at);
-    member(group).onCallbackReturned(slot, epoch, callback, error, at.nanos());
+    beginInput(at, group).onCallbackReturned(slot, epoch, callback, error, at.nanos());
     evaluate();
   }
 
   /** Handles the return of an {@code onPassive} that had to stop the service by force. */
   public void onStoppedByForce(AgentInstant at, String group, int slot, long epoch, String reason) {
-    beginInput(at);
-    member(group).stoppedByForce(slot, epoch, reason, at.nanos());
+    beginInput(at, group).stoppedByForce(slot, epoch, reason, at.nanos());
+    evaluate();
+  }
+
+  /** Handles the return of the last task under a lease that is being released. */
+  public void onTasksReturned(AgentInstant at, String group) {
+    beginInput(at, group);
     evaluate();
   }
 
   /** Records whether the service can take a lease, and the reason if it cannot. */
   public void setReadiness(AgentInstant at, String group, Readiness readiness, String detail) {
-    beginInput(at);
-    member(group).setReadiness(readiness, detail);
+    beginInput(at, group).setReadiness(readiness, detail);
     evaluate();
   }
 
@@ -196,16 +205,15 @@ public final class AgentCore {
    */
   public void setReplica(
       AgentInstant at, String group, ReplicaUpdate update, Readiness readiness, String detail) {
-    beginInput(at);
-    member(group).setReplica(update);
-    member(group).setReadiness(readiness, detail);
+    GroupMemberState member = beginInput(at, group);
+    member.setReplica(update);
+    member.setReadiness(readiness, detail);
     evaluate();
   }
 
   /** Records the service's position and resync progress, which are sent with the next keepalive. */
   public void setProgress(AgentInstant at, String group, MemberProgress progress) {
-    beginInput(at);
-    member(group).setProgress(progress);
+    beginInput(at, group).setProgress(progress);
     evaluate();
   }
 
@@ -216,22 +224,19 @@ public final class AgentCore {
    *     exponentially
    */
   public void resign(AgentInstant at, String group, boolean failed, String detail) {
-    beginInput(at);
-    member(group).resign(failed, detail, at.nanos());
+    beginInput(at, group).resign(failed, detail, at.nanos());
     evaluate();
   }
 
   /** Releases only the lease with the given epoch. Does nothing if that lease has ended. */
   public void resign(AgentInstant at, String group, long epoch, boolean failed, String detail) {
-    beginInput(at);
-    member(group).resign(epoch, failed, detail, at.nanos());
+    beginInput(at, group).resign(epoch, failed, detail, at.nanos());
     evaluate();
   }
 
   /** Ends the leases held in a group immediately, and reports that the service has failed. */
   public void fail(AgentInstant at, String group, String reason) {
-    beginInput(at);
-    member(group).fail(reason, at.nanos());
+    beginInput(at, group).fail(reason, at.nanos());
     evaluate();
   }
 
@@ -241,13 +246,13 @@ public final class AgentCore {
    * @param onChange called on each change of the claim; must not block or call the core
    */
   public LockClaim claim(AgentInstant at, String group, LockClaim.Terms terms, Runnable onChange) {
-    beginInput(at);
-    LockClaim claim = member(group).claims().request(terms, onChange);
+    LockClaims claims = beginInput(at, group).claims();
+    LockClaim claim = claims.request(terms, onChange);
     try {
       evaluate();
     } catch (RuntimeException | Error e) {
       // The caller does not get the claim, so it could never release it.
-      member(group).claims().release(claim);
+      claims.release(claim);
       throw e;
     }
     return claim;
@@ -258,8 +263,8 @@ public final class AgentCore {
    */
   public boolean extend(
       AgentInstant at, String group, LockClaim claim, long atMostNanos, long atLeastNanos) {
-    beginInput(at);
-    boolean valid = member(group).claims().extend(claim, atMostNanos, atLeastNanos, at.nanos());
+    boolean valid =
+        beginInput(at, group).claims().extend(claim, atMostNanos, atLeastNanos, at.nanos());
     evaluate();
     return valid;
   }
@@ -269,10 +274,10 @@ public final class AgentCore {
    * its claim is not valid.
    */
   public boolean supervise(AgentInstant at, String group, SupervisedWork work) {
-    beginInput(at);
-    GroupMembership current = member(group).current();
+    GroupMemberState member = beginInput(at, group);
+    GroupMembership current = member.current();
     boolean valid =
-        current != null && member(group).claims().supervise(work, current.margin(), at.nanos());
+        current != null && member.claims().supervise(work, current.margin(), at.nanos());
     evaluate();
     return valid;
   }
@@ -280,7 +285,7 @@ public final class AgentCore {
   /** Handles the return of supervised work. */
   public void endSupervision(AgentInstant at, String group, SupervisedWork work) {
     try {
-      beginInput(at);
+      beginInput(at, group);
     } finally {
       member(group).claims().endSupervision(work);
     }
@@ -290,7 +295,7 @@ public final class AgentCore {
   /** Releases a lock, or stops waiting for it. */
   public void release(AgentInstant at, String group, LockClaim claim) {
     try {
-      beginInput(at);
+      beginInput(at, group);
     } finally {
       member(group).claims().release(claim);
     }
@@ -302,6 +307,7 @@ public final class AgentCore {
    */
   public void close(AgentInstant at) {
     shutdown.begin(at.nanos(), longestDemoteNanos());
+    groups.markAll();
     try {
       beginInput(at);
     } finally {
@@ -322,7 +328,7 @@ public final class AgentCore {
 
   private long longestDemoteNanos() {
     long longest = 0;
-    for (GroupMemberState member : members.values()) {
+    for (GroupMemberState member : groups.all()) {
       for (GroupMembership membership : member.memberships()) {
         longest = Math.max(longest, membership.demoteNanos());
       }
@@ -332,8 +338,8 @@ public final class AgentCore {
 
   private void closeMembers() {
     try {
-      forEachMember(
-          (member, at) -> member.close(at, shutdown.interruptAt(), shutdown.isUnbounded()));
+      groups.forEachMarked(
+          member -> member.close(now.nanos(), shutdown.interruptAt(), shutdown.isUnbounded()));
     } finally {
       evaluate();
     }
@@ -349,15 +355,10 @@ public final class AgentCore {
     if (!running) {
       return NanoTimes.NEVER;
     }
-    boolean mayJoin = stream.isSynced() && !shutdown.finished();
-    long wake =
-        shutdown.finished()
-            ? NanoTimes.NEVER
-            : Math.min(stream.nextWake(timing()), shutdown.nextWake());
-    for (GroupMemberState member : members.values()) {
-      wake = Math.min(wake, member.nextWake(now.nanos(), mayJoin));
-    }
-    return wake;
+    long wake = groups.nextWake(now.nanos());
+    return shutdown.finished()
+        ? wake
+        : Math.min(wake, Math.min(stream.nextWake(timing(groups.summary())), shutdown.nextWake()));
   }
 
   /** Returns the close timeout. Valid only after {@link #close}. */
@@ -371,7 +372,7 @@ public final class AgentCore {
    */
   public String describeUnfinished() {
     List<String> all = new ArrayList<>();
-    members.values().forEach(member -> all.addAll(member.describeUnfinished()));
+    groups.all().forEach(member -> all.addAll(member.describeUnfinished()));
     String first = String.join(", ", all.subList(0, Math.min(all.size(), MAX_LISTED)));
     return all.size() > MAX_LISTED ? first + " and " + (all.size() - MAX_LISTED) + " more" : first;
   }
@@ -379,7 +380,7 @@ public final class AgentCore {
   /** Returns every lease that the agent still tracks, ordered by group and epoch. */
   public List<LeaseLifecycle> leases() {
     List<LeaseLifecycle> all = new ArrayList<>();
-    for (GroupMemberState member : members.values()) {
+    for (GroupMemberState member : groups.all()) {
       for (GroupMembership membership : member.memberships()) {
         all.addAll(membership.leases());
       }
@@ -393,7 +394,7 @@ public final class AgentCore {
   }
 
   /** Returns the latest assignment of the current membership in the group, if there is one. */
-  public Optional<InboundMessage.Assignment> assignment(String group) {
+  public Optional<Assignment> assignment(String group) {
     return Optional.ofNullable(member(group).current()).map(GroupMembership::assignment);
   }
 
@@ -421,12 +422,7 @@ public final class AgentCore {
 
   /** Returns whether no callback is running or pending, and no supervised work is running. */
   public boolean isQuiescent() {
-    for (GroupMemberState member : members.values()) {
-      if (!member.isQuiescent() || !member.claims().isQuiescent()) {
-        return false;
-      }
-    }
-    return true;
+    return groups.summary().quiescent();
   }
 
   /** Returns whether a stream is open and has delivered its complete set of assignments. */
@@ -453,47 +449,20 @@ public final class AgentCore {
   }
 
   private GroupMemberState member(String group) {
-    GroupMemberState member = members.get(group);
-    if (member == null) {
-      throw new IllegalArgumentException("the agent does not belong to group " + group);
-    }
-    return member;
+    return groups.get(group);
   }
 
-  private ReconnectPolicy.LossAtRisk lossAtRisk() {
-    for (GroupMemberState member : members.values()) {
-      if (member.holdsLease() || member.claims().holdsLock()) {
-        return ReconnectPolicy.LossAtRisk.LEASE;
-      }
+  private ReconnectPolicy.LossAtRisk lossAtRisk(Summary all) {
+    if (all.holdsLease() || all.holdsLock()) {
+      return ReconnectPolicy.LossAtRisk.LEASE;
     }
     return session.id() != 0
         ? ReconnectPolicy.LossAtRisk.SESSION
         : ReconnectPolicy.LossAtRisk.NOTHING;
   }
 
-  /**
-   * Returns whether the agent is only a standby: it has joined, and has no lease, lock or shutdown
-   * to attend to.
-   */
-  private boolean isIdle() {
-    for (GroupMemberState member : members.values()) {
-      GroupMembership membership = member.current();
-      if (membership == null || !membership.leases().isEmpty() || member.claims().isInUse()) {
-        return false;
-      }
-    }
-    return !shutdown.begun();
-  }
-
-  private SessionTiming timing() {
-    @Nullable SessionTiming fastest = null;
-    for (GroupMemberState member : members.values()) {
-      GroupMembership membership = member.current();
-      if (membership != null) {
-        SessionTiming own = membership.timing(member.claims().isInUse());
-        fastest = fastest == null ? own : fastest.min(own);
-      }
-    }
+  private SessionTiming timing(Summary all) {
+    SessionTiming fastest = all.timing();
     return fastest == null ? NanoTimes.defaultTiming(session.defaultTtlMillis(), false) : fastest;
   }
 
@@ -507,10 +476,43 @@ public final class AgentCore {
     long before = now.nanos();
     now = at;
     try {
-      forEachMember(GroupMemberState::expire);
+      groups.markDue(at.nanos());
+      if (at.suspensions() != suspensions) {
+        groups.markAll();
+      }
+      groups.forEachMarked(member -> member.expire(at.nanos()));
     } finally {
       handleSuspension(before, at);
     }
+  }
+
+  /** Begins an input that concerns one group, and returns that group's state. */
+  private GroupMemberState beginInput(AgentInstant at, String group) {
+    GroupMemberState member = member(group);
+    groups.mark(member);
+    beginInput(at);
+    return member;
+  }
+
+  /**
+   * Adds a group to the current input, and applies its deadlines. Returns null if the agent does
+   * not belong to the group. Call this only before {@link #evaluate}, which acts on a lease that
+   * has expired.
+   */
+  private @Nullable GroupMemberState visit(String group) {
+    GroupMemberState member = groups.find(group);
+    if (member != null) {
+      groups.mark(member);
+      member.expire(now.nanos());
+    }
+    return member;
+  }
+
+  /** Like {@link #visit}, for all groups. */
+  private Collection<GroupMemberState> visitAll() {
+    groups.markAll();
+    groups.forEachMarked(member -> member.expire(now.nanos()));
+    return groups.all();
   }
 
   private void handleSuspension(long before, AgentInstant at) {
@@ -519,7 +521,7 @@ public final class AgentCore {
       suspensions = at.suspensions();
       unmeasuredSuspensions = at.unmeasuredSuspensions();
       stream.onSuspension(at.nanos());
-      members.values().forEach(member -> member.onSuspension(before, at.nanos(), unmeasured));
+      groups.all().forEach(member -> member.onSuspension(before, at.nanos(), unmeasured));
       context
           .effects()
           .log(
@@ -535,20 +537,34 @@ public final class AgentCore {
       return;
     }
     long at = now.nanos();
-    forEachMember(GroupMemberState::evaluate);
-    members.values().forEach(member -> member.requestPromises(now, session.clusterId()));
+    groups.forEachMarked(
+        member -> {
+          context.effects().evaluating(member.config().group());
+          member.evaluate(at);
+        });
+    groups.marked().forEach(member -> member.requestPromises(now, session.clusterId()));
     if (!shutdown.finished()) {
-      if (!isIdle()) {
-        stream.cancelStagger();
-      }
-      stream.evaluate(at, timing(), lossAtRisk());
-      members.values().forEach(member -> trackOutage(member, at));
-      sendPending(at);
-      advanceShutdown(at);
+      evaluateSession(at);
     }
     if (shutdown.finished()) {
-      forEachMember(GroupMemberState::closed);
+      groups.forEachMarked(member -> member.closed(at));
     }
+    groups.reschedule(at, stream.isSynced());
+  }
+
+  private void evaluateSession(long at) {
+    Summary all = groups.summary();
+    if (!all.idle() || shutdown.begun()) {
+      stream.cancelStagger();
+    }
+    stream.evaluate(at, timing(all), lossAtRisk(all));
+    if (stream.isSynced() != wasSynced) {
+      groups.markAll();
+      wasSynced = stream.isSynced();
+    }
+    groups.marked().forEach(member -> trackOutage(member, at));
+    sendPending(at, timing(all));
+    advanceShutdown(at);
   }
 
   private void trackOutage(GroupMemberState member, long at) {
@@ -561,41 +577,15 @@ public final class AgentCore {
     }
   }
 
-  /** An action on the member's state in one group. */
-  private interface MemberAction {
-    void run(GroupMemberState member, long now);
-  }
-
-  /** Runs the action for every group, and only then rethrows a failure. */
-  private void forEachMember(MemberAction action) {
-    RuntimeException failure = null;
-    Error error = null;
-    for (GroupMemberState member : members.values()) {
-      try {
-        action.run(member, now.nanos());
-      } catch (RuntimeException e) {
-        failure = e;
-      } catch (Error e) {
-        error = e;
-      }
-    }
-    if (error != null) {
-      throw error;
-    } else if (failure != null) {
-      throw failure;
-    }
-  }
-
-  private void sendPending(long at) {
-    if (stream.isKeepAliveDue(at, timing())) {
+  private void sendPending(long at, SessionTiming timing) {
+    if (stream.isKeepAliveDue(at, timing)) {
+      groups.markAll();
       stream.sendKeepAlive(at, takeProgressUpdates());
-      members.values().forEach(GroupMemberState::repeatEndReports);
+      groups.all().forEach(GroupMemberState::repeatEndReports);
       shutdown.repeatCloseRequest();
     }
     if (stream.isSynced()) {
-      for (GroupMemberState member : members.values()) {
-        sendPendingFor(member, at);
-      }
+      groups.marked().forEach(member -> sendPendingFor(member, at));
     }
   }
 
@@ -614,8 +604,8 @@ public final class AgentCore {
 
   private Map<String, MemberProgress> takeProgressUpdates() {
     Map<String, MemberProgress> progress = new LinkedHashMap<>();
-    for (Map.Entry<String, GroupMemberState> member : members.entrySet()) {
-      member.getValue().takeProgress().ifPresent(p -> progress.put(member.getKey(), p));
+    for (GroupMemberState member : groups.all()) {
+      member.takeProgress().ifPresent(p -> progress.put(member.config().group(), p));
     }
     return progress;
   }
@@ -624,18 +614,18 @@ public final class AgentCore {
     if (!shutdown.begun()) {
       return;
     }
-    boolean quiescent =
-        isQuiescent() && members.values().stream().noneMatch(member -> member.claims().holdsLock());
-    boolean allSent = members.values().stream().allMatch(member -> member.claims().isAllSent());
+    Summary all = groups.summary();
+    boolean quiescent = all.quiescent() && !all.holdsLock();
     if (shutdown.endIfDue(at, quiescent, session.id() != 0)) {
       stream.shutDown();
       if (!quiescent) {
         context.effects().closeTimedOut(describeUnfinished());
       }
-      members.values().forEach(member -> member.claims().closed());
+      groups.markAll();
+      groups.all().forEach(member -> member.claims().closed());
       context.effects().closed();
-    } else if (quiescent && allSent && stream.isSynced() && shutdown.takeCloseRequest()) {
-      members.values().forEach(member -> member.leave(stream::send));
+    } else if (quiescent && all.allSent() && stream.isSynced() && shutdown.takeCloseRequest()) {
+      groups.all().forEach(member -> member.leave(stream::send));
       stream.send(new OutboundMessage.CloseSession());
     }
   }
@@ -665,21 +655,28 @@ public final class AgentCore {
         return;
       }
       boolean current = gate.admit(message.revision());
+      Collection<GroupMemberState> all = visitAll();
       if (current) {
-        for (GroupMemberState member : members.values()) {
-          member.completeSet(
-              assignmentsFor(message.assignments(), member.config().group()), now.nanos());
-        }
+        Map<String, List<Assignment>> assignments =
+            message.assignments().stream().collect(groupingBy(Assignment::group));
+        all.forEach(member -> member.completeSet(partOf(member, assignments), now.nanos()));
       }
-      List<InboundMessage.ClaimState> claims = current ? message.claims() : List.of();
-      members.values().forEach(member -> member.claims().completeSet(claims));
+      completeClaims(all, current ? message.claims() : List.of());
       stream.onCompleteSet();
-      members.values().forEach(member -> member.onNewStream(now.nanos()));
+      all.forEach(member -> member.onNewStream(now.nanos()));
+    }
+
+    private void completeClaims(
+        Collection<GroupMemberState> all, @Nullable List<ClaimState> listed) {
+      Map<String, List<ClaimState>> claims =
+          listed == null ? null : listed.stream().collect(groupingBy(ClaimState::group));
+      all.forEach(
+          member -> member.claims().completeSet(claims == null ? null : partOf(member, claims)));
     }
 
     @Override
-    public void assignment(InboundMessage.Assignment message) {
-      GroupMemberState member = members.get(message.group());
+    public void assignment(Assignment message) {
+      GroupMemberState member = visit(message.group());
       if (member != null && message.session() == session.id() && gate.admit(message.revision())) {
         stream.onAssignment(now.nanos());
         member.assignment(message);
@@ -697,7 +694,7 @@ public final class AgentCore {
         return;
       }
       for (InboundMessage.Coverage coverage : message.covered()) {
-        GroupMemberState member = members.get(coverage.group());
+        GroupMemberState member = visit(coverage.group());
         if (member != null) {
           member.onRenewed(coverage, sentAt);
         }
@@ -707,7 +704,7 @@ public final class AgentCore {
 
     @Override
     public void joinAnswer(InboundMessage.JoinAnswer message) {
-      GroupMemberState member = members.get(message.group());
+      GroupMemberState member = visit(message.group());
       if (member != null && message.session() == session.id()) {
         gate.observe(message.revision());
         member.joinAnswer(message, now);
@@ -726,8 +723,8 @@ public final class AgentCore {
     }
 
     @Override
-    public void claimState(InboundMessage.ClaimState message) {
-      GroupMemberState member = members.get(message.group());
+    public void claimState(ClaimState message) {
+      GroupMemberState member = visit(message.group());
       if (member != null && message.session() == session.id()) {
         member.claims().onClaimState(message);
       }
@@ -749,14 +746,7 @@ public final class AgentCore {
     }
   }
 
-  private static List<InboundMessage.Assignment> assignmentsFor(
-      List<InboundMessage.Assignment> all, String group) {
-    List<InboundMessage.Assignment> chosen = new ArrayList<>();
-    for (InboundMessage.Assignment assignment : all) {
-      if (assignment.group().equals(group)) {
-        chosen.add(assignment);
-      }
-    }
-    return chosen;
+  private static <T> List<T> partOf(GroupMemberState member, Map<String, List<T>> byGroup) {
+    return byGroup.getOrDefault(member.config().group(), List.of());
   }
 }

@@ -55,7 +55,7 @@ public interface CoreEffects {
 
   /**
    * Returns whether {@code runIfActive} tasks are running under a lease that is being released. The
-   * return of the last task must be followed by an {@link AgentCore#tick}.
+   * return of the last task must be passed to {@link AgentCore#onTasksReturned}.
    */
   default boolean hasTasksInFlight(LeaseLifecycle lease) {
     return false;
@@ -103,6 +103,12 @@ public interface CoreEffects {
   default String leaseFailed(LeaseLifecycle lease, String reason) {
     return "";
   }
+
+  /**
+   * Called before the core evaluates a group. Only such a group can get a callback, or a different
+   * {@link AgentCore#readinessBlocker}.
+   */
+  default void evaluating(String group) {}
 
   /** Called when a keepalive is acknowledged, with the time since it was sent. */
   default void keepAliveAcknowledged(long latencyNanos) {}

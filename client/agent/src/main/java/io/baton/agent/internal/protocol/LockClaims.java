@@ -80,6 +80,7 @@ final class LockClaims {
     heldByEnd.remove(claim);
     claim.setHoldTimes(atMostNanos, atLeastNanos, now);
     heldByEnd.add(claim);
+    supervised.onChanged(claim);
     return true;
   }
 
@@ -122,6 +123,7 @@ final class LockClaims {
     heldByEnd.remove(claim);
     overrun.remove(claim);
     unconfirmed.remove(claim);
+    supervised.onChanged(claim);
     claim.markReleasing();
     unsent.add(claim);
   }
@@ -133,6 +135,7 @@ final class LockClaims {
     unsent.remove(claim);
     inFlight.remove(claim);
     unconfirmed.remove(claim);
+    supervised.onChanged(claim);
     claim.markOver(refusal);
   }
 
@@ -158,13 +161,14 @@ final class LockClaims {
    * Reconciles the claims with a complete set. A granted claim that is not listed is lost (protocol
    * rule 13), and requests without a response are sent again.
    *
-   * @param listed the session's claims, or null if the coordinator does not support locks
+   * @param listed the session's claims in this group, or null if the coordinator does not support
+   *     locks
    */
   void completeSet(@Nullable List<InboundMessage.ClaimState> listed) {
     locksSupported = listed != null;
     Map<Long, InboundMessage.ClaimState> present = new HashMap<>();
     if (listed != null) {
-      listed.stream().filter(s -> s.group().equals(group)).forEach(s -> present.put(s.number(), s));
+      listed.forEach(s -> present.put(s.number(), s));
     }
     inFlight.clear();
     for (LockClaim claim : all()) {
@@ -246,12 +250,14 @@ final class LockClaims {
 
   void requireReconfirmation(long now, long timeoutNanos) {
     if (validity != null) {
+      supervised.onAllChanged();
       validity.requireReconfirmation(now, timeoutNanos);
     }
   }
 
   private void endValidity() {
     if (validity != null) {
+      supervised.onAllChanged();
       validity.end();
       validity = null;
     }
@@ -266,7 +272,10 @@ final class LockClaims {
     if (current != null && now < current.deadline()) {
       validity =
           validity == null ? new LockValidityWindow(joinRevision, current.deadline()) : validity;
-      validity.extendTo(current.deadline());
+      if (current.deadline() > validity.validUntil()) {
+        supervised.onAllChanged();
+        validity.extendTo(current.deadline());
+      }
     }
     if (!unconfirmed.isEmpty()) {
       List.copyOf(unconfirmed).forEach(claim -> confirm(claim, joinRevision, now));

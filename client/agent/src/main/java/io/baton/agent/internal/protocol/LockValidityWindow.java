@@ -39,11 +39,10 @@ final class LockValidityWindow {
     return Math.max(validUntil, reconfirmBy);
   }
 
+  /** Moves the end of the window to a later time. */
   void extendTo(long deadline) {
-    if (deadline > validUntil) {
-      validUntil = deadline;
-      reconfirmBy = NanoTimes.DISTANT_PAST;
-    }
+    validUntil = deadline;
+    reconfirmBy = NanoTimes.DISTANT_PAST;
   }
 
   /**

@@ -1,33 +1,62 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.internal.protocol.agenda.Agenda;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the work that the agent has started under locks and runs of one group, and applies the
- * {@link OverrunEscalation} once such a claim is lost.
+ * {@link OverrunEscalation} once such a claim is lost. Work is visited only if the validity of its
+ * claim has changed, or a step is due.
  */
 final class SupervisedClaims {
-  private final List<Supervised> all = new ArrayList<>();
+  private final Map<LockClaim, List<Supervised>> byClaim = new LinkedHashMap<>();
+  private final Agenda<Supervised> agenda = new Agenda<>();
 
   /** Begins to supervise work under a valid claim. Work under the same claim may be nested. */
   void add(SupervisedWork work, long marginNanos, long now) {
-    all.add(new Supervised(work, marginNanos, now));
+    Supervised added = new Supervised(work, marginNanos, now);
+    byClaim.computeIfAbsent(work.claim(), first -> new ArrayList<>()).add(added);
+    agenda.mark(added);
   }
 
   void remove(SupervisedWork work) {
-    all.removeIf(each -> each.work.equals(work));
+    List<Supervised> nested = under(work.claim());
+    for (int i = nested.size() - 1; i >= 0; i--) {
+      if (nested.get(i).work.equals(work)) {
+        agenda.remove(nested.remove(i));
+      }
+    }
+    if (nested.isEmpty()) {
+      byClaim.remove(work.claim());
+    }
+  }
+
+  /** Records that the validity of one claim is changing. */
+  void onChanged(LockClaim claim) {
+    under(claim).forEach(agenda::mark);
+  }
+
+  /** Records that the validity of all claims is changing. */
+  void onAllChanged() {
+    byClaim.keySet().forEach(this::onChanged);
+  }
+
+  private List<Supervised> under(LockClaim claim) {
+    return byClaim.getOrDefault(claim, List.of());
   }
 
   /** Returns whether work is running under a claim, and has not been given up on. */
   boolean covers(LockClaim claim) {
-    return all.stream().anyMatch(each -> each.work.claim().equals(claim));
+    return !under(claim).isEmpty();
   }
 
   boolean isEmpty() {
-    return all.isEmpty();
+    return byClaim.isEmpty();
   }
 
   /**
@@ -36,19 +65,18 @@ final class SupervisedClaims {
    * @param givenUp receives each claim whose work has outlasted all steps
    */
   void evaluate(long now, CoreEffects effects, Consumer<LockClaim> givenUp) {
-    for (int i = all.size() - 1; i >= 0; i--) {
-      if (all.get(i).escalate(now, effects)) {
-        givenUp.accept(all.remove(i).work.claim());
+    agenda.markDue(now);
+    for (Supervised each : List.copyOf(agenda.marked())) {
+      if (each.escalate(now, effects)) {
+        remove(each.work);
+        givenUp.accept(each.work.claim());
       }
     }
+    agenda.reschedule(Supervised::nextWake);
   }
 
   long nextWake() {
-    long wake = NanoTimes.NEVER;
-    for (int i = 0; i < all.size(); i++) {
-      wake = Math.min(wake, all.get(i).nextWake());
-    }
-    return wake;
+    return agenda.nextWake();
   }
 
   private static final class Supervised implements OverrunEscalation.Work {

@@ -25,7 +25,9 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.PromiseRequest;
 import io.baton.agent.internal.protocol.PromiseResponse;
+import io.baton.agent.internal.protocol.ReadinessBlocker;
 import io.baton.agent.internal.protocol.StreamCloseReason;
+import io.baton.agent.internal.protocol.agenda.Agenda;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.replication.ReplicaDriver;
 import io.grpc.Status;
@@ -55,7 +57,8 @@ import org.jspecify.annotations.Nullable;
  * Drives an {@link AgentCore} under a single lock, which is this object's monitor. Any thread may
  * submit an input. The lock is held only for microseconds, because the core's effects are handed to
  * other threads or deferred until the lock is released. After every input, the watchdog's alarm is
- * set to the core's next wake-up time.
+ * set to the core's next wake-up time. Like the core, the engine visits only the groups that an
+ * input has changed, and those that are due.
  */
 public final class AgentEngine {
   /** The minimum time between two wake-ups, so that the core cannot cause a busy loop. */
@@ -72,6 +75,7 @@ public final class AgentEngine {
   private final Map<String, MemberHealth> health = new LinkedHashMap<>();
   private final Map<String, ReplicaDriver> replicas = new LinkedHashMap<>();
   private final Set<String> unjoined = new LinkedHashSet<>();
+  private final Agenda<GroupRuntime> agenda = new Agenda<>();
   private final EffectDispatcher effects;
   private final AgentCore core;
   private final DeadlineWatchdog.Alarm alarm;
@@ -90,6 +94,10 @@ public final class AgentEngine {
   private final boolean local;
   private final boolean locksFailFast;
   private volatile @Nullable BiConsumer<AgentCore, AgentInstant> closeAction;
+  private boolean closeAccepted;
+
+  /** Whether a call may be stranded, so that it is worth searching all groups for one. */
+  private volatile boolean strandedCallSeen;
 
   AgentEngine(AgentSettings settings, SharedRuntime runtime, @Nullable StateDirectory directory) {
     this.runtime = runtime;
@@ -118,7 +126,7 @@ public final class AgentEngine {
               calls,
               deferredActions::add,
               () -> healthOf(group.group()),
-              () -> submitCallbackResult(AgentCore::tick),
+              () -> submitCallbackResult((c, now) -> c.onTasksReturned(now, group.group())),
               replicas.get(group.group()));
       groupRuntimes.add(group.group(), groupRuntime);
       health.put(
@@ -218,12 +226,14 @@ public final class AgentEngine {
 
   /**
    * Submits an input to the core. All inputs must go through this method. The alarm is set even if
-   * the input fails, so the next tick completes the remaining work.
+   * the input fails, so the next tick completes the remaining work. The resulting messages are
+   * passed to gRPC on the calling thread, once the lock has been released.
    */
   public void drive(BiConsumer<AgentCore, AgentInstant> input) {
     try {
       driveLocked(input);
     } finally {
+      effects.outbox().runQuickTasks();
       runDeferredActions();
     }
   }
@@ -237,35 +247,50 @@ public final class AgentEngine {
 
   private synchronized void driveLocked(BiConsumer<AgentCore, AgentInstant> input) {
     AgentInstant now = runtime.clock().reading();
-    long retry = now.nanos() + RETRY_DELAY_NANOS;
     boolean failed = true;
     try {
       deliverCallbackResults(now);
       BiConsumer<AgentCore, AgentInstant> close = closeAction;
-      if (close != null) {
+      if (close != null && !closeAccepted) {
         close.accept(core, now);
+        closeAccepted = true;
       }
       input.accept(core, now);
       failed = false;
     } finally {
-      long soonest = now.nanos() + MIN_SLEEP_NANOS;
-      long wake = failed ? retry : Math.max(soonest, core.nextWakeNanos());
-      for (GroupRuntime groupRuntime : groupRuntimes.all()) {
-        wake = Math.min(wake, groupRuntime.calls().dispatch(now.nanos()));
-      }
-      boolean sent = effects.retry();
-      boolean kept = housekeeping.retry();
-      alarm.setTo(sent && kept ? wake : Math.min(wake, retry));
+      endInput(now.nanos(), failed);
     }
     listenToCoordinators();
     witness.afterInput(core, coordinators);
-    for (String group : groupRuntimes.names()) {
-      effects
-          .problems()
-          .update(
-              group, core.readinessBlocker(group), reason -> causeOf(group, reason), now.nanos());
-    }
     afterInput.run();
+  }
+
+  /** Starts the pending calls and sends, and sets the alarm, even if that fails. */
+  private void endInput(long now, boolean failed) {
+    long retry = now + RETRY_DELAY_NANOS;
+    long wake = retry;
+    try {
+      agenda.markDue(now);
+      agenda.reschedule(group -> attendTo(group, now));
+      long next = failed ? retry : Math.max(now + MIN_SLEEP_NANOS, core.nextWakeNanos());
+      boolean sent = effects.retry();
+      boolean kept = housekeeping.retry();
+      wake = Math.min(agenda.nextWake(), sent && kept ? next : Math.min(next, retry));
+    } finally {
+      alarm.setTo(wake);
+    }
+  }
+
+  /** Starts the group's pending call and updates its problem. Returns when to do that again. */
+  private long attendTo(GroupRuntime groupRuntime, long now) {
+    long wake = groupRuntime.calls().dispatch(now);
+    if (groupRuntime.calls().strandedCall(now) != null) {
+      strandedCallSeen = true;
+    }
+    String group = groupRuntime.settings().group();
+    ReadinessBlocker blocker = core.readinessBlocker(group);
+    return Math.min(
+        wake, effects.problems().update(group, blocker, reason -> causeOf(group, reason), now));
   }
 
   /** Returns the exception behind a reported problem, or null if there is none. */
@@ -312,11 +337,24 @@ public final class AgentEngine {
     }
   }
 
+  /** Ticks the core on a watchdog thread, which leaves the sending to others. */
   private void wake() {
-    drive(AgentCore::tick);
-    if (groupRuntimes.all().stream().anyMatch(groupRuntime -> strandedCall(groupRuntime) != null)) {
+    try {
+      driveLocked(AgentCore::tick);
+    } finally {
+      if (!effects.outbox().flush()) {
+        retrySoon();
+      }
+      runDeferredActions();
+    }
+    if (strandedCallSeen) {
+      strandedCallSeen = false;
       runtime.watchdog().runStrandedTask(this::runStranded);
     }
+  }
+
+  private void retrySoon() {
+    alarm.setTo(runtime.clock().nanos() + RETRY_DELAY_NANOS);
   }
 
   /**
@@ -460,14 +498,14 @@ public final class AgentEngine {
   /**
    * Stops the checks and begins the shutdown. Never throws.
    *
-   * @param close the core method that begins the shutdown. It is repeated with every input, in case
-   *     it fails
+   * @param close the core method that begins the shutdown. It is repeated with every input until it
+   *     succeeds
    */
   void close(BiConsumer<AgentCore, AgentInstant> close) {
     closeAction = close;
     try {
       health.values().forEach(MemberHealth::close);
-      drive(close);
+      drive(AgentCore::tick);
     } catch (RuntimeException | Error e) {
       runtime
           .log()
@@ -575,12 +613,17 @@ public final class AgentEngine {
           healthOf(group).applyChecks(groupRuntime.readinessEvaluator()));
     }
 
-    /** Called under the lock, so that a promotion never starts with an older in-sync set. */
     @Override
     public void defer(Runnable action) {
       deferredActions.add(action);
     }
 
+    @Override
+    public void evaluating(String group) {
+      agenda.mark(groupRuntimes.get(group));
+    }
+
+    /** Called under the lock, so that a promotion never starts with an older in-sync set. */
     @Override
     public void replicationAssigned(String group, @Nullable ReplicationView view) {
       ReplicaDriver replica = replicas.get(group);

@@ -35,9 +35,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the core's effects by handing each to another thread immediately: network operations
- * to the outbox, callbacks to their pool, and log lines to the logging thread. Each effect is
- * performed before it is logged. Called under the agent's lock.
+ * Carries out the core's effects without blocking: it hands network operations to the outbox,
+ * callbacks to their pool, and log lines to the logging thread. Each effect is performed before it
+ * is logged. Called under the agent's lock.
  */
 final class EffectDispatcher implements CoreEffects {
   /**
@@ -55,6 +55,8 @@ final class EffectDispatcher implements CoreEffects {
     void stoppedByForce(LeaseLifecycle lifecycle, String reason);
 
     void keepAliveAcknowledged(long latencyNanos);
+
+    void evaluating(String group);
 
     void groupJoined(String group);
 
@@ -119,6 +121,11 @@ final class EffectDispatcher implements CoreEffects {
     return done;
   }
 
+  /** Returns the queue of network operations. Whoever drives the core must start its sends. */
+  SerialExecutor outbox() {
+    return outbox;
+  }
+
   /** Stops the transport, because the agent has shut down. */
   void stop() {
     outbox.execute(transport::stop);
@@ -133,7 +140,7 @@ final class EffectDispatcher implements CoreEffects {
 
   @Override
   public void send(long number, OutboundMessage message) {
-    outbox.execute(() -> transport.send(number, message));
+    outbox.addQuick(() -> transport.send(number, message));
   }
 
   @Override
@@ -295,6 +302,11 @@ final class EffectDispatcher implements CoreEffects {
 
   AgentCounters counters() {
     return counters;
+  }
+
+  @Override
+  public void evaluating(String group) {
+    inputs.evaluating(group);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.protocol.ReadinessBlocker;
+import io.baton.agent.internal.protocol.agenda.Agenda;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -83,8 +84,9 @@ final class ProblemReporter {
    * last call.
    *
    * @param causes maps the text of a problem to the exception that caused it
+   * @return when to call again because the problem is due to be logged, or {@link Agenda#NEVER}
    */
-  void update(
+  long update(
       String group,
       ReadinessBlocker blocker,
       Function<String, @Nullable Throwable> causes,
@@ -96,11 +98,11 @@ final class ProblemReporter {
       if (before != null) {
         resolve(group, before);
       }
-      return;
+      return Agenda.NEVER;
     }
     Problem unchanged = before != null && before.text.equals(text) ? before : null;
     if (unchanged != null && unchanged.logged) {
-      return;
+      return Agenda.NEVER;
     }
     long since = before == null ? nanos : before.sinceNanos;
     boolean due = refusal != null || blocker.unexpected() || nanos - since >= LOG_DELAY_NANOS;
@@ -111,6 +113,7 @@ final class ProblemReporter {
     if (unchanged == null || due) {
       groupProblems.put(group, new Problem(text, since, due, anyLogged));
     }
+    return due ? Agenda.NEVER : since + LOG_DELAY_NANOS;
   }
 
   private void resolve(String group, Problem before) {

@@ -34,6 +34,9 @@ public class CoordinatorChannels implements AutoCloseable {
   private static final int MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
   private static final int NETWORK_THREADS = 2;
 
+  /** gRPC's default size. Setting it turns off the pings with which gRPC would tune it. */
+  private static final int FLOW_CONTROL_BYTES = 1024 * 1024;
+
   /**
    * The shortest ping interval that gRPC allows a client. The coordinators permit two pings per
    * second.
@@ -206,6 +209,7 @@ public class CoordinatorChannels implements AutoCloseable {
             .channelType(NioSocketChannel.class)
             .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
             .withOption(ChannelOption.ALLOCATOR, BUFFERS)
+            .flowControlWindow(FLOW_CONTROL_BYTES)
             .maxInboundMessageSize(MAX_MESSAGE_BYTES)
             .executor(executor)
             .offloadExecutor(resolverExecutor)

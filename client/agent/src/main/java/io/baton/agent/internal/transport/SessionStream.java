@@ -16,7 +16,7 @@ import io.grpc.Status;
 
 /**
  * One session stream to a coordinator. Its methods run on the agent's outbox. Incoming messages are
- * delivered in order on gRPC's threads.
+ * delivered in order on the network thread, so the receiver must not block.
  */
 public final class SessionStream {
   /** Receives the messages of a stream, and its closing. */
@@ -29,8 +29,8 @@ public final class SessionStream {
     void closedWith(Status status);
   }
 
-  /** Messages are requested in batches, because each request wakes a network thread. */
-  private static final int REQUEST_BATCH = 8;
+  private static final CallOptions ON_NETWORK_THREAD =
+      CallOptions.DEFAULT.withExecutor(Runnable::run);
 
   private final long number;
   private final ClientCall<AgentMessage, CoordinatorMessage> call;
@@ -44,9 +44,9 @@ public final class SessionStream {
   static SessionStream open(long number, Channel channel, Metadata headers, Receiver receiver) {
     SessionStream stream =
         new SessionStream(
-            number, channel.newCall(SessionServiceGrpc.getSessionMethod(), CallOptions.DEFAULT));
+            number, channel.newCall(SessionServiceGrpc.getSessionMethod(), ON_NETWORK_THREAD));
     stream.call.start(stream.new Listener(receiver), headers);
-    stream.call.request(2 * REQUEST_BATCH);
+    stream.call.request(1);
     return stream;
   }
 
@@ -70,7 +70,6 @@ public final class SessionStream {
 
   private final class Listener extends ClientCall.Listener<CoordinatorMessage> {
     private final Receiver receiver;
-    private long received;
 
     Listener(Receiver receiver) {
       this.receiver = receiver;
@@ -82,9 +81,7 @@ public final class SessionStream {
       if (inbound != null) {
         receiver.received(number, inbound);
       }
-      if (++received % REQUEST_BATCH == 0) {
-        call.request(REQUEST_BATCH);
-      }
+      call.request(1);
     }
 
     @Override

@@ -34,4 +34,25 @@ class SerialExecutorTest {
     }
     assertThat(ran).containsExactly("first", "second");
   }
+
+  @Test
+  void theCallerRunsOnlyQuickTasksAndKeepsTheOrder() {
+    List<Runnable> pool = new ArrayList<>();
+    List<String> ran = new ArrayList<>();
+    try (AsyncLog log = new AsyncLog(Thread::new)) {
+      SerialExecutor executor = new SerialExecutor(pool::add, log);
+      executor.addQuick(() -> ran.add("quick"));
+      assertThat(executor.retry()).isTrue();
+      executor.runQuickTasks();
+      assertThat(ran).containsExactly("quick");
+      assertThat(pool).isEmpty();
+
+      executor.execute(() -> ran.add("slow"));
+      executor.addQuick(() -> ran.add("behind it"));
+      executor.runQuickTasks();
+      assertThat(ran).containsExactly("quick");
+      pool.remove(0).run();
+    }
+    assertThat(ran).containsExactly("quick", "slow", "behind it");
+  }
 }

@@ -97,6 +97,8 @@ class AgentCorePropertiesTest {
     /** The percentage of effects that fail. */
     private int failurePercent;
 
+    private int effects;
+    private int seenSuspensions;
     private long retryAt = Long.MAX_VALUE;
     private final Queue<Runnable> callbackResults = new ArrayDeque<>();
     private int suspensions;
@@ -169,6 +171,7 @@ class AgentCorePropertiesTest {
           callbackResults.remove();
         }
         input.run();
+        seenSuspensions = suspensions;
         return true;
       } catch (OutOfMemoryError e) {
         retryAt = nanos + 10_000_000;
@@ -177,6 +180,7 @@ class AgentCorePropertiesTest {
     }
 
     private void mayFail() {
+      effects++;
       if (random.nextInt(100) < failurePercent) {
         throw new OutOfMemoryError("injected failure");
       }
@@ -416,7 +420,7 @@ class AgentCorePropertiesTest {
 
     private void endTasks() {
       tasks.clear();
-      boolean unused = input(() -> core.tick(now()));
+      boolean unused = input(() -> core.onTasksReturned(now(), GROUP));
     }
 
     private void forgetStopped() {
@@ -443,7 +447,17 @@ class AgentCorePropertiesTest {
 
     // ---------------------------------------------------------------- invariants
 
+    /** The core visits a group only for an input or a wake-up, so it must leave nothing undone. */
+    private void checkNothingIsLeftUndone() {
+      if (nextWake() > nanos && retryAt == Long.MAX_VALUE && seenSuspensions == suspensions) {
+        int before = effects;
+        boolean unused = input(() -> core.onTasksReturned(now(), GROUP));
+        assertThat(effects).as("effects of a visit that was not due").isEqualTo(before);
+      }
+    }
+
     void check() {
+      checkNothingIsLeftUndone();
       long valid = core.leases().stream().filter(lease -> lease.isValidAt(nanos)).count();
       assertThat(valid).as("at most one valid lease per slot").isLessThanOrEqualTo(1);
       long length = ttl * 1_000_000;

@@ -60,6 +60,9 @@ final class CoreScript implements CoreEffects {
   /** Whether effects that need a thread throw {@code OutOfMemoryError}. */
   boolean threadsExhausted;
 
+  /** How often the core has evaluated any group. */
+  long evaluations;
+
   /** The group whose lease phase changes throw an exception, or "" for none. */
   String failingGroup = "";
 
@@ -489,6 +492,11 @@ final class CoreScript implements CoreEffects {
     if (lease.group().equals(failingGroup)) {
       throw new IllegalStateException("injected failure");
     }
+  }
+
+  @Override
+  public void evaluating(String group) {
+    evaluations++;
   }
 
   @Override

@@ -82,7 +82,7 @@ class ReleaseRequestTest {
     assertThat(script.takeEffects()).allMatch(line -> line.startsWith("send"));
 
     script.tasks.clear();
-    script.core.tick(script.now());
+    script.core.onTasksReturned(script.now(), CoreScript.GROUP);
 
     assertThat(script.isValid(lease)).isFalse();
     assertThat(script.takeEffects()).contains("onPassive 30 SWITCHOVER");

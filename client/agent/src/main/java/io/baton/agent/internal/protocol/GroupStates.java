@@ -1,0 +1,170 @@
+package io.baton.agent.internal.protocol;
+
+import io.baton.agent.internal.protocol.agenda.Agenda;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The member's state in each of the agent's groups. An agent may have thousands, so the core visits
+ * only the <em>marked</em> ones: those that an input concerns, and those whose wake-up time has
+ * come. A group must be marked before it is changed.
+ */
+final class GroupStates {
+  private final Map<String, GroupMemberState> byName = new LinkedHashMap<>();
+  private final Agenda<GroupMemberState> agenda = new Agenda<>();
+  private final Map<GroupMemberState, Summary> summaries = new HashMap<>();
+
+  /** The number of groups with each summary. Most groups share one of a few. */
+  private final Map<Summary, Integer> counts = new LinkedHashMap<>();
+
+  /**
+   * What the session needs to know about one group, or about all of them.
+   *
+   * @param holdsLease whether there is a lease that a late reconnection would cost
+   * @param idle whether the member has joined, and has no lease or lock to attend to
+   * @param quiescent whether no callback is running or pending, and no supervised work is running
+   * @param allSent whether every request for a lock has been sent
+   * @param timing the timing that the membership needs, or null if there is no membership
+   */
+  record Summary(
+      boolean holdsLease,
+      boolean holdsLock,
+      boolean idle,
+      boolean quiescent,
+      boolean allSent,
+      @Nullable SessionTiming timing) {
+    private static final Summary OF_NO_GROUP = new Summary(false, false, true, true, true, null);
+
+    private static Summary of(GroupMemberState member) {
+      GroupMembership current = member.current();
+      LockClaims claims = member.claims();
+      return new Summary(
+          member.holdsLease(),
+          claims.holdsLock(),
+          current != null && current.leases().isEmpty() && !claims.isInUse(),
+          member.isQuiescent() && claims.isQuiescent(),
+          claims.isAllSent(),
+          current == null ? null : current.timing(claims.isInUse()));
+    }
+
+    private Summary with(Summary other) {
+      return new Summary(
+          holdsLease || other.holdsLease,
+          holdsLock || other.holdsLock,
+          idle && other.idle,
+          quiescent && other.quiescent,
+          allSent && other.allSent,
+          faster(timing, other.timing));
+    }
+
+    private static @Nullable SessionTiming faster(
+        @Nullable SessionTiming one, @Nullable SessionTiming other) {
+      if (one == null || other == null) {
+        return one == null ? other : one;
+      }
+      return one.min(other);
+    }
+  }
+
+  /** Creates the states, all of which are marked. */
+  GroupStates(List<MemberConfig> members, CoreContext context) {
+    members.forEach(member -> byName.put(member.group(), new GroupMemberState(member, context)));
+    markAll();
+  }
+
+  // ------------------------------------------------------------------ marked groups
+
+  void mark(GroupMemberState member) {
+    agenda.mark(member);
+  }
+
+  void markAll() {
+    byName.values().forEach(agenda::mark);
+  }
+
+  void markDue(long now) {
+    agenda.markDue(now);
+  }
+
+  Collection<GroupMemberState> marked() {
+    return agenda.marked();
+  }
+
+  /** Runs the action for every marked group, and only then rethrows a failure. */
+  void forEachMarked(Consumer<GroupMemberState> action) {
+    RuntimeException failure = null;
+    Error error = null;
+    for (GroupMemberState member : marked()) {
+      try {
+        action.accept(member);
+      } catch (RuntimeException e) {
+        failure = e;
+      } catch (Error e) {
+        error = e;
+      }
+    }
+    if (error != null) {
+      throw error;
+    } else if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /** Ends an input: stores the wake-up times of the marked groups, and unmarks them. */
+  void reschedule(long now, boolean canSend) {
+    updateSummaries();
+    agenda.reschedule(member -> member.nextWake(now, canSend));
+  }
+
+  /** Returns when a group next needs attention. That is now if an input has failed halfway. */
+  long nextWake(long now) {
+    return marked().isEmpty() ? agenda.nextWake() : now;
+  }
+
+  // ------------------------------------------------------------------ queries
+
+  /** Returns the summary of all groups. */
+  Summary summary() {
+    updateSummaries();
+    Summary all = Summary.OF_NO_GROUP;
+    for (Summary each : counts.keySet()) {
+      all = all.with(each);
+    }
+    return all;
+  }
+
+  private void updateSummaries() {
+    for (GroupMemberState member : marked()) {
+      Summary next = Summary.of(member);
+      Summary before = summaries.get(member);
+      if (!next.equals(before)) {
+        counts.merge(next, 1, Integer::sum);
+        summaries.put(member, next);
+        if (before != null) {
+          counts.computeIfPresent(before, (same, count) -> count == 1 ? null : count - 1);
+        }
+      }
+    }
+  }
+
+  Collection<GroupMemberState> all() {
+    return byName.values();
+  }
+
+  @Nullable GroupMemberState find(String group) {
+    return byName.get(group);
+  }
+
+  GroupMemberState get(String group) {
+    GroupMemberState member = byName.get(group);
+    if (member == null) {
+      throw new IllegalArgumentException("the agent does not belong to group " + group);
+    }
+    return member;
+  }
+}
