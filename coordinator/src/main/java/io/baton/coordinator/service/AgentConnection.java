@@ -266,7 +266,20 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     }
     ResponseHandler<Outcome> reply =
         reply(outcome -> sendClaimState(ref, outcome instanceof Outcome.Rejected why ? why : null));
-    core.propose(List.of(CommandRequest.of(command)), List.of(reply));
+    if (command instanceof LockCommand.Acquire acquire && willQueue(acquire)) {
+      core.proposeSoon(CommandRequest.of(command), reply);
+    } else {
+      core.propose(List.of(CommandRequest.of(command)), List.of(reply));
+    }
+  }
+
+  /**
+   * Returns whether a claim has a holder and a waiter ahead of it. A round of its own would then
+   * only delay the holder's release, which can share one with it instead.
+   */
+  private boolean willQueue(LockCommand.Acquire acquire) {
+    return acquire.waits()
+        && core.state().locks().queue(acquire.group(), acquire.name()).size() > acquire.permits();
   }
 
   private void proposeJobRequest(JobCommand.RequestJob command) {

@@ -57,6 +57,11 @@ final class AgentStreamRegistry {
     /** Submits the commands together and in order, for the next round. */
     void propose(List<CommandRequest> requests, List<ResponseHandler<Outcome>> replies);
 
+    /**
+     * Submits a command that may wait a few milliseconds for a round that something else starts.
+     */
+    void proposeSoon(CommandRequest request, ResponseHandler<Outcome> reply);
+
     void renew(Renewal renewal);
 
     /** Records that a session has lost its stream or has a new one. */

@@ -1,5 +1,7 @@
 package io.baton.coordinator.service;
 
+import io.baton.coordinator.service.deadline.HistoryRetentionScanner;
+import io.baton.coordinator.service.deadline.LockHoldTimes;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -125,7 +127,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     if (isLeader()) {
       checkStepDown(now);
       streams.sendViews(now);
-      runLeaderStep(now);
+      runLeaderStep(now, true);
       if (!state.sessions().isEmpty() || renewalTimes.hasPendingTtlReduction()) {
         proposeIfIdle(now);
       }
@@ -158,12 +160,14 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   /**
    * Runs the leader's periodic work: bootstraps the cluster if necessary, submits the commands that
    * are due, releases held joins, and proposes the next rounds.
+   *
+   * @param scan whether to look for commands that are due
    */
-  private void runLeaderStep(long now) {
+  private void runLeaderStep(long now, boolean scan) {
     if (state.cluster().id().isEmpty() && !bootstrapping && allVotersHaveEntries()) {
       bootstrap();
     }
-    if (!state.cluster().id().isEmpty()) {
+    if (scan && !state.cluster().id().isEmpty()) {
       leaderTasks.run(state, now, clock.nanos(), readyLeaseNanos, ports.wallMillis().getAsLong());
     }
     takeovers.tick(state, clock.nanos(), readyLeaseNanos);
@@ -294,11 +298,11 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     journalPublisher.applied(term, index, result.events());
     if (isLeader()) {
       leaderTasks.observe(result);
-      runLeaderStep(now);
+      runLeaderStep(now, leaderTasks.hasFoundWork());
     }
     if (!result.events().isEmpty()) {
       leadership.refresh(state);
-      watches.pump(state, now);
+      watches.pumpChanged(state, now);
     }
   }
 
@@ -341,7 +345,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     ports
         .journal()
         .logMessage("This coordinator now leads: term=" + term + " revision=" + state.revision());
-    runLeaderStep(ports.ticker().nanos());
+    runLeaderStep(ports.ticker().nanos(), true);
   }
 
   @Override
@@ -541,6 +545,12 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
         rounds.submit(requests.get(i), replies.get(i));
       }
       proposeNow();
+    }
+
+    @Override
+    public void proposeSoon(CommandRequest request, ResponseHandler<Outcome> reply) {
+      rounds.submitBy(
+          request, reply, ports.ticker().nanos() + LeaseTiming.QUEUED_CLAIM_DELAY_NANOS);
     }
 
     @Override

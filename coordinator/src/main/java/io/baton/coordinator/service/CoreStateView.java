@@ -44,7 +44,7 @@ record CoreStateView(
     return Math.max(
         0,
         wait.millis()
-            - TimeUnit.NANOSECONDS.toMillis(now - renewalTimes.delayStartNanos(wait, now)));
+            - TimeUnit.NANOSECONDS.toMillis(now - renewalTimes.delays().startNanos(wait, now)));
   }
 
   /**

@@ -64,10 +64,8 @@ final class ExpiryScanner {
   }
 
   private void addElapsedDelays(ClusterState state, long leaseNanos, List<Command> due) {
-    for (PendingDelay wait : state.pendingDelays()) {
-      if (leaseNanos - renewalTimes.delayStartNanos(wait, leaseNanos) > wait.millis() * 1_000_000) {
-        due.add(elapsedDelayCommand(state, wait));
-      }
+    for (PendingDelay delay : renewalTimes.delays().elapsed(leaseNanos)) {
+      due.add(elapsedDelayCommand(state, delay));
     }
   }
 
@@ -186,17 +184,20 @@ final class ExpiryScanner {
 
   /**
    * Returns the sessions that are likely to expire soon. These are the sessions that have not
-   * renewed for more than half of their shortest TTL, and the disconnected sessions in a group that
-   * sets {@code disconnect-grace}.
+   * renewed for more than half of their shortest TTL, and those that have been disconnected for
+   * more than half of a {@code disconnect-grace}.
    */
   Set<Long> atRiskSessions(ClusterState state, long leaseNanos) {
     Set<Long> atRiskSessions = new TreeSet<>();
-    for (long id : renewalTimes.disconnected().keySet()) {
-      Session session = state.session(id);
-      if (session != null && hasDisconnectGrace(state, session)) {
-        atRiskSessions.add(id);
-      }
-    }
+    renewalTimes
+        .disconnected()
+        .forEach(
+            (id, sinceNanos) -> {
+              Session session = state.session(id);
+              if (session != null && hasUsedHalfOfGrace(state, session, leaseNanos - sinceNanos)) {
+                atRiskSessions.add(id);
+              }
+            });
     long shortest = timing.expiryNanos(shortestTtlMillis.getAsLong()) / 2;
     for (Iterator<RenewalTimes.LastRenewal> i = renewalTimes.oldestRenewalsFirst(); i.hasNext(); ) {
       RenewalTimes.LastRenewal entry = i.next();
@@ -212,11 +213,12 @@ final class ExpiryScanner {
     return atRiskSessions;
   }
 
-  private static boolean hasDisconnectGrace(ClusterState state, Session session) {
+  private static boolean hasUsedHalfOfGrace(ClusterState state, Session session, long nanos) {
     return session.groups().stream()
         .map(state::group)
         .filter(Objects::nonNull)
-        .anyMatch(group -> group.info().spec().failover().disconnectGraceMillis() > 0);
+        .map(group -> group.info().spec().failover().disconnectGraceMillis())
+        .anyMatch(graceMillis -> graceMillis > 0 && nanos > graceMillis * 1_000_000 / 2);
   }
 
   private static long shortestTtl(ClusterState state, Session session) {

@@ -65,6 +65,18 @@ final class GroupFeed implements WatchRegistry.Cursor {
   }
 
   @Override
+  public String group() {
+    return group;
+  }
+
+  @Override
+  public void skip(long afterRevision, long throughRevision) {
+    if (nextRevision > afterRevision) {
+      nextRevision = Math.max(nextRevision, throughRevision + 1);
+    }
+  }
+
+  @Override
   public boolean pump(ClusterState state, long nowNanos) {
     for (int step = 0; step < MAX_STEPS_PER_PUMP && isBehind(state) && canDeliver(); step++) {
       if (isCompacted(state)) {

@@ -1,9 +1,10 @@
 package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.ClusterState;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,20 +17,33 @@ import java.util.Set;
  */
 final class GroupViewPublisher {
   private final Set<String> changed = new LinkedHashSet<>();
-  private final Map<String, Long> sentNanos = new HashMap<>();
-  private final Map<String, ToAgent.GroupView> cachedViews = new HashMap<>();
+
+  /** The groups whose view was sent within the last tick, oldest first. */
+  private final Map<String, Long> sentNanos = new LinkedHashMap<>();
+
+  /** The groups among those that have changed again since. */
+  private final Set<String> delayed = new HashSet<>();
+
+  private Map<String, ToAgent.GroupView> cachedViews = new HashMap<>();
   private long cachedRevision = -1;
 
   /** Marks groups whose active members have changed or started. */
   void changed(Collection<String> groups) {
-    changed.addAll(groups);
+    groups.forEach(group -> (sentNanos.containsKey(group) ? delayed : changed).add(group));
   }
 
   /** Returns the groups whose view should be sent now, and records them as sent. */
   List<String> due(long nowNanos) {
-    sentNanos.values().removeIf(at -> nowNanos - at >= LeaseClock.TICK_NANOS);
-    List<String> due = new ArrayList<>(changed);
-    due.removeAll(sentNanos.keySet());
+    for (var oldest = sentNanos.entrySet().iterator(); oldest.hasNext(); oldest.remove()) {
+      Map.Entry<String, Long> sent = oldest.next();
+      if (nowNanos - sent.getValue() < LeaseClock.TICK_NANOS) {
+        break;
+      }
+      if (delayed.remove(sent.getKey())) {
+        changed.add(sent.getKey());
+      }
+    }
+    List<String> due = changed.stream().toList();
     due.forEach(group -> sentNanos.put(group, nowNanos));
     due.forEach(changed::remove);
     return due;
@@ -41,7 +55,7 @@ final class GroupViewPublisher {
    */
   ToAgent.GroupView view(ClusterState state, long session, String group) {
     if (state.revision() != cachedRevision) {
-      cachedViews.clear();
+      cachedViews = new HashMap<>(); // clear() would take as long as the map has ever been large
       cachedRevision = state.revision();
     }
     return cachedViews
@@ -53,6 +67,7 @@ final class GroupViewPublisher {
   void clear() {
     changed.clear();
     sentNanos.clear();
+    delayed.clear();
     cachedViews.clear();
     cachedRevision = -1;
   }

@@ -1,5 +1,8 @@
 package io.baton.coordinator.service;
 
+import io.baton.coordinator.service.deadline.HistoryRetentionScanner;
+import io.baton.coordinator.service.deadline.LockHoldTimes;
+import io.baton.coordinator.service.deadline.TokenExpiryScanner;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.JobCommand;
@@ -19,8 +22,8 @@ import java.util.function.BiConsumer;
 
 /**
  * Runs the tasks that a ready leader performs on its own. It proposes a command for each deadline
- * that has passed, with at most one copy of each command in flight. If most sessions are about to
- * expire at once, it tries to transfer leadership first.
+ * that has passed, with at most one copy of each command in flight. If most sessions fall silent at
+ * once, it tries to transfer leadership before the first of them is due to expire.
  */
 final class LeaderTasks {
   /** The maximum number of these commands in flight. More would crowd out client requests. */
@@ -38,6 +41,7 @@ final class LeaderTasks {
   private final SweepTimer sweepTimer = new SweepTimer();
   private final Set<Command> pending = new HashSet<>();
   private long term;
+  private boolean foundWork;
 
   LeaderTasks(
       CoreSettings settings,
@@ -88,6 +92,14 @@ final class LeaderTasks {
     }
   }
 
+  /**
+   * Returns whether the last run found a command, so that the next round may lead to more.
+   * Otherwise only time can make one due, and a round need not pay for a run.
+   */
+  boolean hasFoundWork() {
+    return foundWork;
+  }
+
   /** Proposes the commands that are due. */
   void run(ClusterState state, long nowNanos, long leaseNanos, long readyNanos, long wallMillis) {
     List<Command> due = expiryScanner.due(state, leaseNanos, readyNanos);
@@ -105,12 +117,8 @@ final class LeaderTasks {
         due.add(new JobCommand.ReviewJob(job.group(), job.name()));
       }
     }
-    if (due.isEmpty()) {
-      return;
-    }
-    boolean expire =
-        due.stream().noneMatch(LeaderTasks::isExpiry)
-            || mayExpire(state, nowNanos, leaseNanos, readyNanos);
+    foundWork = !due.isEmpty();
+    boolean expire = mayExpire(state, nowNanos, leaseNanos, readyNanos);
     for (Command command : due) {
       if (pending.size() >= MAX_PENDING) {
         return;
@@ -123,9 +131,8 @@ final class LeaderTasks {
 
   /**
    * Returns whether sessions may be expired now, or the leader should suspect a fault of its own
-   * first (protocol rule 10). The check counts all sessions that have stopped renewing, not only
-   * those that are due. Otherwise half of them would expire one by one before the mass expiry was
-   * detected.
+   * first (protocol rule 10). The check counts the sessions that have stopped renewing, long before
+   * they are due. The transfer and the next leader's grace period thus fit into the TTL.
    */
   private boolean mayExpire(ClusterState state, long nowNanos, long leaseNanos, long readyNanos) {
     Set<Long> atRisk = expiryScanner.atRiskSessions(state, leaseNanos);

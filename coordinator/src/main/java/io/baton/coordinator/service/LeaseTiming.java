@@ -8,6 +8,9 @@ import java.util.concurrent.TimeUnit;
 
 /** Computes the durations that are derived from a TTL. */
 final class LeaseTiming {
+  /** How long a claim that will only join a lock's queue may wait to be batched. */
+  static final long QUEUED_CLAIM_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
   private static final long MAX_KEEPALIVE_MILLIS = 2_000;
   private static final long GRACE_SLACK_MILLIS = 500;
   private static final long MAX_STANDBY_DELAY_MILLIS = 400;

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
  * agents (protocol rule 10). That is the case if, within one TTL, the leader loses at least ten
  * sessions and more than half of those that renewed with it in this term.
  *
- * <p>The leader then tries to transfer leadership before it expires the sessions, but only once per
- * incident. It does expire them if the transfer has not succeeded within an election timeout, or if
- * it became leader through such a transfer itself.
+ * <p>The leader then tries to transfer leadership at once, but only once per incident. It does
+ * expire the sessions if the transfer has not succeeded within an election timeout, or if it became
+ * leader through such a transfer itself.
  */
 final class MassExpiryDetector {
   private static final int MIN_LOST_SESSIONS = 10;
@@ -70,7 +70,7 @@ final class MassExpiryDetector {
   /**
    * Decides what to do about sessions that have stopped renewing.
    *
-   * @param atRisk the sessions that are due to expire, or soon will be
+   * @param atRisk the sessions that have used up half of their time
    * @param ttlNanos the window within which losses belong to one incident
    * @param leaderForNanos the time since this leader became ready; an incident that it inherited
    *     ends within the reconnect grace period plus one TTL

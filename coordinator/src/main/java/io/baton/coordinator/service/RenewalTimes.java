@@ -1,5 +1,6 @@
 package io.baton.coordinator.service;
 
+import io.baton.coordinator.service.deadline.DelayTimes;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
@@ -13,14 +14,12 @@ import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.LockClaimState;
-import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,19 +50,13 @@ final class RenewalTimes {
 
   private record HoldKey(String group, long specRevision) {}
 
-  /**
-   * The start of a pending delay. The revision distinguishes it from other delays with the same
-   * key.
-   */
-  private record DelayStart(long revision, long atNanos) {}
-
   /** The last renewal of each session, oldest first. */
   private final LinkedHashMap<Long, LastRenewal> renewed = new LinkedHashMap<>();
 
   private final LinkedHashMap<Long, Revocation> revoked = new LinkedHashMap<>();
   private final Map<Long, RevokedClaim> revokedClaims = new LinkedHashMap<>();
   private final Map<HoldKey, Long> holds = new HashMap<>();
-  private final Map<Entity.Key, DelayStart> waits = new HashMap<>();
+  private final DelayTimes delays = new DelayTimes();
   private final Map<Long, Long> disconnected = new HashMap<>();
 
   /** Records the changes of a round that has just been applied. */
@@ -76,7 +69,7 @@ final class RenewalTimes {
     for (HistoryEvent event : result.allEvents()) {
       observe(event, state, leaseNanos);
     }
-    result.touched().forEach((key, value) -> trackDelay(key, state, leaseNanos));
+    result.touched().forEach((key, value) -> delays.track(key, state, leaseNanos));
     result.touched().forEach((key, value) -> trackClaim(key, value.orElse(null), leaseNanos));
     List<CommandRequest> requests = result.round().requests();
     for (int i = 0; i < requests.size(); i++) {
@@ -121,22 +114,6 @@ final class RenewalTimes {
     }
   }
 
-  private void trackDelay(Entity.Key key, ClusterState state, long leaseNanos) {
-    if (key.kind() != Entity.Kind.WAIT) {
-      return;
-    }
-    PendingDelay wait = state.pendingDelay(key);
-    DelayStart start = waits.get(key);
-    if (wait == null) {
-      waits.remove(key);
-      return;
-    }
-    long startNanos = leaseNanos - TimeUnit.HOURS.toNanos(wait.elapsedHours());
-    if (start == null || start.revision() != wait.revision() || startNanos < start.atNanos()) {
-      waits.put(key, new DelayStart(wait.revision(), startNanos));
-    }
-  }
-
   private void recordRenewal(long session, long renewalNumber, long leaseNanos) {
     LastRenewal entry = renewed.remove(session);
     if (entry == null) {
@@ -177,8 +154,7 @@ final class RenewalTimes {
     adoptRevocations(state, leaseNanos);
     revokedClaims.keySet().removeIf(epoch -> state.locks().claim(epoch) == null);
     state.locks().claims().forEach(claim -> trackClaim(claim.key(), claim, leaseNanos));
-    waits.keySet().removeIf(k -> state.pendingDelay(k) == null);
-    state.pendingDelays().forEach(w -> trackDelay(w.key(), state, leaseNanos));
+    delays.adopt(state, leaseNanos);
     holds.keySet().removeIf(k -> !isStillPending(k, state.group(k.group())));
     state.groups().forEach((name, group) -> trackTtlReductions(name, group, leaseNanos));
   }
@@ -230,13 +206,8 @@ final class RenewalTimes {
     return !holds.isEmpty();
   }
 
-  /**
-   * Returns the lease time at which this coordinator applied the start of a delay, or the fallback
-   * value if it has no record of it.
-   */
-  long delayStartNanos(PendingDelay wait, long fallback) {
-    DelayStart start = waits.get(wait.key());
-    return start == null || start.revision() != wait.revision() ? fallback : start.atNanos();
+  DelayTimes delays() {
+    return delays;
   }
 
   /**

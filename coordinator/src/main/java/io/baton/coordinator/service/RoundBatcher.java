@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>While the {@link InFlightLimit} is reached, new work accumulates for the next round, so load
  * makes rounds larger instead of more frequent. A command or a read starts a round immediately.
- * Renewals on their own wait briefly, so that they can be batched.
+ * Renewals on their own wait briefly, so that they can be batched, and so do commands that are in
+ * no hurry.
  */
 final class RoundBatcher {
   private static final long NEVER = Long.MAX_VALUE;
@@ -40,7 +41,11 @@ final class RoundBatcher {
   private final List<Waiting> requests = new ArrayList<>();
   private final List<WaitingRead> reads = new ArrayList<>();
   private final PendingProgress progress = new PendingProgress();
-  private long renewalsDueNanos;
+
+  /** When the renewals and the commands that are in no hurry need a round of their own. */
+  private long batchDueNanos = NEVER;
+
+  private boolean hasUrgentRequest;
   private long lastProposedNanos;
   private long sequence;
   private long failingSinceNanos = NEVER;
@@ -71,11 +76,32 @@ final class RoundBatcher {
 
   /** Adds a command to the next round. */
   void submit(CommandRequest request, ResponseHandler<Outcome> reply) {
+    if (add(request, reply)) {
+      hasUrgentRequest = true;
+    }
+  }
+
+  /**
+   * Adds a command to the next round, but does not start one.
+   *
+   * @param dueNanos the time until which the command may wait if nothing else is queued
+   */
+  void submitBy(CommandRequest request, ResponseHandler<Outcome> reply, long dueNanos) {
+    if (add(request, reply)) {
+      batchBy(dueNanos);
+    }
+  }
+
+  private boolean add(CommandRequest request, ResponseHandler<Outcome> reply) {
     if (isFull()) {
       reply.onFailure(new RequestFailure.Overloaded());
-      return;
+      return false;
     }
-    requests.add(new Waiting(request, reply));
+    return requests.add(new Waiting(request, reply));
+  }
+
+  private void batchBy(long dueNanos) {
+    batchDueNanos = Math.min(batchDueNanos, dueNanos);
   }
 
   /** Runs {@code answer} after a round that was proposed after this call has been applied. */
@@ -98,7 +124,7 @@ final class RoundBatcher {
    * @param dueNanos the time until which the renewal may wait if nothing else is queued
    */
   void renew(Renewal renewal, long dueNanos) {
-    renewalsDueNanos = renewals.isEmpty() ? dueNanos : Math.min(renewalsDueNanos, dueNanos);
+    batchBy(dueNanos);
     renewals.merge(
         renewal.session(),
         renewal,
@@ -141,14 +167,14 @@ final class RoundBatcher {
   }
 
   private boolean hasWorkDue(long nowNanos) {
-    return isUrgent() || (!renewals.isEmpty() && nowNanos - renewalsDueNanos >= 0);
+    return isUrgent() || nowNanos >= batchDueNanos;
   }
 
   /**
    * Returns whether a request is waiting, or as many renewals as are certain to fit into one round.
    */
   private boolean isUrgent() {
-    return !requests.isEmpty() || !reads.isEmpty() || renewals.size() >= MAX_OPERATIONS / 2;
+    return hasUrgentRequest || !reads.isEmpty() || renewals.size() >= MAX_OPERATIONS / 2;
   }
 
   private void proposeOne(long nowNanos) {
@@ -166,6 +192,9 @@ final class RoundBatcher {
     inFlight.put(round.id(), new InFlight(nowNanos, packed, List.copyOf(reads)));
     progress.sent(round.id(), packedRenewals);
     reads.clear();
+    if (renewals.isEmpty()) {
+      batchDueNanos = NEVER;
+    }
     lastProposedNanos = nowNanos;
     log.propose(round);
   }
@@ -204,6 +233,7 @@ final class RoundBatcher {
     List<Waiting> head = requests.subList(0, count);
     List<Waiting> packed = List.copyOf(head);
     head.clear();
+    hasUrgentRequest = !requests.isEmpty();
     return packed;
   }
 
@@ -287,8 +317,10 @@ final class RoundBatcher {
     inFlight.clear();
     failingSinceNanos = NEVER;
     requests.clear();
+    hasUrgentRequest = false;
     reads.clear();
     renewals.clear();
+    batchDueNanos = NEVER;
     progress.clear();
     RequestFailure notLeader = new RequestFailure.NotLeader(hint);
     flights.forEach(f -> refuse(f, hint));
@@ -318,9 +350,6 @@ final class RoundBatcher {
   long nextProposeNanos(long nowNanos) {
     long earliest = earliestNanos(nowNanos);
     boolean urgent = isUrgent();
-    if (earliest == NEVER || (renewals.isEmpty() && !urgent)) {
-      return NEVER;
-    }
-    return urgent ? earliest : Math.max(earliest, renewalsDueNanos);
+    return urgent ? earliest : Math.max(earliest, batchDueNanos);
   }
 }

@@ -6,9 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -24,7 +22,7 @@ final class WatchRegistry {
   private static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final EventStore store;
-  private final Set<Cursor> watches = new LinkedHashSet<>();
+  private final WatchTopics watches = new WatchTopics();
 
   /**
    * The newest events, without gaps. Watches that keep up are served from here and never read the
@@ -36,6 +34,15 @@ final class WatchRegistry {
 
   /** The position of an event watch or a group watch in the history. */
   interface Cursor {
+    /** Returns the watched group, or an empty string for a watch of all events. */
+    String group();
+
+    /**
+     * Skips the events after one revision, up to and including another, none of which concerns this
+     * watch. Does nothing if the watch has yet to read an earlier event.
+     */
+    void skip(long afterRevision, long throughRevision);
+
     /**
      * Delivers the available updates for as long as the sink is ready.
      *
@@ -85,7 +92,7 @@ final class WatchRegistry {
   }
 
   private CoordinatorApi.Subscription begin(Cursor watch, Supplier<ClusterState> state, long now) {
-    watches.add(watch);
+    watches.add(watch, state.get().revision());
     pump(watch, state.get(), now);
     return new CoordinatorApi.Subscription() {
       @Override
@@ -104,6 +111,7 @@ final class WatchRegistry {
   /** Adds the events of an applied round to the cache of recent events. */
   void add(List<HistoryEvent> events) {
     for (HistoryEvent event : events) {
+      watches.onEvent(event);
       recent.addLast(event);
       if (recent.size() > MAX_RECENT_EVENTS) {
         recent.removeFirst();
@@ -125,9 +133,12 @@ final class WatchRegistry {
 
   /** Delivers pending updates to every watch that is ready, and heartbeats to the idle ones. */
   void pump(ClusterState state, long nowNanos) {
-    for (Cursor watch : List.copyOf(watches)) {
-      pump(watch, state, nowNanos);
-    }
+    watches.takeAll().forEach(watch -> pump(watch, state, nowNanos));
+  }
+
+  /** Delivers pending updates to the watches that the latest events concern. */
+  void pumpChanged(ClusterState state, long nowNanos) {
+    watches.takeChanged().forEach(watch -> pump(watch, state, nowNanos));
   }
 
   private void pump(Cursor watch, ClusterState state, long nowNanos) {
@@ -167,6 +178,18 @@ final class WatchRegistry {
       this.group = group;
       this.sink = sink;
       this.lastDeliveryNanos = nowNanos;
+    }
+
+    @Override
+    public String group() {
+      return group;
+    }
+
+    @Override
+    public void skip(long afterRevision, long throughRevision) {
+      if (nextRevision > afterRevision) {
+        nextRevision = Math.max(nextRevision, throughRevision + 1);
+      }
     }
 
     @Override

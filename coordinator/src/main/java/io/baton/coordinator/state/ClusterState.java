@@ -43,6 +43,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -70,6 +71,7 @@ public final class ClusterState {
   private final AccountUsage sessionUsage = new AccountUsage();
   private final ResponseCache responses = new ResponseCache();
   private final TreeMap<Entity.Key, PendingDelay> pendingDelays = new TreeMap<>();
+  private final TreeSet<String> gatheringGroups = new TreeSet<>();
   private final TreeMap<String, HostDrain> hostDrains = new TreeMap<>();
   private final TreeMap<String, ZoneDrain> zoneDrains = new TreeMap<>();
   private final TreeMap<String, PeerAgreement> agreements = new TreeMap<>();
@@ -343,6 +345,10 @@ public final class ClusterState {
     return Collections.unmodifiableSortedMap(zoneDrains);
   }
 
+  public boolean hasHostOrZoneDrains() {
+    return !hostDrains.isEmpty() || !zoneDrains.isEmpty();
+  }
+
   /** Returns the peer agreements by group name, including those of removed groups. */
   public SortedMap<String, PeerAgreement> agreements() {
     return Collections.unmodifiableSortedMap(agreements);
@@ -429,10 +435,25 @@ public final class ClusterState {
 
   void put(PendingDelay delay) {
     pendingDelays.put(delay.key(), delay);
+    if (delay.kind() == PendingDelay.Kind.GATHER) {
+      gatheringGroups.add(delay.group());
+    }
   }
 
   @Nullable PendingDelay removePendingDelay(Entity.Key key) {
-    return pendingDelays.remove(key);
+    PendingDelay removed = pendingDelays.remove(key);
+    if (removed != null && removed.kind() == PendingDelay.Kind.GATHER) {
+      gatheringGroups.remove(removed.group());
+    }
+    return removed;
+  }
+
+  /** Returns the session's groups that are waiting for more members. */
+  Stream<String> gatheringGroupsOf(Session session) {
+    Set<String> joined = session.memberships().keySet();
+    return joined.size() < gatheringGroups.size()
+        ? joined.stream().filter(gatheringGroups::contains)
+        : gatheringGroups.stream().filter(joined::contains);
   }
 
   void put(HostDrain drain) {

@@ -79,7 +79,7 @@ final class EventApplier {
     do {
       drains.forEach(this::applyEvent);
       settle(followUps, settled);
-      if (changes.takeRecheckDrainOrder()) {
+      if (changes.takeRecheckDrainOrder() && state.hasHostOrZoneDrains()) {
         settled.addAll(state.groups().keySet());
       }
       drains = followUps.ofOrderedDrains(settled);

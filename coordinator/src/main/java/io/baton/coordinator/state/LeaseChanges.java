@@ -180,12 +180,7 @@ final class LeaseChanges {
    */
   private void unsettleNewGroups(Session session) {
     if (changes.isLevel2OrHigher()) {
-      session.memberships().keySet().stream()
-          .filter(
-              group ->
-                  state.pendingDelay(PendingDelay.keyOf(group, PendingDelay.Kind.GATHER, 0))
-                      != null)
-          .forEach(changes::unsettle);
+      state.gatheringGroupsOf(session).forEach(changes::unsettle);
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.disk.Disks;
 import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.query.EventQueries;
+import io.baton.coordinator.service.deadline.HistoryRetentionScanner;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.JoinBuilder;
 import io.baton.coordinator.state.command.AgentCommand;

@@ -2,6 +2,7 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.service.deadline.HistoryRetentionScanner;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.model.Entity;

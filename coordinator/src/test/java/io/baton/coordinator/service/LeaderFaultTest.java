@@ -106,14 +106,14 @@ final class LeaderFaultTest {
   }
 
   @Test
-  void rule10_aLeaderThatLosesMostSessionsTransfersLeadershipBeforeExpiringThem() {
+  void rule10_aLeaderThatLosesMostSessionsTransfersLeadershipAfterHalfOfTheTtl() {
     List<Agent> agents = agents(12);
     runWith(agents, 1_500);
-    cluster.run(5_000);
+    cluster.run(2_600);
     assertThat(first.log.transfers).hasSize(1);
     assertThat(sessions()).isEqualTo(12);
     assertThat(cluster.history(HistoryEvent.Type.LEADER_SUSPECTED_ITSELF)).hasSize(1);
-    cluster.run(700);
+    cluster.run(2_600);
     assertThat(sessions()).as("the transfer failed").isZero();
     assertThat(first.log.transfers).hasSize(1);
   }
@@ -126,7 +126,7 @@ final class LeaderFaultTest {
       agents.get(i).keepAlive();
       cluster.run(50);
     }
-    cluster.run(4_500);
+    cluster.run(2_500);
     assertThat(first.log.transfers).hasSize(1);
     assertThat(sessions()).isEqualTo(20);
   }
@@ -157,10 +157,10 @@ final class LeaderFaultTest {
   void rule10_theIncidentEndsWhenTheSessionsRenewAgain() {
     List<Agent> agents = agents(12);
     runWith(agents, 1_500);
-    cluster.run(5_000);
+    cluster.run(3_000);
     assertThat(first.log.transfers).hasSize(1);
     runWith(agents, 20_000);
-    cluster.run(5_000);
+    cluster.run(3_000);
     assertThat(first.log.transfers).hasSize(2);
     assertThat(sessions()).isEqualTo(12);
   }

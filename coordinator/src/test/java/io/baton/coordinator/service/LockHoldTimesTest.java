@@ -2,6 +2,7 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.service.deadline.LockHoldTimes;
 import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.model.LockClaimState;
 import java.time.Duration;

@@ -7,6 +7,8 @@ import io.baton.coordinator.codec.EntityCodec;
 import io.baton.coordinator.codec.LogCodec;
 import io.baton.coordinator.codec.StateHash;
 import io.baton.coordinator.disk.Disks;
+import io.baton.coordinator.service.deadline.HistoryRetentionScanner;
+import io.baton.coordinator.service.deadline.LockHoldTimes;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;

@@ -48,7 +48,7 @@ public final class FollowUpDecisions {
    * at most one group, the first by name, because applying them can change which group is next.
    */
   public List<Event> ofOrderedDrains(SortedSet<String> groupNames) {
-    if (state.hostDrains().isEmpty() && state.zoneDrains().isEmpty()) {
+    if (!state.hasHostOrZoneDrains()) {
       return List.of();
     }
     DrainOrder drains = new DrainOrder(state);

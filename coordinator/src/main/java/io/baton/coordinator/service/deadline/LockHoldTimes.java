@@ -1,4 +1,4 @@
-package io.baton.coordinator.service;
+package io.baton.coordinator.service.deadline;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.Command;
@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Tracks when the minimum hold time of each released lock claim ends, in this coordinator's lease
- * time. The time is counted from when this coordinator applied the end of the claim. Like {@link
+ * time. The time is counted from when this coordinator applied the end of the claim. Like {@code
  * RenewalTimes}, this state is local and not replicated.
  *
  * <p>A coordinator restart would start every hold time again, which could make a daily job miss its
@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
  * even if the wall clock is wrong: no member holds the lock during that time, so ending it early
  * cannot create two holders.
  */
-final class LockHoldTimes {
+public final class LockHoldTimes {
   private record HoldTime(long untilNanos, long epoch) {}
 
   private static final long SKEW_MILLIS = 60_000;
@@ -36,12 +36,12 @@ final class LockHoldTimes {
       new TreeSet<>(
           Comparator.comparingLong(HoldTime::untilNanos).thenComparingLong(HoldTime::epoch));
 
-  LockHoldTimes(LongSupplier wallMillis) {
+  public LockHoldTimes(LongSupplier wallMillis) {
     this.wallMillis = wallMillis;
   }
 
   /** Records the claims that an applied round has changed. */
-  void observe(Map<Entity.Key, Optional<Entity>> touched, long leaseNanos) {
+  public void observe(Map<Entity.Key, Optional<Entity>> touched, long leaseNanos) {
     touched.forEach(
         (key, value) -> {
           if (value.orElse(null) instanceof LockClaimState claim) {
@@ -56,7 +56,7 @@ final class LockHoldTimes {
    * Synchronizes with a state that was loaded or installed from a snapshot. Hold times that are
    * already tracked keep their deadlines.
    */
-  void adopt(ClusterState state, long leaseNanos) {
+  public void adopt(ClusterState state, long leaseNanos) {
     List.copyOf(byEpoch.keySet()).stream()
         .filter(epoch -> state.locks().claim(epoch) == null)
         .forEach(this::untrack);
@@ -83,7 +83,7 @@ final class LockHoldTimes {
   }
 
   /** Returns the commands that end the elapsed hold times, oldest first, up to the given number. */
-  List<Command> due(long leaseNanos, int limit) {
+  public List<Command> due(long leaseNanos, int limit) {
     List<Command> due = new ArrayList<>();
     for (HoldTime holdTime : byEnd) {
       if (holdTime.untilNanos() >= leaseNanos || due.size() == limit) {

@@ -1,4 +1,4 @@
-package io.baton.coordinator.service;
+package io.baton.coordinator.service.deadline;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  * no clock, so the leader checks its own wall clock once a minute and proposes commands that delete
  * them.
  */
-final class HistoryRetentionScanner {
+public final class HistoryRetentionScanner {
   private static final long SCAN_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final LongSupplier wallMillis;
   private long lastScanNanos = -SCAN_INTERVAL_NANOS;
 
-  HistoryRetentionScanner(LongSupplier wallMillis) {
+  public HistoryRetentionScanner(LongSupplier wallMillis) {
     this.wallMillis = wallMillis;
   }
 
@@ -31,7 +31,7 @@ final class HistoryRetentionScanner {
    * Returns a command to delete the oldest page of each lane in which even that page's newest event
    * is past the retention period.
    */
-  List<Command> due(ClusterState state, long leaseNanos) {
+  public List<Command> due(ClusterState state, long leaseNanos) {
     if (leaseNanos - lastScanNanos < SCAN_INTERVAL_NANOS) {
       return List.of();
     }

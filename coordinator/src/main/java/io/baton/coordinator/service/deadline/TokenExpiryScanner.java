@@ -1,4 +1,4 @@
-package io.baton.coordinator.service;
+package io.baton.coordinator.service.deadline;
 
 import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.command.Command;
@@ -11,14 +11,14 @@ import java.util.List;
  * after every round, so it reads all accounts only after they have changed. Owned by the core
  * thread.
  */
-final class TokenExpiryScanner {
+public final class TokenExpiryScanner {
   private AccessControl scanned = AccessControl.NONE;
   private List<Account> withOldTokens = List.of();
 
   /** Returns at most {@code limit} commands that end expired tokens. */
   // every change creates a new instance, and equals() may compare thousands of accounts
   @SuppressWarnings("ReferenceEquality")
-  List<Command> due(AccessControl access, long wallMillis, int limit) {
+  public List<Command> due(AccessControl access, long wallMillis, int limit) {
     if (access != scanned) {
       scanned = access;
       withOldTokens =
