@@ -40,6 +40,7 @@ import io.baton.simulation.invariant.ReplacedDisksNeverCount;
 import io.baton.simulation.invariant.ReplicasAgree;
 import io.baton.simulation.invariant.RestoredClustersWait;
 import io.baton.simulation.invariant.RevisionHasNoGaps;
+import io.baton.simulation.invariant.SiteFailsOverInTime;
 import io.baton.simulation.invariant.SlotIsFilledInTime;
 import io.baton.simulation.invariant.StoppedEpochIsNeverRevived;
 import io.baton.simulation.invariant.StoppingWorkIsCovered;
@@ -212,6 +213,7 @@ public enum CoverageCase {
   SUSPECTED_ITSELF(
       HealthyMembersKeepLeases.class,
       "leader transferred leadership to avoid a mass expiry (ten sessions or more)"),
+  SITE_FAILED_OVER(SiteFailsOverInTime.class, "failover timed after the loss of a site"),
 
   WAIT_OVER(DelaysAreRespected.class, "delay ended after its full duration"),
   MOVED_AFTER_COOL_DOWN(DelaysAreRespected.class, "optional move after a cool-down"),

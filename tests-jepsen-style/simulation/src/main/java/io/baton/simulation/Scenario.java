@@ -76,6 +76,12 @@ public record Scenario(String option, Setup setup, Set<Feature> features, int ro
           new Setup(3, 12, 2, 3_500, DRIFT_BOUND, 20_000, FaultMix.LEADERS_LINKS));
 
   /**
+   * Loses two thirds of the agents at once, which must not delay the failover (protocol rule 10).
+   */
+  public static final Scenario SITE_LOSS =
+      named("--site-loss", new Setup(3, 18, 3, 10_000, DRIFT_BOUND, 60_000, FaultMix.SITES));
+
+  /**
    * Lets clocks drift far beyond the supported bound. Several members may consider themselves
    * active at once, and only fencing is guaranteed to hold.
    */
@@ -104,6 +110,7 @@ public record Scenario(String option, Setup setup, Set<Feature> features, int ro
           STORMY,
           AGENTS_WELL,
           AGENTS_UNHEARD,
+          SITE_LOSS,
           BEYOND_DRIFT,
           EVERY_MODE,
           LOCKS,

@@ -389,6 +389,10 @@ public final class SimulatedCluster {
   }
 
   /** Returns the agents of all members, followed by their twins. */
+  public Scenario.Setup setup() {
+    return scenario.setup();
+  }
+
   public List<SimAgent> agents() {
     return agents;
   }

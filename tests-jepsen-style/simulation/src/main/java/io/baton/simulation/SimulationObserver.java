@@ -34,6 +34,7 @@ import io.baton.simulation.invariant.OneHolderPerSlot;
 import io.baton.simulation.invariant.OnlyLaterKeepalivesConfirm;
 import io.baton.simulation.invariant.PeersKeepPromises;
 import io.baton.simulation.invariant.RestoredClustersWait;
+import io.baton.simulation.invariant.SiteFailsOverInTime;
 import io.baton.simulation.invariant.SlotIsFilledInTime;
 import io.baton.simulation.invariant.ValidLeaseIsCovered;
 import io.baton.simulation.node.SimAgent;
@@ -83,6 +84,7 @@ public final class SimulationObserver {
   private final NoEarlyExpiry expiries;
   private final IsolatedLeaderStepsDown isolatedLeader = new IsolatedLeaderStepsDown();
   private final HealthyMembersKeepLeases healthyMembers;
+  private final SiteFailsOverInTime siteFailovers = new SiteFailsOverInTime();
   private final PolicyTracker policy = new PolicyTracker();
   private final ReleaseTracker releases;
   private final OperatorCommands operatorCommands = new OperatorCommands();
@@ -135,6 +137,7 @@ public final class SimulationObserver {
         commands,
         grace,
         healthyMembers,
+        siteFailovers,
         filled,
         expiries,
         isolatedLeader,
@@ -445,6 +448,10 @@ public final class SimulationObserver {
   public void onBlackout(long untilNanos) {
     cluster.recordCase(CoverageCase.ALL_STRUCK);
     healthyMembers.onBlackout(untilNanos);
+  }
+
+  public void onSiteLost(List<SimAgent> site, long downNanos) {
+    siteFailovers.onSiteLost(site, downNanos, cluster);
   }
 
   public void onMassExpirySuspected(SimCoordinator leader) {

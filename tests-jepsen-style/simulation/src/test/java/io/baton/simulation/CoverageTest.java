@@ -26,6 +26,7 @@ final class CoverageTest {
     run(Scenario.STORMY, 30);
     run(Scenario.AGENTS_WELL, 5);
     run(Scenario.AGENTS_UNHEARD, 5);
+    run(Scenario.SITE_LOSS, 2);
     run(Scenario.BEYOND_DRIFT, 5);
     run(Scenario.REJOIN, 3);
     run(Scenario.JOBS, 3);

@@ -120,7 +120,9 @@ public record Fault(Kind kind, String target, long amount) {
     /** Crashes a member's database, and deletes its data or replaces it with an old backup. */
     WIPE(TargetType.AGENT, Unit.MILLIS, 1),
     /** Switches a group between asynchronous and synchronous replication. */
-    REPLICATION_MODE(TargetType.NONE, Unit.NONE, 0);
+    REPLICATION_MODE(TargetType.NONE, Unit.NONE, 0),
+    /** Crashes two thirds of the agents at once: the target, and those that follow it. */
+    LOSE_SITE(TargetType.AGENT, Unit.MILLIS, 3);
 
     private final TargetType targetType;
     private final Unit unit;

@@ -9,6 +9,7 @@ import io.baton.simulation.platform.SimMachine;
 import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.replication.SimDatabase;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -121,6 +122,20 @@ public final class FaultInjector {
       case CRASH_DATABASE -> database(fault).crash(nanos, random.nextBoolean());
       case WIPE -> database(fault).wipe(nanos);
       case REPLICATION_MODE -> cluster.operator().switchReplicationMode();
+      case LOSE_SITE -> loseSite(agent(fault.target()), nanos);
+    }
+  }
+
+  private void loseSite(SimAgent first, long nanos) {
+    List<SimAgent> agents = new ArrayList<>(cluster.agents());
+    Collections.rotate(agents, -agents.indexOf(first));
+    List<SimAgent> site = agents.subList(0, cluster.setup().agents() * 2 / 3);
+    cluster.observer().onSiteLost(site, nanos);
+    for (SimAgent each : site) {
+      if (each.process().alive()) {
+        each.crash();
+        scheduler.after(nanos, each::restart);
+      }
     }
   }
 

@@ -44,6 +44,9 @@ public record FaultMix(List<Kind> kinds) {
   /** Faults that separate the leader from all agents. */
   public static final FaultMix LEADERS_LINKS = of(List.of(Kind.UNPLUG, Kind.UNPLUG, Kind.TRANSFER));
 
+  /** The loss of a site that has most of the agents, but no coordinator. */
+  public static final FaultMix SITES = of(List.of(Kind.LOSE_SITE));
+
   /** Returns this mix with the faults of the given features added. */
   public FaultMix with(Set<Feature> features) {
     List<Kind> all = new ArrayList<>(kinds);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.baton.simulation.Feature;
 import io.baton.simulation.Scenario;
 import io.baton.simulation.Simulation;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -136,9 +137,12 @@ final class FaultScheduleTest {
   }
 
   @Test
-  void everyKindOfFaultBelongsToAFeatureOrToAllRuns() {
-    assertThat(FaultMix.ALL.with(EnumSet.allOf(Feature.class)).kinds())
-        .contains(Fault.Kind.values());
+  void everyKindOfFaultBelongsToAFeatureOrToAScenario() {
+    List<Fault.Kind> kinds =
+        new ArrayList<>(FaultMix.ALL.with(EnumSet.allOf(Feature.class)).kinds());
+    kinds.addAll(Scenario.SITE_LOSS.mix().kinds());
+
+    assertThat(kinds).contains(Fault.Kind.values());
   }
 
   @Test
