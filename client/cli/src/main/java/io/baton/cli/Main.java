@@ -2,8 +2,6 @@ package io.baton.cli;
 
 import io.baton.cli.command.ArgumentAliases;
 import io.baton.cli.command.BatonCommand;
-import io.baton.cli.command.StatusFastPath;
-import io.baton.cli.command.inspect.StatusCommand;
 import io.baton.cli.output.ProcessStreams;
 import io.baton.files.InputLimit;
 import io.baton.files.Passwords;
@@ -78,19 +76,10 @@ public final class Main {
 
   private int execute(String[] words) {
     try {
-      Optional<StatusCommand> status = StatusFastPath.parse(streams, words);
-      return status.isPresent() ? call(status.get()) : commandLine(words).execute(words);
+      return commandLine(words).execute(words);
     } catch (OutOfMemoryError e) {
       streams.printDiagnostic("out of memory; " + InputLimit.HEAP_ADVICE);
       return ExitCode.FAILED.number();
-    }
-  }
-
-  private int call(StatusCommand status) {
-    try {
-      return status.call();
-    } catch (RuntimeException e) {
-      return report(e);
     }
   }
 

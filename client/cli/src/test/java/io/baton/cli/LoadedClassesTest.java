@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 final class LoadedClassesTest {
   @Test
-  void statusLoadsNoParserDescriptorsOrSecurityProviders() throws Exception {
+  void statusLoadsNoSecurityProvidersOrMetrics() throws Exception {
     try (SingleCoordinator server = new SingleCoordinator(Credentials.NONE, Optional.empty())) {
       server.groups = List.of(Group.newBuilder().setName("jobs").build());
       server.members =
@@ -35,8 +35,6 @@ final class LoadedClassesTest {
       assertThat(output).contains("worker-a");
       assertThat(
               List.of(
-                  "picocli.CommandLine$Model",
-                  "com.google.protobuf.DescriptorProtos ",
                   "sun.security.provider.NativePRNG",
                   "java.lang.runtime.ObjectMethods",
                   "io.micrometer."))

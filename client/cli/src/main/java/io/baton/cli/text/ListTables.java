@@ -88,7 +88,7 @@ public final class ListTables {
         .omitIfEmpty()
         .text(
             "FLOATING IP",
-            m -> m.getEpoch() == 0 ? "" : MemberMetadata.get(m, FloatingIpCheck.METADATA_KEY))
+            m -> m.getEpoch() == 0 ? "" : m.getMetadataOrDefault(FloatingIpCheck.METADATA_KEY, ""))
         .omitIfEmpty()
         .optional()
         .text("ZONE", m -> m.getSite().getZone())

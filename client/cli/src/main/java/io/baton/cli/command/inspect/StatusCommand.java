@@ -51,14 +51,6 @@ public final class StatusCommand extends ClusterSubcommand {
     super(context);
   }
 
-  /** Creates the command from arguments that are already parsed. */
-  public StatusCommand(CliContext context, String group, boolean check, boolean local) {
-    super(context);
-    this.group = group;
-    this.check = check;
-    read.local = local;
-  }
-
   @Override
   public ExitCode run(ClusterClient cluster) {
     Operator operator = context.operator(cluster);
