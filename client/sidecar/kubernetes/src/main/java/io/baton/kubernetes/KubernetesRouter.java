@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.baton.agent.watch.GroupSnapshot;
 import io.baton.balancers.BalancerUpdater;
+import io.baton.http.ProbePort;
 import io.baton.kubernetes.RouteStatus.Result;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -25,7 +26,7 @@ public final class KubernetesRouter implements AutoCloseable {
   private final KubernetesClient client;
   private final RouteReconciler reconciler;
   private final BalancerUpdater updater;
-  private @Nullable RouterPort port;
+  private @Nullable ProbePort port;
 
   KubernetesRouter(
       KubernetesClient client, ActiveRoute route, List<String> endpoints, String group, int slot) {
@@ -124,7 +125,7 @@ public final class KubernetesRouter implements AutoCloseable {
    * @throws IOException if the address cannot be bound
    */
   public int serve(InetSocketAddress bind, Consumer<String> log) throws IOException {
-    port = new RouterPort(bind, updater, reconciler, log);
+    port = new ProbePort(bind, new RouterProbes(updater, reconciler), log);
     return port.portNumber();
   }
 

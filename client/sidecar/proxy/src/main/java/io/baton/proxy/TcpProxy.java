@@ -2,6 +2,7 @@ package io.baton.proxy;
 
 import io.baton.agent.watch.GroupListener;
 import io.baton.agent.watch.GroupWatch;
+import io.baton.http.ProbePort;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
@@ -42,7 +43,7 @@ public final class TcpProxy implements AutoCloseable {
   private final ProxyListener port;
   private final GroupWatch watch;
   private final ConnectionRouter router;
-  private @Nullable ProxyStatusPort statusPort;
+  private @Nullable ProbePort statusPort;
 
   /**
    * Opens a proxy that uses the given watch.
@@ -154,7 +155,7 @@ public final class TcpProxy implements AutoCloseable {
    * @throws IOException if the port cannot be opened
    */
   public void serveStatus(InetSocketAddress bind, Consumer<String> log) throws IOException {
-    statusPort = new ProxyStatusPort(bind, port, router, watch, log);
+    statusPort = new ProbePort(bind, new ProxyProbes(port, router, watch), log);
   }
 
   /** Returns the number of open connections, to clients and to members. */

@@ -1,57 +1,30 @@
 package io.baton.proxy;
 
 import io.baton.agent.watch.GroupWatch;
-import io.baton.http.HttpServerPort;
-import io.baton.http.HttpServerPort.JsonResponse;
-import io.baton.http.PageAuthorizer;
+import io.baton.http.ProbePort;
 import io.baton.metrics.MeterGroup;
-import io.baton.metrics.MetricsPage;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Consumer;
 
-/**
- * Serves a proxy's probes and metrics. The port does not authenticate its clients, so its pages
- * contain no names or addresses.
- */
-final class ProxyStatusPort implements AutoCloseable {
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS");
-
+/** The probes and metrics of a proxy. */
+final class ProxyProbes implements ProbePort.Subject {
   private final ProxyListener listener;
   private final ConnectionRouter router;
   private final GroupWatch watch;
-  private final MetricsPage metrics;
-  private final HttpServerPort port;
 
-  ProxyStatusPort(
-      InetSocketAddress bind,
-      ProxyListener listener,
-      ConnectionRouter router,
-      GroupWatch watch,
-      Consumer<String> log)
-      throws IOException {
+  ProxyProbes(ProxyListener listener, ConnectionRouter router, GroupWatch watch) {
     this.listener = listener;
     this.router = router;
     this.watch = watch;
-    this.metrics = new MetricsPage(this::register, e -> log.accept("cannot collect metrics: " + e));
-    this.port = new HttpServerPort(bind, TIMEOUT, PageAuthorizer.NONE, this::handle);
-    port.route(MetricsPage.PATH, metrics);
   }
 
-  private JsonResponse handle(String method, URI uri) {
-    if (!METHODS.contains(method)) {
-      return response(405, "only GET, HEAD and OPTIONS are allowed");
-    }
-    return switch (String.valueOf(uri.getPath())) {
-      case "/live" -> listener.isOpen() ? response(200, "ok") : response(503, "not listening");
-      case "/ready" -> isReady() ? response(200, "ok") : response(503, "the group is not known");
-      default -> response(404, "no such page");
-    };
+  @Override
+  public String liveness() {
+    return listener.isOpen() ? ProbePort.OK : "not listening";
+  }
+
+  @Override
+  public String readiness() {
+    return isReady() ? ProbePort.OK : "the group is not known";
   }
 
   /** Ignores handovers and lost coordinators, which would make all proxies unready at once. */
@@ -59,11 +32,8 @@ final class ProxyStatusPort implements AutoCloseable {
     return watch.latest().exists();
   }
 
-  private static JsonResponse response(int code, String status) {
-    return new JsonResponse(code, "{\"status\":\"" + status + "\"}\n");
-  }
-
-  private void register(MeterGroup meters) {
+  @Override
+  public void register(MeterGroup meters) {
     ProxyCounters counters = listener.counters();
     meters.flag("baton_proxy_ready", "1 if /ready responds with 200.", this::isReady);
     meters.flag(
@@ -112,11 +82,5 @@ final class ProxyStatusPort implements AutoCloseable {
                     count::doubleValue,
                     "to",
                     to));
-  }
-
-  @Override
-  public void close() {
-    port.close();
-    metrics.close();
   }
 }
