@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 public final class NewerJava implements Prerequisite {
   private static final int VERSION = 21;
 
+  /** The latest release with long-term support, which warns of the most. */
+  private static final int INSTALLED_VERSION = 25;
+
   NewerJava() {}
 
   /** Returns the home directory of such a runtime, if one is installed. */
@@ -48,6 +51,6 @@ public final class NewerJava implements Prerequisite {
 
   @Override
   public void install() {
-    Prerequisite.installFromConda(Checkout.cache().resolve("java"), "openjdk=" + VERSION);
+    Prerequisite.installFromConda(Checkout.cache().resolve("java"), "openjdk=" + INSTALLED_VERSION);
   }
 }
