@@ -40,7 +40,20 @@ public enum BenchmarkMetric {
   LOST_OF_MOST("sessions lost while keeping 20,000 alive", "", PreferredDirection.LESS),
   DEV("time to first write, baton server --dev", "s", PreferredDirection.LESS),
   VERSION("CPU time of baton version", "s", PreferredDirection.LESS),
-  STATUS("CPU time of baton status", "s", PreferredDirection.LESS);
+  STATUS("CPU time of baton status", "s", PreferredDirection.LESS),
+  LOCK("lock and unlock, one client, p50", "ms", PreferredDirection.LESS),
+  LOCK_CONTENDED("one lock, four contenders", "/s", PreferredDirection.MORE),
+  LOCKS_1024("locks on 1,024 names, 128 clients", "/s", PreferredDirection.MORE),
+  HANDOVER_IN_TURNS("handover, p50", "ms", PreferredDirection.LESS),
+  HOST_START("one process becomes active in 1,000 groups", "s", PreferredDirection.LESS),
+  HOST_RESIGNS("that process gives up its 1,000 roles", "s", PreferredDirection.LESS),
+  HOST_DRAINED("its host is drained, one group at a time", "s", PreferredDirection.LESS),
+  HOST_LOST("its host is lost, TTL 10 s", "s", PreferredDirection.LESS),
+  HOST_KILLED("it is killed; Baton has a crash witness", "s", PreferredDirection.LESS),
+  SITE_LOST("a site with 2,000 of 3,000 sessions is lost, TTL 10 s", "s", PreferredDirection.LESS),
+  SITE_LOST_BUSY("that site is lost beside two busy loops", "s", PreferredDirection.LESS),
+  PAUSE_FROZEN_IMPATIENT(
+      "longest write pause, leader frozen, 100 ms per try", "s", PreferredDirection.LESS);
 
   /** Whether lower or higher values are better. */
   enum PreferredDirection {

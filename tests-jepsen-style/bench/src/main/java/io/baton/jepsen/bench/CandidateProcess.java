@@ -1,24 +1,28 @@
 package io.baton.jepsen.bench;
 
+import io.baton.jepsen.bench.CandidateMain.Step;
+import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.machine.ChildProcess;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** A child process that runs {@link CandidateMain}. */
-final class CandidateProcess {
-  private final ChildProcess process;
-  private final BufferedReader output;
+final class CandidateProcess implements AutoCloseable {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /**
-   * Starts the process.
-   *
-   * @param electionArguments the arguments returned by {@link SystemUnderTest#createElection}
-   */
-  CandidateProcess(List<String> electionArguments, String name) {
+  private final String name;
+  private final ChildProcess process;
+  private final Map<Step, Long> firstNanos = new ConcurrentHashMap<>();
+
+  CandidateProcess(Candidacy candidacy, String name) {
+    this.name = name;
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -29,30 +33,63 @@ final class CandidateProcess {
                 "-cp",
                 System.getProperty("java.class.path"),
                 CandidateMain.class.getName()));
-    command.addAll(electionArguments);
     command.add(name);
+    command.addAll(candidacy.toArguments());
     process =
         ChildProcess.start(
             name, new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD));
-    output = process.process().inputReader(StandardCharsets.UTF_8);
+    Thread reader = new Thread(this::readSteps, "candidate-" + name);
+    reader.setDaemon(true);
+    reader.start();
   }
 
-  /**
-   * Blocks until the candidate is elected, and returns the {@link System#nanoTime} of its election.
-   */
-  long awaitElected() {
+  private void readSteps() {
     try {
-      String line = output.readLine();
-      if (line == null) {
-        throw new IllegalStateException("the candidate exited before it was elected");
-      }
-      return Long.parseLong(line);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      process
+          .process()
+          .inputReader(StandardCharsets.UTF_8)
+          .lines()
+          .map(line -> line.split(" ", -1))
+          .forEach(words -> firstNanos.putIfAbsent(Step.valueOf(words[0]), Long.valueOf(words[1])));
+    } catch (UncheckedIOException killed) {
+      // A step that is missing makes await fail.
     }
   }
 
-  void kill() {
+  /** Blocks until the process has taken a step, and returns the {@link System#nanoTime} of that. */
+  long await(Step step) throws InterruptedException {
+    return Await.value(
+        "a candidate to report " + step, TIMEOUT, () -> Optional.ofNullable(firstNanos.get(step)));
+  }
+
+  String name() {
+    return name;
+  }
+
+  boolean hasTaken(Step step) {
+    return firstNanos.containsKey(step);
+  }
+
+  /**
+   * Makes the process give up its roles, and returns the {@link System#nanoTime} at which it began.
+   */
+  long resign() throws InterruptedException {
+    try {
+      process.process().getOutputStream().close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return await(Step.RESIGNING);
+  }
+
+  /** Stops the process without closing its connections, as the loss of its machine would. */
+  void freeze() {
+    var unused = process.freeze();
+  }
+
+  /** Kills the process. */
+  @Override
+  public void close() {
     process.kill9();
   }
 }

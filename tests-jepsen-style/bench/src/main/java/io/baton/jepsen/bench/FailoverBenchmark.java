@@ -3,8 +3,6 @@ package io.baton.jepsen.bench;
 import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.machine.ProcessSuspension;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -17,8 +15,10 @@ final class FailoverBenchmark {
   private static final int CLIENTS = 16;
   private static final int MEMBERS = 200;
 
-  /** Longer than a candidate needs to start. */
-  private static final Duration CANDIDATE_START_TIME = Duration.ofSeconds(5);
+  /** Longer than a crash witness needs to start. */
+  private static final Duration CANDIDATE_START_TIME = Duration.ofSeconds(3);
+
+  private static final int WITNESSED_TTL_MILLIS = 5_000;
 
   /** The time that a client waits for a response before it tries another node. */
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(500);
@@ -40,58 +40,69 @@ final class FailoverBenchmark {
 
   void run() throws InterruptedException {
     if (system.hasFailover()) {
-      failOver(BenchmarkMetric.FAILOVER, system.createElection());
+      failOver(BenchmarkMetric.FAILOVER, system.createElections(1, system.shortestTtlMillis()));
     }
-    Optional<List<String>> witnessed = system.createWitnessedElection();
-    if (witnessed.isPresent()) {
-      failOver(BenchmarkMetric.FAILOVER_WITNESS, witnessed.get());
+    if (system.hasCrashWitness()) {
+      failOver(
+          BenchmarkMetric.FAILOVER_WITNESS,
+          system.createElections(1, WITNESSED_TTL_MILLIS).withWitness());
     }
     try (IdleMembers members = system.join(MEMBERS)) {
       int killed = system.leader();
-      results.accept(BenchmarkMetric.PAUSE_KILLED, pauseSeconds(() -> system.kill(killed)));
+      results.accept(
+          BenchmarkMetric.PAUSE_KILLED,
+          pauseSeconds(system, ATTEMPT_TIMEOUT, () -> system.kill(killed)));
       system.start();
       Await.until(
           "the killed node to serve again", RECOVERY_TIMEOUT, () -> system.isServing(killed));
 
-      int frozen = system.leader();
-      CompletableFuture<ProcessSuspension> suspension = new CompletableFuture<>();
       results.accept(
-          BenchmarkMetric.PAUSE_FROZEN,
-          pauseSeconds(() -> suspension.complete(system.freeze(frozen))));
-      suspension.join().release();
-      Await.until(
-          "the frozen node to serve again", RECOVERY_TIMEOUT, () -> system.isServing(frozen));
+          BenchmarkMetric.PAUSE_FROZEN, frozenLeaderPauseSeconds(system, ATTEMPT_TIMEOUT));
       if (system.hasFailover()) {
         results.accept(BenchmarkMetric.LOST, (double) members.lostSessions());
       }
     }
   }
 
-  private void failOver(BenchmarkMetric metric, List<String> electionArguments)
+  /** Returns the write pause for clients that try another node after the given time. */
+  static double frozenLeaderPauseSeconds(SystemUnderTest system, Duration attemptTimeout)
       throws InterruptedException {
-    CandidateProcess active = new CandidateProcess(electionArguments, "c0");
-    long unused = active.awaitElected();
+    int frozen = system.leader();
+    CompletableFuture<ProcessSuspension> suspension = new CompletableFuture<>();
+    double seconds =
+        pauseSeconds(system, attemptTimeout, () -> suspension.complete(system.freeze(frozen)));
+    suspension.join().release();
+    Await.until("the frozen node to serve again", RECOVERY_TIMEOUT, () -> system.isServing(frozen));
+    return seconds;
+  }
+
+  private void failOver(BenchmarkMetric metric, Candidacy candidacy) throws InterruptedException {
+    CandidateProcess active = new CandidateProcess(candidacy, "c0");
+    long unused = active.await(CandidateMain.Step.ELECTED);
     for (int i = 1; i <= options.failovers(); i++) {
-      CandidateProcess next = new CandidateProcess(electionArguments, "c" + i);
+      CandidateProcess next = new CandidateProcess(candidacy, "c" + i);
+      unused = next.await(CandidateMain.Step.REGISTERED);
       TimeUnit.NANOSECONDS.sleep(CANDIDATE_START_TIME.toNanos());
       long startNanos = System.nanoTime();
-      active.kill();
+      active.close();
       active = next;
-      long nanos = active.awaitElected() - startNanos;
+      long nanos = active.await(CandidateMain.Step.ELECTED) - startNanos;
       // On an overloaded machine, a session with the shortest timeout may expire before the kill.
       if (nanos > 0) {
         results.accept(metric, nanos / 1e9);
       }
     }
-    active.kill();
+    active.close();
   }
 
   /**
    * Injects the outage under load, and returns the longest time in which no client received a
    * response.
    */
-  private double pauseSeconds(Runnable outage) throws InterruptedException {
-    try (LoadClients clients = system.connect(CLIENTS, ATTEMPT_TIMEOUT)) {
+  private static double pauseSeconds(
+      SystemUnderTest system, Duration attemptTimeout, Runnable outage)
+      throws InterruptedException {
+    try (LoadClients clients = system.connect(CLIENTS, attemptTimeout)) {
       CompletableFuture<Void> injected =
           CompletableFuture.runAsync(
               outage,

@@ -1,28 +1,19 @@
 package io.baton.jepsen.bench;
 
-import io.baton.jepsen.bench.systems.BatonLocks;
-import io.baton.jepsen.bench.systems.RatisLocks;
+import io.baton.jepsen.bench.systems.BatonNodes;
+import io.baton.jepsen.bench.systems.RatisNodes;
 import io.baton.jepsen.bench.systems.ShedLockLocks;
-import io.baton.jepsen.bench.systems.ZooKeeperLocks;
+import io.baton.jepsen.bench.systems.ZooKeeperNodes;
 import io.baton.jepsen.cluster.SchedulingDelayProbe;
+import io.baton.jepsen.machine.Await;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.IntStream;
 
 /**
- * The entry point of {@code scripts/bench locks}. Each client repeatedly acquires one of 10,000
- * locks and releases it immediately.
+ * The entry point of {@code scripts/bench locks}. It compares Baton with locks in a database, and
+ * with the least that a lock on Ratis can cost.
  */
 public final class LocksMain {
   private static final int CLIENTS = 100;
@@ -36,26 +27,32 @@ public final class LocksMain {
   /** Prints a table row for each system as soon as it has been measured. */
   public static void main(String[] arguments) throws Exception {
     Path home = Path.of(System.getProperty("baton.home", "."));
-    Map<String, Callable<LockService>> systems = new LinkedHashMap<>();
-    systems.put("Baton", () -> new BatonLocks(home, CLIENTS));
-    systems.put("ShedLock on PostgreSQL", ShedLockLocks::new);
-    systems.put("Curator's InterProcessMutex", () -> new ZooKeeperLocks(CLIENTS));
-    systems.put("two writes to Ratis alone", () -> new RatisLocks(CLIENTS));
     System.out.println(
         """
         | acquire and release | per second, 100 clients | p50 · p99, 100 clients | p50 · p99, one client |
         | --- | --- | --- | --- |\
         """);
     try (SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start()) {
-      for (var system : systems.entrySet()) {
-        try (LockService locks = system.getValue().call()) {
-          measure(system.getKey(), locks);
-        }
+      measure("Baton", new BatonNodes("Baton", home));
+      try (LockService locks = new ShedLockLocks()) {
+        measure("ShedLock on PostgreSQL", locks);
       }
+      measure("Curator's InterProcessMutex", new ZooKeeperNodes());
+      measure("two writes to Ratis alone", new RatisNodes());
       System.out.printf(
           "%nThe highest scheduling delay was %.0f ms.%n", delayProbe.maxDelayMillis());
     }
     System.exit(0);
+  }
+
+  private static void measure(String name, SystemUnderTest system) throws Exception {
+    try (system) {
+      system.start();
+      Await.until(name + " to accept writes", Duration.ofMinutes(2), system::acceptsWrites);
+      try (LockService locks = system.connectLocks(CLIENTS)) {
+        measure(name, locks);
+      }
+    }
   }
 
   private static void measure(String name, LockService locks) throws Exception {
@@ -79,40 +76,9 @@ public final class LocksMain {
         BenchmarkResults.quantile(0.99, millis));
   }
 
-  /**
-   * Runs the load, and returns the milliseconds that each successful acquisition and its release
-   * took.
-   */
+  /** Runs the load, and returns the milliseconds that each acquisition and its release took. */
   private static List<Double> load(LockService locks, int clients, Duration time) throws Exception {
-    long end = System.nanoTime() + time.toNanos();
-    ExecutorService threads = Executors.newFixedThreadPool(clients);
-    try {
-      List<Future<List<Double>>> futures =
-          IntStream.range(0, clients)
-              .mapToObj(client -> threads.submit(() -> work(locks, client, end)))
-              .toList();
-      List<Double> all = new ArrayList<>();
-      for (Future<List<Double>> future : futures) {
-        all.addAll(future.get());
-      }
-      return all;
-    } finally {
-      threads.shutdownNow();
-    }
-  }
-
-  private static List<Double> work(LockService locks, int client, long endNanos) throws Exception {
-    List<Double> millis = new ArrayList<>();
-    for (long startNanos = System.nanoTime();
-        startNanos - endNanos < 0;
-        startNanos = System.nanoTime()) {
-      Optional<AutoCloseable> lock =
-          locks.tryLock(client, "Report_" + ThreadLocalRandom.current().nextInt(NAMES));
-      if (lock.isPresent()) {
-        lock.get().close();
-        millis.add((System.nanoTime() - startNanos) / 1e6);
-      }
-    }
-    return millis;
+    return new LockLoad(clients, NAMES / clients)
+        .run(locks, time).samples().stream().map(sample -> sample.latencyNanos() / 1e6).toList();
   }
 }

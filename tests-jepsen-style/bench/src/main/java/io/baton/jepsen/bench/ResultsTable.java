@@ -21,6 +21,9 @@ record ResultsTable(BenchmarkResults results, List<String> systems) {
     text.append("\n| --- |").append(" --- |".repeat(systems.size() + 1 + baseline().size()));
     text.append('\n');
     for (BenchmarkMetric metric : BenchmarkMetric.values()) {
+      if (systems.stream().allMatch(name -> results.of(metric, name).isEmpty())) {
+        continue;
+      }
       text.append("| ").append(metric.title).append(", ").append(metric.unit).append(" | ");
       text.append(
           systems.stream()

@@ -3,7 +3,6 @@ package io.baton.jepsen.bench;
 import io.baton.jepsen.machine.ProcessSuspension;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
@@ -48,18 +47,18 @@ public interface SystemUnderTest extends AutoCloseable {
   /** Connects the given number of watchers, which all watch the same value. */
   WatcherSet connectWatchers(int watchers) throws InterruptedException;
 
-  /**
-   * Creates an election with the shortest session timeout that the system allows.
-   *
-   * @return the leading arguments for {@link CandidateMain}
-   */
-  List<String> createElection() throws InterruptedException;
+  /** Connects the given number of clients of the system's locks. */
+  LockService connectLocks(int clients) throws InterruptedException;
 
-  /**
-   * Creates an election whose candidates have a crash witness, if the system has such a feature.
-   */
-  default Optional<List<String>> createWitnessedElection() throws InterruptedException {
-    return Optional.empty();
+  /** Creates elections whose candidates have the given session timeout. */
+  Candidacy createElections(int count, int ttlMillis) throws InterruptedException;
+
+  /** Returns the shortest session timeout that the system allows with its default settings. */
+  int shortestTtlMillis();
+
+  /** Returns whether candidates can have a crash witness. */
+  default boolean hasCrashWitness() {
+    return false;
   }
 
   /** Starts two candidates in one election, and blocks until one of them is elected. */

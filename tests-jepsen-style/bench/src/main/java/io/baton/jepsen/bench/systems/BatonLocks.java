@@ -1,25 +1,20 @@
 package io.baton.jepsen.bench.systems;
 
 import io.baton.agent.Agent;
+import io.baton.agent.lock.LockRequest;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.jepsen.bench.LockService;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Baton's locks, with three coordinators and one agent per client. */
-public final class BatonLocks implements LockService {
+/** Baton's locks, with one agent per client. */
+final class BatonLocks implements LockService {
   private static final int TTL_MILLIS = 30_000;
 
-  private final BatonNodes nodes;
   private final AgentRuntime runtime = new AgentRuntime();
   private final List<Agent> agents;
 
-  public BatonLocks(Path home, int clients) throws InterruptedException {
-    nodes = new BatonNodes("Baton", home);
-    nodes.start();
-    nodes.cluster().awaitServing();
+  BatonLocks(BatonNodes nodes, int clients) throws InterruptedException {
     String group = nodes.group(TTL_MILLIS);
     agents =
         IntStream.range(0, clients)
@@ -28,13 +23,17 @@ public final class BatonLocks implements LockService {
   }
 
   @Override
-  public Optional<AutoCloseable> tryLock(int client, String name) {
-    return agents.get(client).group().locks().tryLock(name).map(AutoCloseable.class::cast);
+  public AutoCloseable lock(int client, String name) throws InterruptedException {
+    return agents
+        .get(client)
+        .group()
+        .locks()
+        .acquire(LockRequest.of(name).waitTimeout(BatonNodes.TIMEOUT))
+        .orElseThrow();
   }
 
   @Override
   public void close() {
     runtime.close();
-    nodes.close();
   }
 }

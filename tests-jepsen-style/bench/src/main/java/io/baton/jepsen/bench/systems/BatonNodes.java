@@ -8,10 +8,11 @@ import io.baton.agent.RoleListener;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.jepsen.bench.BatonCliBenchmark;
 import io.baton.jepsen.bench.BenchmarkMetric;
-import io.baton.jepsen.bench.CandidateMain;
+import io.baton.jepsen.bench.Candidacy;
 import io.baton.jepsen.bench.ElectionPair;
 import io.baton.jepsen.bench.IdleMembers;
 import io.baton.jepsen.bench.LoadClients;
+import io.baton.jepsen.bench.LockService;
 import io.baton.jepsen.bench.SessionSet;
 import io.baton.jepsen.bench.SystemUnderTest;
 import io.baton.jepsen.bench.WatcherSet;
@@ -21,6 +22,7 @@ import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.baton.proto.v1.CreateGroupRequest;
+import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.HelloRequest;
@@ -31,7 +33,6 @@ import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -124,18 +125,6 @@ public final class BatonNodes implements SystemUnderTest {
     }
   }
 
-  @Override
-  public List<String> createElection() throws InterruptedException {
-    String group = group(SHORTEST_TTL_MILLIS);
-    return List.of(name, String.join(",", cluster.harnessEndpoints()), group);
-  }
-
-  @Override
-  public Optional<List<String>> createWitnessedElection() throws InterruptedException {
-    return Optional.of(
-        List.of(CandidateMain.WITH_WITNESS, String.join(",", cluster.harnessEndpoints()), group()));
-  }
-
   /** Creates a group with the default spec, and returns its name. */
   String group() throws InterruptedException {
     return group(GroupSpec.getDefaultInstance());
@@ -207,6 +196,44 @@ public final class BatonNodes implements SystemUnderTest {
                       .setSpec(GroupSpec.newBuilder().setPromoteMillis(changes.incrementAndGet()))
                       .build());
         });
+  }
+
+  @Override
+  public LockService connectLocks(int clients) throws InterruptedException {
+    return new BatonLocks(this, clients);
+  }
+
+  @Override
+  public Candidacy createElections(int count, int ttlMillis) throws InterruptedException {
+    Candidacy candidacy = Candidacy.of(name, cluster.harnessEndpoints(), count, ttlMillis);
+    GroupSpec spec = GroupSpec.newBuilder().setTtlMillis(ttlMillis).build();
+    int leader = leader();
+    long base = revision();
+    for (String group : candidacy.names()) {
+      var unused =
+          cluster
+              .admin(leader, TIMEOUT)
+              .createGroup(newGroup(base, spec).toBuilder().setName(group).build());
+    }
+    return candidacy;
+  }
+
+  /** Drains a host without waiting for its leases to move. */
+  public void drainHost(String host) throws InterruptedException {
+    var unused =
+        cluster
+            .admin(leader(), TIMEOUT)
+            .drain(DrainRequest.newBuilder().setId(request(revision())).setHost(host).build());
+  }
+
+  @Override
+  public int shortestTtlMillis() {
+    return SHORTEST_TTL_MILLIS;
+  }
+
+  @Override
+  public boolean hasCrashWitness() {
+    return true;
   }
 
   @Override

@@ -1,10 +1,12 @@
 package io.baton.jepsen.bench.systems;
 
 import com.google.protobuf.ByteString;
+import io.baton.jepsen.bench.Candidacy;
 import io.baton.jepsen.bench.ElectionPair;
 import io.baton.jepsen.bench.GrpcCalls;
 import io.baton.jepsen.bench.IdleMembers;
 import io.baton.jepsen.bench.LoadClients;
+import io.baton.jepsen.bench.LockService;
 import io.baton.jepsen.bench.ServerProcesses;
 import io.baton.jepsen.bench.SessionSet;
 import io.baton.jepsen.bench.SystemUnderTest;
@@ -177,8 +179,18 @@ public final class EtcdNodes implements SystemUnderTest {
   }
 
   @Override
-  public List<String> createElection() {
-    return List.of(name(), address(0), "r-" + UUID.randomUUID());
+  public LockService connectLocks(int clients) throws InterruptedException {
+    return new EtcdLocks(this, clients);
+  }
+
+  @Override
+  public Candidacy createElections(int count, int ttlMillis) throws InterruptedException {
+    return Candidacy.of(name(), List.of(address(leader())), count, ttlMillis);
+  }
+
+  @Override
+  public int shortestTtlMillis() {
+    return 2_000;
   }
 
   @Override

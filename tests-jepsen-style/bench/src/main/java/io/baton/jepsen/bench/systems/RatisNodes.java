@@ -2,10 +2,12 @@ package io.baton.jepsen.bench.systems;
 
 import io.baton.jepsen.bench.BenchmarkMetric;
 import io.baton.jepsen.bench.BulkJoin;
+import io.baton.jepsen.bench.Candidacy;
 import io.baton.jepsen.bench.ElectionPair;
 import io.baton.jepsen.bench.GrpcCalls;
 import io.baton.jepsen.bench.IdleMembers;
 import io.baton.jepsen.bench.LoadClients;
+import io.baton.jepsen.bench.LockService;
 import io.baton.jepsen.bench.ServerProcesses;
 import io.baton.jepsen.bench.SessionRenewer;
 import io.baton.jepsen.bench.SessionSet;
@@ -192,12 +194,22 @@ public final class RatisNodes implements SystemUnderTest {
     };
   }
 
+  /** Approximates a handover with one log entry and one notification to a watcher. */
   @Override
-  public List<String> createElection() {
-    throw new IllegalStateException("bare Ratis has no elections for clients");
+  public LockService connectLocks(int clients) throws InterruptedException {
+    return new RatisLocks(this, clients);
   }
 
-  /** Approximates a handover with one log entry and one notification to a watcher. */
+  @Override
+  public Candidacy createElections(int count, int ttlMillis) {
+    throw new UnsupportedOperationException("Ratis alone has no sessions");
+  }
+
+  @Override
+  public int shortestTtlMillis() {
+    throw new UnsupportedOperationException("Ratis alone has no sessions");
+  }
+
   @Override
   public ElectionPair startElectionPair() throws InterruptedException {
     WatcherSet next = connectWatchers(1);

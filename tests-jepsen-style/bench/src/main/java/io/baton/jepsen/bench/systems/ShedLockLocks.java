@@ -6,7 +6,6 @@ import io.baton.jepsen.machine.Machines;
 import io.baton.jepsen.server.Postgres;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
@@ -39,11 +38,13 @@ public final class ShedLockLocks implements LockService {
                 .build());
   }
 
+  /** ShedLock has no queue, so the lock must be free. */
   @Override
-  public Optional<AutoCloseable> tryLock(int client, String name) {
+  public AutoCloseable lock(int client, String name) {
     return provider
-        .lock(new LockConfiguration(Instant.now(), name, Duration.ofMinutes(10), Duration.ZERO))
-        .map(lock -> lock::unlock);
+            .lock(new LockConfiguration(Instant.now(), name, Duration.ofMinutes(10), Duration.ZERO))
+            .orElseThrow()
+        ::unlock;
   }
 
   @Override

@@ -3,22 +3,18 @@ package io.baton.jepsen.bench.systems;
 import io.baton.jepsen.bench.LockService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryForever;
 
-/** Curator's mutex on three ZooKeeper servers, with one session per client. */
-public final class ZooKeeperLocks implements LockService {
+/** Curator's mutex, with one session per client. */
+final class ZooKeeperLocks implements LockService {
   private static final int TIMEOUT_MILLIS = 30_000;
 
-  private final ZooKeeperNodes nodes = new ZooKeeperNodes();
   private final List<CuratorFramework> sessions = new ArrayList<>();
 
-  public ZooKeeperLocks(int clients) throws InterruptedException {
-    nodes.start();
+  ZooKeeperLocks(ZooKeeperNodes nodes, int clients) throws InterruptedException {
     int leader = nodes.leader();
     for (int i = 0; i < clients; i++) {
       // Every client connects to the leader, as a Baton agent does.
@@ -35,14 +31,14 @@ public final class ZooKeeperLocks implements LockService {
   }
 
   @Override
-  public Optional<AutoCloseable> tryLock(int client, String name) throws Exception {
+  public AutoCloseable lock(int client, String name) throws Exception {
     InterProcessMutex mutex = new InterProcessMutex(sessions.get(client), "/locks/" + name);
-    return mutex.acquire(0, TimeUnit.SECONDS) ? Optional.of(mutex::release) : Optional.empty();
+    mutex.acquire();
+    return mutex::release;
   }
 
   @Override
   public void close() {
     sessions.parallelStream().forEach(CuratorFramework::close);
-    nodes.close();
   }
 }

@@ -1,9 +1,11 @@
 package io.baton.jepsen.bench.systems;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.baton.jepsen.bench.Candidacy;
 import io.baton.jepsen.bench.ElectionPair;
 import io.baton.jepsen.bench.IdleMembers;
 import io.baton.jepsen.bench.LoadClients;
+import io.baton.jepsen.bench.LockService;
 import io.baton.jepsen.bench.ServerProcesses;
 import io.baton.jepsen.bench.SessionSet;
 import io.baton.jepsen.bench.SystemUnderTest;
@@ -213,8 +215,18 @@ public final class ZooKeeperNodes implements SystemUnderTest {
   }
 
   @Override
-  public List<String> createElection() {
-    return List.of(name(), addresses(), "r-" + UUID.randomUUID());
+  public LockService connectLocks(int clients) throws InterruptedException {
+    return new ZooKeeperLocks(this, clients);
+  }
+
+  @Override
+  public Candidacy createElections(int count, int ttlMillis) throws InterruptedException {
+    return Candidacy.of(name(), List.of(address(leader())), count, ttlMillis);
+  }
+
+  @Override
+  public int shortestTtlMillis() {
+    return 4_000;
   }
 
   @Override

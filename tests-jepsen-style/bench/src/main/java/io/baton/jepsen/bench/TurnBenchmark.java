@@ -1,0 +1,93 @@
+package io.baton.jepsen.bench;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Measures locks and handovers. The systems take turns every second, so that a change in the
+ * machine's speed affects all of them alike.
+ */
+final class TurnBenchmark {
+  private static final Duration TURN = Duration.ofSeconds(1);
+  private static final int TURNS = 9;
+  private static final LockLoad UNCONTENDED = new LockLoad(1, 1);
+  private static final LockLoad CONTENDED = new LockLoad(4, 0);
+  private static final LockLoad MANY = new LockLoad(128, 8);
+
+  /** Lets the former holder become a candidate again. */
+  private static final long HANDOVER_PAUSE_MILLIS = 30;
+
+  private final List<SystemUnderTest> systems;
+  private final BenchmarkResults results;
+
+  TurnBenchmark(List<SystemUnderTest> systems, BenchmarkResults results) {
+    this.systems = systems;
+    this.results = results;
+  }
+
+  /**
+   * Measures the locks.
+   *
+   * @param warmUp the load on each system beforehand, which ZooKeeper's JIT compiler needs
+   */
+  void runLocks(Duration warmUp) throws Exception {
+    Map<String, LockService> services = new LinkedHashMap<>();
+    try {
+      for (SystemUnderTest system : systems) {
+        LockService locks = system.connectLocks(MANY.clients());
+        services.put(system.name(), locks);
+        var unused = MANY.run(locks, warmUp.dividedBy(2));
+        unused = CONTENDED.run(locks, warmUp.dividedBy(2));
+      }
+      measure(BenchmarkMetric.LOCK, services, UNCONTENDED, Latencies::medianMillis);
+      measure(BenchmarkMetric.LOCK_CONTENDED, services, CONTENDED, Latencies::perSecond);
+      measure(BenchmarkMetric.LOCKS_1024, services, MANY, Latencies::perSecond);
+    } finally {
+      services.values().forEach(LockService::close);
+    }
+  }
+
+  private void measure(
+      BenchmarkMetric metric,
+      Map<String, LockService> services,
+      LockLoad load,
+      ToDoubleFunction<Latencies> value)
+      throws Exception {
+    for (int turn = 0; turn < TURNS; turn++) {
+      for (Map.Entry<String, LockService> each : services.entrySet()) {
+        results.add(metric, each.getKey(), value.applyAsDouble(load.run(each.getValue(), TURN)));
+      }
+    }
+  }
+
+  void runHandovers() throws InterruptedException {
+    Map<String, ElectionPair> pairs = new LinkedHashMap<>();
+    try {
+      for (SystemUnderTest system : systems) {
+        pairs.put(system.name(), system.startElectionPair());
+      }
+      for (int turn = 0; turn < TURNS; turn++) {
+        for (Map.Entry<String, ElectionPair> each : pairs.entrySet()) {
+          results.add(
+              BenchmarkMetric.HANDOVER_IN_TURNS, each.getKey(), handoverMillis(each.getValue()));
+        }
+      }
+    } finally {
+      pairs.values().forEach(ElectionPair::close);
+    }
+  }
+
+  private static double handoverMillis(ElectionPair pair) throws InterruptedException {
+    List<Double> millis = new ArrayList<>();
+    for (long start = System.nanoTime(); System.nanoTime() - start < TURN.toNanos(); ) {
+      TimeUnit.MILLISECONDS.sleep(HANDOVER_PAUSE_MILLIS);
+      millis.add(pair.handOver() / 1e6);
+    }
+    return BenchmarkResults.quantile(0.5, millis);
+  }
+}

@@ -1,0 +1,150 @@
+package io.baton.jepsen.bench;
+
+import io.baton.jepsen.bench.systems.BatonNodes;
+import io.baton.jepsen.bench.systems.EtcdNodes;
+import io.baton.jepsen.bench.systems.ZooKeeperNodes;
+import io.baton.jepsen.machine.Await;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+
+/**
+ * The entry point of {@code scripts/bench users}. Measures what applications do, beside etcd's lock
+ * and election services and Curator's recipes. All clusters run at the same time.
+ */
+public final class UsersMain implements Callable<Integer> {
+  private static final String BATON = "Baton";
+  private static final Duration WARM_UP = Duration.ofSeconds(40);
+  private static final Duration IMPATIENT_ATTEMPT = Duration.ofMillis(100);
+  private static final int FREEZES = 3;
+
+  private enum Workload {
+    LOCKS,
+    HANDOVERS,
+    FREEZE,
+    HOST,
+    SITE
+  }
+
+  private final BenchmarkResults results = new BenchmarkResults();
+  private final List<SystemUnderTest> systems = new ArrayList<>();
+  private boolean complete = true;
+
+  @Option(names = "--home")
+  private Map<String, Path> otherVersions = new LinkedHashMap<>();
+
+  @Option(names = "--workloads", split = ",")
+  private Set<Workload> workloads = EnumSet.allOf(Workload.class);
+
+  @Option(names = "--only", split = ",")
+  private Set<String> peers = Set.of(BATON, "etcd", "ZooKeeper");
+
+  @Option(names = "--results")
+  private @Nullable Path resultsFile;
+
+  private UsersMain() {}
+
+  public static void main(String[] arguments) {
+    System.exit(
+        new CommandLine(new UsersMain())
+            .setCaseInsensitiveEnumValuesAllowed(true)
+            .execute(arguments));
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    try {
+      start(new BatonNodes(BATON, Path.of(System.getProperty("baton.home", "."))));
+      for (Map.Entry<String, Path> other : otherVersions.entrySet()) {
+        start(new BatonNodes(BATON + " " + other.getKey(), other.getValue()));
+      }
+      if (peers.contains("etcd")) {
+        start(new EtcdNodes());
+      }
+      if (peers.contains("ZooKeeper")) {
+        start(new ZooKeeperNodes());
+      }
+      for (Workload workload : EnumSet.copyOf(workloads)) {
+        run(workload);
+      }
+    } finally {
+      systems.forEach(SystemUnderTest::close);
+    }
+    List<String> names = systems.stream().map(SystemUnderTest::name).toList();
+    System.out.printf("%n%s", new ResultsTable(results, names));
+    if (resultsFile != null && complete) {
+      ResultsFile.update(
+          resultsFile, "users", results, names.stream().filter(peers::contains).toList());
+    }
+    return complete ? 0 : 1;
+  }
+
+  private void start(SystemUnderTest system) throws InterruptedException {
+    systems.add(system);
+    system.start();
+    Await.until(system.name() + "'s first write", Duration.ofMinutes(2), system::acceptsWrites);
+  }
+
+  private void run(Workload workload) throws Exception {
+    switch (workload) {
+      case LOCKS -> new TurnBenchmark(systems, results).runLocks(WARM_UP);
+      case HANDOVERS -> new TurnBenchmark(systems, results).runHandovers();
+      case FREEZE -> {
+        for (int i = 0; i < FREEZES; i++) {
+          forEachSystem(
+              system ->
+                  recorder(system)
+                      .accept(
+                          BenchmarkMetric.PAUSE_FROZEN_IMPATIENT,
+                          FailoverBenchmark.frozenLeaderPauseSeconds(system, IMPATIENT_ATTEMPT)));
+        }
+      }
+      case HOST ->
+          forEachSystem(system -> new HostBenchmark(system, recorder(system)).runWithOneSession());
+      case SITE -> forEachSystem(this::loseSites);
+    }
+  }
+
+  /** Only Baton treats the loss of most sessions differently from that of one. */
+  private void loseSites(SystemUnderTest system) throws InterruptedException {
+    if (system instanceof BatonNodes) {
+      for (boolean busy : List.of(false, true)) {
+        new HostBenchmark(system, recorder(system)).runWithASessionPerMember(busy);
+      }
+    }
+  }
+
+  private interface Measurement {
+    void run(SystemUnderTest system) throws InterruptedException;
+  }
+
+  /** A system that fails does not keep the others from being measured. */
+  private void forEachSystem(Measurement measurement) throws InterruptedException {
+    for (SystemUnderTest system : systems) {
+      try {
+        measurement.run(system);
+      } catch (RuntimeException | AssertionError e) {
+        System.err.println(system.name() + " failed: " + e);
+        complete &= !peers.contains(system.name());
+      }
+    }
+  }
+
+  private BiConsumer<BenchmarkMetric, Double> recorder(SystemUnderTest system) {
+    return (metric, value) -> {
+      results.add(metric, system.name(), value);
+      System.out.printf(
+          "%s: %s %s, %s%n", system.name(), ResultsTable.text(value), metric.unit, metric.title);
+    };
+  }
+}
