@@ -679,6 +679,7 @@ public final class AgentCore {
       GroupMemberState member = visit(message.group());
       if (member != null && message.session() == session.id() && gate.admit(message.revision())) {
         stream.onAssignment(now.nanos());
+        shutdown.onProgress(now.nanos());
         member.assignment(message);
       }
     }

@@ -23,7 +23,9 @@ final class ShutdownTiming {
   private boolean finished;
   private boolean closeRequestDue = true;
   private long deadline = NanoTimes.NEVER;
-  private boolean wasQuiescent;
+
+  /** When to give up on the coordinators. Set once the work has stopped. */
+  private long responseDeadline = NanoTimes.NEVER;
 
   /**
    * Creates an instance with the given close timeout, which may be {@link
@@ -83,12 +85,21 @@ final class ShutdownTiming {
 
   /** Finishes the shutdown if that is due, and returns whether it has finished. */
   boolean endIfDue(long now, boolean quiescent, boolean hasSession) {
-    if (quiescent && !wasQuiescent) {
-      wasQuiescent = true;
-      deadline = Math.min(deadline, now + CLOSE_RESPONSE_TIMEOUT);
+    if (quiescent && responseDeadline == NanoTimes.NEVER) {
+      responseDeadline = now + CLOSE_RESPONSE_TIMEOUT;
     }
-    finished = now >= deadline || (quiescent && !hasSession);
+    finished = now >= nextWake() || (quiescent && !hasSession);
     return finished;
+  }
+
+  /**
+   * Records that the coordinator has applied one of the agent's reports. The request to close the
+   * session may wait behind thousands of them, and is lost if the stream ends before its turn.
+   */
+  void onProgress(long now) {
+    if (responseDeadline != NanoTimes.NEVER) {
+      responseDeadline = now + CLOSE_RESPONSE_TIMEOUT;
+    }
   }
 
   /**
@@ -110,6 +121,6 @@ final class ShutdownTiming {
   }
 
   long nextWake() {
-    return deadline;
+    return Math.min(deadline, responseDeadline);
   }
 }

@@ -37,6 +37,26 @@ final class ManyGroupsTest {
     assertThat(script.evaluations).isLessThan(3_000);
   }
 
+  @Test
+  void closingWaitsForAsLongAsTheCoordinatorWorksThroughTheGroups() {
+    BusyAgent agent = new BusyAgent(3);
+    CoreScript script = agent.script;
+    script.core.close(script.now());
+    script
+        .core
+        .leases()
+        .forEach(lease -> agent.returned(lease.group(), lease.epoch(), CallbackType.ON_PASSIVE));
+
+    for (String group : List.of("g0", "g1")) {
+      script.advance(1_500);
+      agent.assign(group);
+    }
+    script.advance(1_999);
+    assertThat(script.takeEffects()).doesNotContain("closed");
+    script.advance(1);
+    assertThat(script.takeEffects()).contains("closed");
+  }
+
   @ParameterizedTest
   @MethodSource("operations")
   void anOperationTakesNoMoreWorkBeside100TimesTheGroupsAndLocks(Consumer<BusyAgent> operation) {
