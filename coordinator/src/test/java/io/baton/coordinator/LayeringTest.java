@@ -45,11 +45,11 @@ class LayeringTest {
   static final ArchRule serviceDependsOnlyOnState =
       classes()
           .that()
-          .resideInAPackage(ROOT + ".service")
+          .resideInAPackage(ROOT + ".service..")
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
-              ROOT + ".service", ROOT + ".state..", "java..", "org.jspecify.annotations");
+              ROOT + ".service..", ROOT + ".state..", "java..", "org.jspecify.annotations");
 
   @ArchTest static final ArchRule rpcDependsOnNoOtherAdapter = adapter("rpc");
 
