@@ -45,7 +45,7 @@ final class NewerJavaIT {
     start("server --dev --api " + endpoint);
     Await.until("the server to start", Duration.ofMinutes(2), () -> output().contains("serving: "));
     run("status --timeout 1m -e " + endpoint);
-    run("run --group web -e " + endpoint + " -- true");
+    run("run web -e " + endpoint + " -- true");
 
     assertThat(output()).doesNotContain("WARNING:", "[warning]", "[error]", "VM warning");
   }
