@@ -10,7 +10,7 @@ import java.util.Queue;
 import java.util.TreeMap;
 
 /**
- * A fake agent that starts and stops its leases as it is told. Unlike {@link Agent} it keeps no
+ * A fake agent that starts and stops its leases as assigned. Unlike {@link Agent} it keeps no
  * messages, so a test can have thousands. It reports only in {@link #respond}.
  */
 final class ObedientAgent {

@@ -7,9 +7,8 @@ import io.baton.coordinator.state.model.Account;
 import java.util.List;
 
 /**
- * Finds the accounts with an old token whose time has passed by the leader's wall clock. It runs
- * after every round, so it reads all accounts only after they have changed. Owned by the core
- * thread.
+ * Finds the accounts with an old token whose time has passed by the leader's wall clock. It runs at
+ * every tick, so it reads all accounts only after they have changed. Owned by the core thread.
  */
 public final class TokenExpiryScanner {
   private AccessControl scanned = AccessControl.NONE;

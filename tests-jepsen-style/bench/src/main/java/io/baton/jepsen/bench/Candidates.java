@@ -6,7 +6,7 @@ public interface Candidates {
   interface Listener {
     void elected();
 
-    /** Called if a role ends although nobody asked for that. */
+    /** Called if a role ends without a resignation. */
     void lost();
   }
 

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Measures how long it takes until the last of 1,000 roles has moved from one process to another.
- * Fails if a process loses a role that nobody has asked it to give up.
+ * Fails if a process loses a role before the measured event.
  */
 final class HostBenchmark {
   private static final int ELECTIONS = 1_000;

@@ -121,7 +121,7 @@ final class EffectDispatcher implements CoreEffects {
     return done;
   }
 
-  /** Returns the queue of network operations. Whoever drives the core must start its sends. */
+  /** Returns the queue of network operations. The engine must run it after each input. */
   SerialExecutor outbox() {
     return outbox;
   }
