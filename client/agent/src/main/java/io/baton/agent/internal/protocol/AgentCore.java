@@ -1,11 +1,8 @@
 package io.baton.agent.internal.protocol;
 
-import static java.util.stream.Collectors.groupingBy;
-
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.GroupStates.Summary;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
-import io.baton.agent.internal.protocol.InboundMessage.ClaimState;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * The agent's side of the lease protocol, as a state machine without I/O, threads or a clock. It
  * manages the session, the stream to the leader, and the member's state in each group. It
  * implements protocol rules 11 to 18, which cover local deadlines, suspensions, stale messages, and
- * the ending, granting and takeover of leases.
+ * the ending, granting and takeover of leases. {@link MessageHandler} applies the coordinators'
+ * messages.
  *
  * <p>Not thread-safe: the caller holds a lock around each call. Each input takes an {@link
  * AgentInstant} that was read inside that lock. The core handles the input, and then does
@@ -38,10 +36,8 @@ public final class AgentCore {
   private final StreamState stream;
   private final ShutdownTiming shutdown;
   private final GroupStates groups;
-  private final Map<String, Long> viewRevisions = new LinkedHashMap<>();
-  private final RevisionGate gate = new RevisionGate();
-  private final JoinIds joinIds = new JoinIds();
-  private final InboundMessage.Handler handler = new MessageHandler();
+  private final MessageHandler messages;
+  private final JoinAttempts.Ids joinIds = new JoinAttempts.Ids();
   private int suspensions;
   private int unmeasuredSuspensions;
   private boolean running;
@@ -58,10 +54,12 @@ public final class AgentCore {
             config.haltWhenStuck(),
             config.expectsRestart(),
             config.activeDuringRelease());
+    RevisionGate gate = new RevisionGate();
     session = new SessionState(config.agentId(), config.forOneCommand(), gate);
     stream = new StreamState(context, session, new LeaderSelector(config.endpoints(), random));
     shutdown = new ShutdownTiming(config.closeNanos());
     groups = new GroupStates(config.members(), context);
+    messages = new MessageHandler(context, session, gate, stream, shutdown, groups);
   }
 
   // ------------------------------------------------------------------ inputs
@@ -92,7 +90,7 @@ public final class AgentCore {
   public void onMessage(AgentInstant at, long streamNumber, InboundMessage message) {
     beginInput(at);
     if (stream.isNewest(streamNumber)) {
-      message.accept(handler);
+      messages.handle(at, message);
     }
     evaluate();
   }
@@ -103,28 +101,12 @@ public final class AgentCore {
     if (stream.isNewest(streamNumber)) {
       if (reason instanceof StreamCloseReason.Refused refusal
           && session.maySwitchTo(refusal.devClusterId())) {
-        followDevCluster(refusal.devClusterId());
+        messages.followDevCluster(at, refusal.devClusterId());
       } else {
         stream.onClosed(reason, at.nanos(), lossAtRisk(groups.summary()));
       }
     }
     evaluate();
-  }
-
-  /**
-   * Joins a restarted development server, which has lost the session and everything that it held.
-   */
-  private void followDevCluster(String clusterId) {
-    context.effects().log("the development server was restarted; joining cluster " + clusterId);
-    loseSession();
-    session.switchTo(clusterId);
-    viewRevisions.clear();
-    stream.changeCluster(now.nanos());
-  }
-
-  private void loseSession() {
-    session.clear();
-    visitAll().forEach(member -> member.sessionGone(now.nanos()));
   }
 
   /** Handles a leader hint, which may arrive on any connection. */
@@ -140,7 +122,7 @@ public final class AgentCore {
    */
   public PromiseResponse onPromiseRequest(AgentInstant at, PromiseRequest request) {
     beginInput(at);
-    GroupMemberState member = visit(request.group());
+    GroupMemberState member = groups.visit(request.group(), at.nanos());
     PromiseResponse response;
     if (member == null) {
       response = PromiseResponse.refused("the peer does not belong to group " + request.group());
@@ -494,27 +476,6 @@ public final class AgentCore {
     return member;
   }
 
-  /**
-   * Adds a group to the current input, and applies its deadlines. Returns null if the agent does
-   * not belong to the group. Call this only before {@link #evaluate}, which acts on a lease that
-   * has expired.
-   */
-  private @Nullable GroupMemberState visit(String group) {
-    GroupMemberState member = groups.find(group);
-    if (member != null) {
-      groups.mark(member);
-      member.expire(now.nanos());
-    }
-    return member;
-  }
-
-  /** Like {@link #visit}, for all groups. */
-  private Collection<GroupMemberState> visitAll() {
-    groups.markAll();
-    groups.forEachMarked(member -> member.expire(now.nanos()));
-    return groups.all();
-  }
-
   private void handleSuspension(long before, AgentInstant at) {
     if (at.suspensions() != suspensions) {
       boolean unmeasured = at.unmeasuredSuspensions() != unmeasuredSuspensions;
@@ -628,126 +589,5 @@ public final class AgentCore {
       groups.all().forEach(member -> member.leave(stream::send));
       stream.send(new OutboundMessage.CloseSession());
     }
-  }
-
-  // ------------------------------------------------------------------ messages
-
-  /** Handles the messages of the newest stream, at the time in {@link #now}. */
-  private final class MessageHandler implements InboundMessage.Handler {
-    @Override
-    public void welcome(InboundMessage.Welcome message) {
-      if (!session.acceptsCluster(message.clusterId())) {
-        stream.closeForeign(
-            "the coordinator belongs to another cluster: " + message.clusterId(), now.nanos());
-        return;
-      }
-      if (session.id() != 0 && session.id() != message.session()) {
-        loseSession();
-      }
-      session.welcome(message);
-      context.durations().setDriftPermille(message.driftPermille());
-      stream.onWelcome(message.leader(), now.nanos());
-    }
-
-    @Override
-    public void completeSet(InboundMessage.CompleteSet message) {
-      if (message.session() != session.id()) {
-        return;
-      }
-      boolean current = gate.admit(message.revision());
-      Collection<GroupMemberState> all = visitAll();
-      if (current) {
-        Map<String, List<Assignment>> assignments =
-            message.assignments().stream().collect(groupingBy(Assignment::group));
-        all.forEach(member -> member.completeSet(partOf(member, assignments), now.nanos()));
-      }
-      completeClaims(all, current ? message.claims() : List.of());
-      stream.onCompleteSet();
-      all.forEach(member -> member.onNewStream(now.nanos()));
-    }
-
-    private void completeClaims(
-        Collection<GroupMemberState> all, @Nullable List<ClaimState> listed) {
-      Map<String, List<ClaimState>> claims =
-          listed == null ? null : listed.stream().collect(groupingBy(ClaimState::group));
-      all.forEach(
-          member -> member.claims().completeSet(claims == null ? null : partOf(member, claims)));
-    }
-
-    @Override
-    public void assignment(Assignment message) {
-      GroupMemberState member = visit(message.group());
-      if (member != null && message.session() == session.id() && gate.admit(message.revision())) {
-        stream.onAssignment(now.nanos());
-        shutdown.onProgress(now.nanos());
-        member.assignment(message);
-      }
-    }
-
-    @Override
-    public void ack(InboundMessage.Ack message) {
-      if (message.session() != session.id()) {
-        return;
-      }
-      gate.observe(message.revision());
-      long sentAt = stream.onAck(message.number(), now.nanos());
-      if (sentAt == NanoTimes.DISTANT_PAST) {
-        return;
-      }
-      for (InboundMessage.Coverage coverage : message.covered()) {
-        GroupMemberState member = visit(coverage.group());
-        if (member != null) {
-          member.onRenewed(coverage, sentAt);
-        }
-      }
-      context.effects().keepAliveAcknowledged(now.nanos() - sentAt);
-    }
-
-    @Override
-    public void joinAnswer(InboundMessage.JoinAnswer message) {
-      GroupMemberState member = visit(message.group());
-      if (member != null && message.session() == session.id()) {
-        gate.observe(message.revision());
-        member.joinAnswer(message, now);
-      }
-    }
-
-    @Override
-    public void groupView(InboundMessage.GroupView message) {
-      boolean fresh =
-          message.session() == session.id()
-              && message.revision() >= viewRevisions.getOrDefault(message.group(), 0L);
-      if (fresh) {
-        viewRevisions.put(message.group(), message.revision());
-        context.effects().viewChanged(message.group(), message.slots(), message.active());
-      }
-    }
-
-    @Override
-    public void claimState(ClaimState message) {
-      GroupMemberState member = visit(message.group());
-      if (member != null && message.session() == session.id()) {
-        member.claims().onClaimState(message);
-      }
-    }
-
-    @Override
-    public void sessionGone(InboundMessage.SessionGone message) {
-      if (message.session() == session.id()) {
-        context.effects().log("session " + session.id() + " has ended: " + message.cause());
-        gate.observe(message.revision());
-        loseSession();
-        stream.restartSession(now.nanos());
-      }
-    }
-
-    @Override
-    public void leader(InboundMessage.Leader message) {
-      stream.onLeaderHint(message.hint(), now.nanos());
-    }
-  }
-
-  private static <T> List<T> partOf(GroupMemberState member, Map<String, List<T>> byGroup) {
-    return byGroup.getOrDefault(member.config().group(), List.of());
   }
 }

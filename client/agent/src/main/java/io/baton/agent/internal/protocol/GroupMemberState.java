@@ -547,7 +547,7 @@ final class GroupMemberState {
     }
   }
 
-  void sendPending(AgentInstant now, JoinIds joinIds, Consumer<OutboundMessage> out) {
+  void sendPending(AgentInstant now, JoinAttempts.Ids joinIds, Consumer<OutboundMessage> out) {
     for (GroupMembership membership : memberships.all()) {
       membership
           .takeReport(

@@ -91,6 +91,26 @@ final class GroupStates {
     agenda.markDue(now);
   }
 
+  /**
+   * Marks a group, and applies its deadlines. Returns null if the agent does not belong to the
+   * group. Call this only before the core evaluates the input, which acts on an expired lease.
+   */
+  @Nullable GroupMemberState visit(String group, long now) {
+    GroupMemberState member = byName.get(group);
+    if (member != null) {
+      mark(member);
+      member.expire(now);
+    }
+    return member;
+  }
+
+  /** Like {@link #visit}, for all groups. */
+  Collection<GroupMemberState> visitAll(long now) {
+    markAll();
+    forEachMarked(member -> member.expire(now));
+    return all();
+  }
+
   Collection<GroupMemberState> marked() {
     return agenda.marked();
   }
@@ -154,10 +174,6 @@ final class GroupStates {
 
   Collection<GroupMemberState> all() {
     return byName.values();
-  }
-
-  @Nullable GroupMemberState find(String group) {
-    return byName.get(group);
   }
 
   GroupMemberState get(String group) {

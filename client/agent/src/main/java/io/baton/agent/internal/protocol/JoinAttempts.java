@@ -39,7 +39,7 @@ final class JoinAttempts {
   }
 
   OutboundMessage.@Nullable Join takeDueJoin(
-      AgentInstant now, JoinIds ids, Readiness readiness, long stoppedEpoch) {
+      AgentInstant now, Ids ids, Readiness readiness, long stoppedEpoch) {
     if (now.nanos() < nextAt) {
       return null;
     }
@@ -110,5 +110,14 @@ final class JoinAttempts {
 
   long nextWake() {
     return nextAt;
+  }
+
+  /** Generates join ids that are unique across all groups of an agent. */
+  static final class Ids {
+    private long last;
+
+    long next() {
+      return ++last;
+    }
   }
 }

@@ -1,0 +1,183 @@
+package io.baton.agent.internal.protocol;
+
+import static java.util.stream.Collectors.groupingBy;
+
+import io.baton.agent.internal.protocol.InboundMessage.Assignment;
+import io.baton.agent.internal.protocol.InboundMessage.ClaimState;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the coordinators' messages to the session, the stream and the groups. It ignores messages
+ * for another session, and those with a stale revision (protocol rule 13).
+ *
+ * <p>{@link AgentCore} passes on only the messages of the newest stream, and afterwards evaluates
+ * the groups that they have changed.
+ */
+final class MessageHandler implements InboundMessage.Handler {
+  private final CoreContext context;
+  private final SessionState session;
+  private final RevisionGate gate;
+  private final StreamState stream;
+  private final ShutdownTiming shutdown;
+  private final GroupStates groups;
+  private final Map<String, Long> viewRevisions = new LinkedHashMap<>();
+
+  /** The time of the input that is being handled. */
+  private AgentInstant now = new AgentInstant(0, 0);
+
+  MessageHandler(
+      CoreContext context,
+      SessionState session,
+      RevisionGate gate,
+      StreamState stream,
+      ShutdownTiming shutdown,
+      GroupStates groups) {
+    this.context = context;
+    this.session = session;
+    this.gate = gate;
+    this.stream = stream;
+    this.shutdown = shutdown;
+    this.groups = groups;
+  }
+
+  void handle(AgentInstant at, InboundMessage message) {
+    now = at;
+    message.accept(this);
+  }
+
+  /**
+   * Joins a restarted development server, which has lost the session and everything that it held.
+   */
+  void followDevCluster(AgentInstant at, String clusterId) {
+    now = at;
+    context.effects().log("the development server was restarted; joining cluster " + clusterId);
+    loseSession();
+    session.switchTo(clusterId);
+    viewRevisions.clear();
+    stream.changeCluster(now.nanos());
+  }
+
+  @Override
+  public void welcome(InboundMessage.Welcome message) {
+    if (!session.acceptsCluster(message.clusterId())) {
+      stream.closeForeign(
+          "the coordinator belongs to another cluster: " + message.clusterId(), now.nanos());
+      return;
+    }
+    if (session.id() != 0 && session.id() != message.session()) {
+      loseSession();
+    }
+    session.welcome(message);
+    context.durations().setDriftPermille(message.driftPermille());
+    stream.onWelcome(message.leader(), now.nanos());
+  }
+
+  @Override
+  public void completeSet(InboundMessage.CompleteSet message) {
+    if (message.session() != session.id()) {
+      return;
+    }
+    boolean current = gate.admit(message.revision());
+    Collection<GroupMemberState> all = groups.visitAll(now.nanos());
+    if (current) {
+      Map<String, List<Assignment>> assignments =
+          message.assignments().stream().collect(groupingBy(Assignment::group));
+      all.forEach(member -> member.completeSet(partOf(member, assignments), now.nanos()));
+    }
+    completeClaims(all, current ? message.claims() : List.of());
+    stream.onCompleteSet();
+    all.forEach(member -> member.onNewStream(now.nanos()));
+  }
+
+  private void completeClaims(Collection<GroupMemberState> all, @Nullable List<ClaimState> listed) {
+    Map<String, List<ClaimState>> claims =
+        listed == null ? null : listed.stream().collect(groupingBy(ClaimState::group));
+    all.forEach(
+        member -> member.claims().completeSet(claims == null ? null : partOf(member, claims)));
+  }
+
+  @Override
+  public void assignment(Assignment message) {
+    GroupMemberState member = groups.visit(message.group(), now.nanos());
+    if (member != null && message.session() == session.id() && gate.admit(message.revision())) {
+      stream.onAssignment(now.nanos());
+      shutdown.onProgress(now.nanos());
+      member.assignment(message);
+    }
+  }
+
+  @Override
+  public void ack(InboundMessage.Ack message) {
+    if (message.session() != session.id()) {
+      return;
+    }
+    gate.observe(message.revision());
+    long sentAt = stream.onAck(message.number(), now.nanos());
+    if (sentAt == NanoTimes.DISTANT_PAST) {
+      return;
+    }
+    for (InboundMessage.Coverage coverage : message.covered()) {
+      GroupMemberState member = groups.visit(coverage.group(), now.nanos());
+      if (member != null) {
+        member.onRenewed(coverage, sentAt);
+      }
+    }
+    context.effects().keepAliveAcknowledged(now.nanos() - sentAt);
+  }
+
+  @Override
+  public void joinAnswer(InboundMessage.JoinAnswer message) {
+    GroupMemberState member = groups.visit(message.group(), now.nanos());
+    if (member != null && message.session() == session.id()) {
+      gate.observe(message.revision());
+      member.joinAnswer(message, now);
+    }
+  }
+
+  @Override
+  public void groupView(InboundMessage.GroupView message) {
+    boolean fresh =
+        message.session() == session.id()
+            && message.revision() >= viewRevisions.getOrDefault(message.group(), 0L);
+    if (fresh) {
+      viewRevisions.put(message.group(), message.revision());
+      context.effects().viewChanged(message.group(), message.slots(), message.active());
+    }
+  }
+
+  @Override
+  public void claimState(ClaimState message) {
+    GroupMemberState member = groups.visit(message.group(), now.nanos());
+    if (member != null && message.session() == session.id()) {
+      member.claims().onClaimState(message);
+    }
+  }
+
+  @Override
+  public void sessionGone(InboundMessage.SessionGone message) {
+    if (message.session() == session.id()) {
+      context.effects().log("session " + session.id() + " has ended: " + message.cause());
+      gate.observe(message.revision());
+      loseSession();
+      stream.restartSession(now.nanos());
+    }
+  }
+
+  @Override
+  public void leader(InboundMessage.Leader message) {
+    stream.onLeaderHint(message.hint(), now.nanos());
+  }
+
+  private void loseSession() {
+    session.clear();
+    groups.visitAll(now.nanos()).forEach(member -> member.sessionGone(now.nanos()));
+  }
+
+  private static <T> List<T> partOf(GroupMemberState member, Map<String, List<T>> byGroup) {
+    return byGroup.getOrDefault(member.config().group(), List.of());
+  }
+}
