@@ -10,59 +10,34 @@ import org.jspecify.annotations.Nullable;
  * Streams leader hints to one client. A slow client receives only the latest hint. Owned by the
  * core thread.
  */
-final class LeaderWatchCall {
-  private final ServerCallStreamObserver<io.baton.proto.v1.LeaderHint> call;
-  private final CoreQueue core;
+final class LeaderWatchCall extends SubscribedCall<io.baton.proto.v1.LeaderHint> {
   private final CoordinatorMessageCodec codec;
-  private CoordinatorApi.@Nullable Subscription subscription;
   private @Nullable LeaderHint unsent;
-  private boolean ended;
 
   LeaderWatchCall(
       ServerCallStreamObserver<io.baton.proto.v1.LeaderHint> call,
       CoreQueue core,
       CoordinatorMessageCodec codec) {
-    this.call = call;
-    this.core = core;
+    super(call, core);
     this.codec = codec;
   }
 
-  /**
-   * Starts the watch. Must be called on the gRPC thread before the service method returns, because
-   * gRPC does not allow the handlers to be set later.
-   */
-  void start(CoordinatorApi api) {
-    call.setOnCancelHandler(() -> core.execute(this::end));
-    call.setOnReadyHandler(() -> core.execute(this::sendUnsent));
-    if (!core.offer(() -> subscribe(api))) {
-      call.onError(GrpcErrors.overloaded());
-    }
-  }
-
-  private void subscribe(CoordinatorApi api) {
-    if (!ended) {
-      subscription = api.watchLeader(this::onLeaderChanged);
-    }
+  @Override
+  CoordinatorApi.Subscription subscribe(CoordinatorApi api) {
+    return api.watchLeader(this::onLeaderChanged);
   }
 
   private void onLeaderChanged(LeaderHint hint) {
     unsent = hint;
-    sendUnsent();
+    resume();
   }
 
-  private void sendUnsent() {
+  @Override
+  void resume() {
     LeaderHint hint = unsent;
-    if (hint != null && !ended && call.isReady()) {
+    if (hint != null && isReady()) {
       unsent = null;
-      call.onNext(codec.encode(hint));
-    }
-  }
-
-  private void end() {
-    ended = true;
-    if (subscription != null) {
-      subscription.cancel();
-      subscription = null;
+      send(codec.encode(hint));
     }
   }
 }

@@ -46,7 +46,8 @@ abstract class SubscribedCall<T> {
     }
   }
 
-  private void resume() {
+  /** Continues the delivery once the client is ready again. */
+  void resume() {
     if (subscription != null) {
       subscription.resume();
     }

@@ -15,7 +15,7 @@ import java.util.function.LongFunction;
  * slots and members that changed, and their values are read from the current state. Changes that a
  * slow reader missed are therefore merged into one update.
  */
-final class GroupFeed implements WatchRegistry.Cursor {
+final class GroupFeed extends WatchRegistry.Cursor {
   /**
    * Limits the work per call of {@link #pump}, so that one watch cannot monopolize the core thread.
    */
@@ -23,7 +23,6 @@ final class GroupFeed implements WatchRegistry.Cursor {
 
   private static final long BOOKMARK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final String group;
   private final CoordinatorApi.GroupSink sink;
   private final LongFunction<List<HistoryEvent>> historyFrom;
   private final BooleanSupplier leaderKnown;
@@ -34,11 +33,7 @@ final class GroupFeed implements WatchRegistry.Cursor {
   /** Whether the updates delivered so far do not yet form a complete view. */
   private boolean incomplete;
 
-  /** The revision of the first event that has not been processed. */
-  private long nextRevision;
-
   private long lastDeliveryNanos;
-  private boolean ended;
 
   /**
    * Creates a feed.
@@ -54,8 +49,7 @@ final class GroupFeed implements WatchRegistry.Cursor {
       LongFunction<List<HistoryEvent>> historyFrom,
       BooleanSupplier leaderKnown,
       long nowNanos) {
-    this.group = group;
-    this.nextRevision = from;
+    super(group, from);
     this.sink = sink;
     this.historyFrom = historyFrom;
     this.leaderKnown = leaderKnown;
@@ -65,19 +59,7 @@ final class GroupFeed implements WatchRegistry.Cursor {
   }
 
   @Override
-  public String group() {
-    return group;
-  }
-
-  @Override
-  public void skip(long afterRevision, long throughRevision) {
-    if (nextRevision > afterRevision) {
-      nextRevision = Math.max(nextRevision, throughRevision + 1);
-    }
-  }
-
-  @Override
-  public boolean pump(ClusterState state, long nowNanos) {
+  boolean pump(ClusterState state, long nowNanos) {
     for (int step = 0; step < MAX_STEPS_PER_PUMP && isBehind(state) && canDeliver(); step++) {
       if (isCompacted(state)) {
         end();
@@ -147,10 +129,5 @@ final class GroupFeed implements WatchRegistry.Cursor {
       lastDeliveryNanos = nowNanos;
       sink.deliver(update);
     }
-  }
-
-  @Override
-  public void end() {
-    ended = true;
   }
 }

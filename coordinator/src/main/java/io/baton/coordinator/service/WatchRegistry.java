@@ -33,25 +33,41 @@ final class WatchRegistry {
   private long lastPumpNanos;
 
   /** The position of an event watch or a group watch in the history. */
-  interface Cursor {
-    /** Returns the watched group, or an empty string for a watch of all events. */
-    String group();
+  abstract static class Cursor {
+    /** The watched group, or an empty string for a watch of all events. */
+    final String group;
+
+    /** The revision of the first event that has not been processed. */
+    long nextRevision;
+
+    boolean ended;
+
+    Cursor(String group, long nextRevision) {
+      this.group = group;
+      this.nextRevision = nextRevision;
+    }
 
     /**
      * Skips the events after one revision, up to and including another, none of which concerns this
      * watch. Does nothing if the watch has yet to read an earlier event.
      */
-    void skip(long afterRevision, long throughRevision);
+    final void skip(long afterRevision, long throughRevision) {
+      if (nextRevision > afterRevision) {
+        nextRevision = Math.max(nextRevision, throughRevision + 1);
+      }
+    }
 
     /**
      * Delivers the available updates for as long as the sink is ready.
      *
      * @return false if the watch has ended
      */
-    boolean pump(ClusterState state, long nowNanos);
+    abstract boolean pump(ClusterState state, long nowNanos);
 
     /** Stops all further delivery. */
-    void end();
+    final void end() {
+      ended = true;
+    }
   }
 
   WatchRegistry(EventStore store) {
@@ -166,35 +182,19 @@ final class WatchRegistry {
     return events.subList(0, Math.min(MAX_BATCH_EVENTS, events.size()));
   }
 
-  private final class Watch implements Cursor {
-    private final String group;
+  private final class Watch extends Cursor {
     private final CoordinatorApi.WatchSink sink;
-    private long nextRevision;
     private long lastDeliveryNanos;
-    private boolean cancelled;
 
     Watch(long nextRevision, String group, CoordinatorApi.WatchSink sink, long nowNanos) {
-      this.nextRevision = nextRevision;
-      this.group = group;
+      super(group, nextRevision);
       this.sink = sink;
       this.lastDeliveryNanos = nowNanos;
     }
 
     @Override
-    public String group() {
-      return group;
-    }
-
-    @Override
-    public void skip(long afterRevision, long throughRevision) {
-      if (nextRevision > afterRevision) {
-        nextRevision = Math.max(nextRevision, throughRevision + 1);
-      }
-    }
-
-    @Override
-    public boolean pump(ClusterState state, long nowNanos) {
-      while (!cancelled && sink.isReady() && nextRevision <= state.revision()) {
+    boolean pump(ClusterState state, long nowNanos) {
+      while (!ended && sink.isReady() && nextRevision <= state.revision()) {
         if (nextRevision <= state.cluster().compactedRevision()) {
           end();
           sink.compacted(state.cluster().compactedRevision());
@@ -206,14 +206,11 @@ final class WatchRegistry {
         deliver(batch, reached, nowNanos);
       }
       boolean caughtUp = nextRevision > state.revision();
-      if (caughtUp
-          && !cancelled
-          && sink.isReady()
-          && nowNanos - lastDeliveryNanos >= HEARTBEAT_NANOS) {
+      if (caughtUp && !ended && sink.isReady() && nowNanos - lastDeliveryNanos >= HEARTBEAT_NANOS) {
         lastDeliveryNanos = nowNanos;
         sink.deliver(List.of(), state.revision());
       }
-      return !cancelled;
+      return !ended;
     }
 
     private void deliver(List<HistoryEvent> batch, long reached, long nowNanos) {
@@ -223,11 +220,6 @@ final class WatchRegistry {
         lastDeliveryNanos = nowNanos;
         sink.deliver(matching, reached);
       }
-    }
-
-    @Override
-    public void end() {
-      cancelled = true;
     }
   }
 }

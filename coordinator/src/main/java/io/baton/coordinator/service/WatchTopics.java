@@ -51,17 +51,17 @@ final class WatchTopics {
    * @param revision the state's current revision
    */
   void add(Cursor watch, long revision) {
-    byGroup.computeIfAbsent(watch.group(), first -> new Topic(revision)).watches.add(watch);
+    byGroup.computeIfAbsent(watch.group, first -> new Topic(revision)).watches.add(watch);
     size++;
   }
 
   /** Removes a watch, unless it has been removed before. */
   void remove(Cursor watch) {
-    Topic topic = byGroup.get(watch.group());
+    Topic topic = byGroup.get(watch.group);
     if (topic != null && topic.watches.remove(watch)) {
       size--;
       if (topic.watches.isEmpty()) {
-        byGroup.remove(watch.group());
+        byGroup.remove(watch.group);
       }
     }
   }
