@@ -119,10 +119,8 @@ final class AssignmentBuilder {
         state.revision(),
         groupName,
         joinRevision,
-        spec.ttlMillis(),
-        spec.keepaliveMillis(),
-        spec.promoteMillis(),
-        spec.demoteMillis(),
+        new ToAgent.Timing(
+            spec.ttlMillis(), spec.keepaliveMillis(), spec.promoteMillis(), spec.demoteMillis()),
         spec.failover().onCoordinatorLoss(),
         peers(state.agreement(groupName), group, sessionId),
         orders,

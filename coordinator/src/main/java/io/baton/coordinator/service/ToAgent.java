@@ -74,10 +74,7 @@ public sealed interface ToAgent {
       long revision,
       String group,
       long joinRevision,
-      long ttlMillis,
-      long keepaliveMillis,
-      long promoteMillis,
-      long demoteMillis,
+      Timing timing,
       FailoverPolicy.CoordinatorLoss onCoordinatorLoss,
       PeerLists peers,
       List<LeaseInstruction> leases,
@@ -87,42 +84,14 @@ public sealed interface ToAgent {
       @Nullable Replication replication,
       @Nullable String floatingIpObstacle,
       List<String> requestedJobs)
-      implements ToAgent {
-    /** Creates an assignment for a cluster below feature level 3. */
-    public Assignment(
-        long session,
-        long revision,
-        String group,
-        long joinRevision,
-        long ttlMillis,
-        long keepaliveMillis,
-        long promoteMillis,
-        long demoteMillis,
-        FailoverPolicy.CoordinatorLoss onCoordinatorLoss,
-        PeerLists peers,
-        List<LeaseInstruction> leases,
-        @Nullable ChangeCause endedCause,
-        List<GroupCheck> checks) {
-      this(
-          session,
-          revision,
-          group,
-          joinRevision,
-          ttlMillis,
-          keepaliveMillis,
-          promoteMillis,
-          demoteMillis,
-          onCoordinatorLoss,
-          peers,
-          leases,
-          endedCause,
-          checks,
-          false,
-          null,
-          null,
-          List.of());
-    }
-  }
+      implements ToAgent {}
+
+  /**
+   * The durations in a group's spec.
+   *
+   * @param keepaliveMillis the keepalive interval, or 0 if the group does not set one
+   */
+  record Timing(long ttlMillis, long keepaliveMillis, long promoteMillis, long demoteMillis) {}
 
   /**
    * What a member needs to know about its group's replicated data.

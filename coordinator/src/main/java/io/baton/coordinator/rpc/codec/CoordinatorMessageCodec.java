@@ -122,16 +122,17 @@ public final class CoordinatorMessageCodec {
   }
 
   private static Assignment assignment(ToAgent.Assignment assignment) {
+    ToAgent.Timing timing = assignment.timing();
     Assignment.Builder wire =
         Assignment.newBuilder()
             .setSession(assignment.session())
             .setRevision(assignment.revision())
             .setGroup(assignment.group())
             .setJoinRevision(assignment.joinRevision())
-            .setKeepaliveMillis(assignment.keepaliveMillis())
-            .setTtlMillis(assignment.ttlMillis())
-            .setPromoteMillis(assignment.promoteMillis())
-            .setDemoteMillis(assignment.demoteMillis())
+            .setKeepaliveMillis(timing.keepaliveMillis())
+            .setTtlMillis(timing.ttlMillis())
+            .setPromoteMillis(timing.promoteMillis())
+            .setDemoteMillis(timing.demoteMillis())
             .setAcceptsReleasing(assignment.acceptsReleasing())
             .addAllRequestedJobs(assignment.requestedJobs())
             .setOnCoordinatorLoss(WireEnums.loss(assignment.onCoordinatorLoss()))

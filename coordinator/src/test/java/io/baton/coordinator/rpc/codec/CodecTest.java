@@ -177,15 +177,16 @@ class CodecTest {
             8,
             "g",
             3,
-            5_000,
-            900,
-            10,
-            20,
+            new ToAgent.Timing(5_000, 900, 10, 20),
             FailoverPolicy.CoordinatorLoss.HOLD_IF_FENCED,
             new ToAgent.PeerLists(
                 PeerList.NONE, new PeerList(6, List.of(new Peer("n", "i", "", "h:1"))), true),
             List.of(order),
             ChangeCause.LEFT,
+            List.of(),
+            false,
+            null,
+            null,
             List.of());
     Outcome.Rejected rejected = new Outcome.Rejected(Outcome.Code.INVALID, "member", "no");
     List<ToAgent> messages =

@@ -128,10 +128,11 @@ public final class InboundCodec {
         assignment.getRevision(),
         assignment.getGroup(),
         assignment.getJoinRevision(),
-        assignment.getTtlMillis(),
-        assignment.getPromoteMillis(),
-        assignment.getDemoteMillis(),
-        assignment.getKeepaliveMillis(),
+        new InboundMessage.Timing(
+            assignment.getTtlMillis(),
+            assignment.getKeepaliveMillis(),
+            assignment.getPromoteMillis(),
+            assignment.getDemoteMillis()),
         lossPolicy(assignment.getOnCoordinatorLoss()),
         new InboundMessage.Peers(
             peers(assignment.getPeers().getAcknowledged()),

@@ -108,9 +108,9 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
     message.started().forEach(grant -> report.addStarted(grant(grant)));
     message.stopped().forEach(grant -> report.addStopped(grant(grant)));
     message.lapsed().forEach(lapse -> report.addLapsed(lapse(lapse)));
-    message.releasing().forEach(release -> report.addReleasing(lapse(release)));
-    message.demoting().forEach(grant -> report.addDemoting(grant(grant)));
-    message.forced().forEach(stop -> report.addForced(forced(stop)));
+    message.releases().releasing().forEach(release -> report.addReleasing(lapse(release)));
+    message.releases().demoting().forEach(grant -> report.addDemoting(grant(grant)));
+    message.releases().forced().forEach(stop -> report.addForced(forced(stop)));
     ReplicaUpdate replica = message.replica();
     if (replica != null) {
       report.setReplica(ReplicationCodec.encode(replica.report()));

@@ -75,7 +75,8 @@ final class GroupMemberState {
         applyAssignment(membership, assignment);
       } else if (assignment.ended() == null) {
         applyAssignment(
-            beginMembership(assignment.joinRevision(), assignment.ttlMillis(), now), assignment);
+            beginMembership(assignment.joinRevision(), assignment.timing().ttlMillis(), now),
+            assignment);
       } else {
         trackEndedMembership(assignment);
       }
@@ -132,7 +133,11 @@ final class GroupMemberState {
   private void trackEndedMembership(Assignment assignment) {
     GroupMembership membership =
         new GroupMembership(
-            config.group(), assignment.joinRevision(), assignment.ttlMillis(), context, usedEpochs);
+            config.group(),
+            assignment.joinRevision(),
+            assignment.timing().ttlMillis(),
+            context,
+            usedEpochs);
     membership.applyAssignment(assignment);
     memberships.addEnded(membership);
   }

@@ -278,10 +278,11 @@ final class GroupMembership {
 
   void applyAssignment(Assignment assignment) {
     latestAssignment = assignment;
-    ttlMillis = assignment.ttlMillis();
-    promoteNanos = assignment.promoteMillis() * NanoTimes.MILLI;
-    demoteNanos = assignment.demoteMillis() * NanoTimes.MILLI;
-    keepaliveMillis = assignment.keepaliveMillis();
+    InboundMessage.Timing timing = assignment.timing();
+    ttlMillis = timing.ttlMillis();
+    promoteNanos = timing.promoteMillis() * NanoTimes.MILLI;
+    demoteNanos = timing.demoteMillis() * NanoTimes.MILLI;
+    keepaliveMillis = timing.keepaliveMillis();
     holdIfFenced = assignment.onCoordinatorLoss() == CoordinatorLossPolicy.HOLD_IF_FENCED;
     unconfirmed &= holdIfFenced;
     LeaseTerms terms = terms();
@@ -612,10 +613,8 @@ final class GroupMembership {
               agreement.acknowledgedRevision(),
               stoppedEpoch,
               expectsRestart,
-              part.releasing,
-              part.demoting,
-              // Sent at every feature level, because the level may rise before the report arrives.
-              part.forced,
+              // Forced stops are sent at every feature level, which may rise before they arrive.
+              new OutboundMessage.Releases(part.releasing, part.demoting, part.forced),
               replica));
     }
     return reports;

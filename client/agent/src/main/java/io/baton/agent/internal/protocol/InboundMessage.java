@@ -70,7 +70,6 @@ public sealed interface InboundMessage {
   /**
    * The complete current state of one membership, as assigned by the cluster.
    *
-   * @param keepaliveMillis the group's keepalive interval, or 0 if the group does not set one
    * @param peers the peers on whose promises the holder may rely
    * @param leases the membership's leases. If the membership has ended, these are the leases that
    *     have yet to stop
@@ -87,10 +86,7 @@ public sealed interface InboundMessage {
       long revision,
       String group,
       long joinRevision,
-      long ttlMillis,
-      long promoteMillis,
-      long demoteMillis,
-      long keepaliveMillis,
+      Timing timing,
       CoordinatorLossPolicy onCoordinatorLoss,
       Peers peers,
       List<AssignedLease> leases,
@@ -112,6 +108,13 @@ public sealed interface InboundMessage {
       handler.assignment(this);
     }
   }
+
+  /**
+   * The durations in a group's spec.
+   *
+   * @param keepaliveMillis the keepalive interval, or 0 if the group does not set one
+   */
+  record Timing(long ttlMillis, long keepaliveMillis, long promoteMillis, long demoteMillis) {}
 
   /**
    * The peers on whose promises an active member may rely while no coordinator confirms its lease.

@@ -87,9 +87,6 @@ public sealed interface OutboundMessage {
    * @param peersRevision the revision of the peer list that the member uses, or 0 if there is none
    * @param stoppedEpoch all leases of this process up to this epoch have stopped; 0 if not reported
    * @param expectsRestart whether the agent is closing and is expected to restart
-   * @param releasing the leases that the agent releases gracefully on its own initiative
-   * @param demoting the leases that are still stopping for a request that was withdrawn
-   * @param forced the entries of {@code stopped} whose work did not finish by itself
    * @param replica the state of a replicated service's data, or null
    */
   record Report(
@@ -103,23 +100,33 @@ public sealed interface OutboundMessage {
       long peersRevision,
       long stoppedEpoch,
       boolean expectsRestart,
-      List<Lapse> releasing,
-      List<SlotEpoch> demoting,
-      List<ForcedStop> forced,
+      Releases releases,
       @Nullable ReplicaUpdate replica)
       implements OutboundMessage {
     public Report {
       started = List.copyOf(started);
       lapsed = List.copyOf(lapsed);
       stopped = List.copyOf(stopped);
-      releasing = List.copyOf(releasing);
-      demoting = List.copyOf(demoting);
-      forced = List.copyOf(forced);
     }
 
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.report(this);
+    }
+  }
+
+  /**
+   * The part of a report that concerns graceful releases.
+   *
+   * @param releasing the leases that the agent releases gracefully on its own initiative
+   * @param demoting the leases that are still stopping for a request that was withdrawn
+   * @param forced the stopped leases whose work did not finish by itself
+   */
+  record Releases(List<Lapse> releasing, List<SlotEpoch> demoting, List<ForcedStop> forced) {
+    public Releases {
+      releasing = List.copyOf(releasing);
+      demoting = List.copyOf(demoting);
+      forced = List.copyOf(forced);
     }
   }
 

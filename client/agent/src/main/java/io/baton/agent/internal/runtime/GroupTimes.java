@@ -1,6 +1,7 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.Agent;
+import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -17,6 +18,7 @@ public record GroupTimes(Duration ttl, Duration demoteDeadline) {
     return ((RunningAgent) agent)
         .engine()
         .assignment(group)
+        .map(Assignment::timing)
         .map(
             each ->
                 new GroupTimes(

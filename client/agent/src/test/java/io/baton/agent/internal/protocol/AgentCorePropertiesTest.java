@@ -314,10 +314,7 @@ class AgentCorePropertiesTest {
           revision,
           GROUP,
           joinRevision,
-          ttl,
-          4_000,
-          2_000,
-          0,
+          new InboundMessage.Timing(ttl, 0, 4_000, 2_000),
           CoordinatorLossPolicy.STOP,
           InboundMessage.Peers.NONE,
           List.copyOf(assignedLeases),
@@ -543,7 +540,7 @@ class AgentCorePropertiesTest {
               .isNotEqualTo(each.epoch());
           stopped.add(each.epoch());
           if (acceptsReleasing && interrupted.contains(each.epoch())) {
-            assertThat(report.forced())
+            assertThat(report.releases().forced())
                 .as("an interrupted stop is reported as forced")
                 .anyMatch(forced -> forced.epoch() == each.epoch());
           }

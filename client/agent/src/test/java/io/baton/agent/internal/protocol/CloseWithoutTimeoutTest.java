@@ -78,7 +78,7 @@ class CloseWithoutTimeoutTest {
 
     assertThat(script.lastReport().lapsed()).containsExactly(new Lapse(0, 30, Cause.CLOSING, ""));
     assertThat(script.sent(OutboundMessage.Report.class))
-        .allMatch(report -> report.releasing().isEmpty());
+        .allMatch(report -> report.releases().releasing().isEmpty());
   }
 
   @Test

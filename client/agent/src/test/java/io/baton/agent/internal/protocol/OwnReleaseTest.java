@@ -42,13 +42,13 @@ class OwnReleaseTest {
     script.advanceRenewing(DEMOTE - 1);
 
     Lapse releasing = new Lapse(0, 30, Cause.RESIGNED, "done");
-    assertThat(script.lastReport().releasing()).containsExactly(releasing);
+    assertThat(script.lastReport().releases().releasing()).containsExactly(releasing);
     assertThat(script.takeEffects())
         .contains("onPassive 30 RESIGNED")
         .doesNotContain("interrupt 30");
     script.onPassiveReturns(30);
     assertThat(script.lastReport().stopped()).containsExactly(GRANT);
-    assertThat(script.lastReport().releasing()).containsExactly(releasing);
+    assertThat(script.lastReport().releases().releasing()).containsExactly(releasing);
     assertThat(script.sent(OutboundMessage.Report.class))
         .allMatch(report -> report.lapsed().isEmpty());
   }
@@ -106,7 +106,7 @@ class OwnReleaseTest {
 
     assertThat(script.takeEffects())
         .containsExactly("onPassive 30 CLOSING", "send Report", "send Leave", "send CloseSession");
-    assertThat(script.lastReport().releasing())
+    assertThat(script.lastReport().releases().releasing())
         .extracting(Lapse::cause)
         .containsExactly(Cause.CLOSING);
     assertThat(script.lastReport().stopped()).containsExactly(GRANT);
@@ -130,7 +130,7 @@ class OwnReleaseTest {
     assertThat(script.takeEffects()).contains("interrupt tasks 30");
 
     script.onPassiveReturns(30);
-    assertThat(script.lastReport().forced()).hasSize(1);
+    assertThat(script.lastReport().releases().forced()).hasSize(1);
     assertThat(script.takeEffects()).contains("send CloseSession");
   }
 
@@ -192,7 +192,7 @@ class OwnReleaseTest {
     script.core.onStoppedByForce(script.now(), GROUP, 0, 30, "killed");
 
     assertThat(script.lastReport().lapsed()).hasSize(1);
-    assertThat(script.lastReport().releasing()).isEmpty();
-    assertThat(script.lastReport().forced()).hasSize(1);
+    assertThat(script.lastReport().releases().releasing()).isEmpty();
+    assertThat(script.lastReport().releases().forced()).hasSize(1);
   }
 }

@@ -69,7 +69,7 @@ class ReleaseRequestTest {
     script.onPassiveReturns(30);
     assertThat(script.lastReport().stopped()).containsExactly(GRANT);
     assertThat(script.lastReport().lapsed()).isEmpty();
-    assertThat(script.lastReport().forced()).isEmpty();
+    assertThat(script.lastReport().releases().forced()).isEmpty();
     assertThat(millisToStop(lease)).isZero();
   }
 
@@ -147,13 +147,13 @@ class ReleaseRequestTest {
     LeaseLifecycle lease = inOnPassive();
 
     script.receive(script.assignment(hold(30)));
-    assertThat(script.lastReport().demoting()).containsExactly(GRANT);
+    assertThat(script.lastReport().releases().demoting()).containsExactly(GRANT);
     script.advanceRenewing(SIX_TTLS);
     assertThat(script.isValid(lease)).isFalse();
     script.onPassiveReturns(30);
 
     assertThat(script.lastReport().stopped()).containsExactly(GRANT);
-    assertThat(script.lastReport().demoting()).isEmpty();
+    assertThat(script.lastReport().releases().demoting()).isEmpty();
     assertThat(script.takeEffects()).allMatch(line -> line.startsWith("send"));
   }
 
@@ -168,7 +168,9 @@ class ReleaseRequestTest {
     script.advanceRenewing(4_000);
     assertThat(millisToStop(lease)).isEqualTo(frozen - 4_000);
     script.onPassiveReturns(30);
-    assertThat(script.lastReport().forced()).extracting(ForcedStop::epoch).containsExactly(30L);
+    assertThat(script.lastReport().releases().forced())
+        .extracting(ForcedStop::epoch)
+        .containsExactly(30L);
   }
 
   @Test
@@ -227,7 +229,7 @@ class ReleaseRequestTest {
     script.onPassiveReturns(30);
 
     assertThat(script.lastReport().stopped()).containsExactly(GRANT);
-    assertThat(script.lastReport().forced()).isEmpty();
+    assertThat(script.lastReport().releases().forced()).isEmpty();
   }
 
   @Test
@@ -257,7 +259,7 @@ class ReleaseRequestTest {
 
     script.core.onCallbackReturned(script.now(), GROUP, 0, 30, CallbackType.ON_PASSIVE, "boom");
 
-    assertThat(script.lastReport().forced())
+    assertThat(script.lastReport().releases().forced())
         .containsExactly(new ForcedStop(0, 30, "onPassive failed: boom"));
   }
 
@@ -267,7 +269,8 @@ class ReleaseRequestTest {
 
     script.core.onStoppedByForce(script.now(), GROUP, 0, 30, "killed");
 
-    assertThat(script.lastReport().forced()).containsExactly(new ForcedStop(0, 30, "killed"));
+    assertThat(script.lastReport().releases().forced())
+        .containsExactly(new ForcedStop(0, 30, "killed"));
     assertThat(script.core.readinessBlocker(GROUP)).isEqualTo(ReadinessBlocker.NONE);
   }
 

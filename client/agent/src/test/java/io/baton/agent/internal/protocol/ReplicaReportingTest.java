@@ -69,7 +69,19 @@ final class ReplicaReportingTest {
             false, positionRequest, InSyncSet.NONE, Map.of(), Set.of(), 0, null, details);
     return reporting.onAssignment(
         new InboundMessage.Assignment(
-            1, 1, "db", 1, 0, 0, 0, 0, null, null, List.of(), null, List.of(), true, view, null,
+            1,
+            1,
+            "db",
+            1,
+            new InboundMessage.Timing(0, 0, 0, 0),
+            null,
+            null,
+            List.of(),
+            null,
+            List.of(),
+            true,
+            view,
+            null,
             List.of()));
   }
 

@@ -42,7 +42,7 @@ class SlotReleaseTest {
 
     assertThat(script.takeEffects()).noneMatch(line -> line.startsWith("interrupt"));
     assertThat(script.lastReport().stopped()).hasSize(2);
-    assertThat(script.lastReport().forced()).isEmpty();
+    assertThat(script.lastReport().releases().forced()).isEmpty();
   }
 
   @Test
@@ -53,7 +53,7 @@ class SlotReleaseTest {
     script.onPassiveReturns(30);
 
     assertThat(script.takeEffects()).anyMatch(line -> line.startsWith("interrupt"));
-    assertThat(script.lastReport().forced()).hasSize(2);
+    assertThat(script.lastReport().releases().forced()).hasSize(2);
   }
 
   @Test
@@ -98,6 +98,8 @@ class SlotReleaseTest {
     script.onPassiveReturns(30);
     slot1Stops();
 
-    assertThat(script.lastReport().forced()).extracting(ForcedStop::epoch).containsExactly(30L);
+    assertThat(script.lastReport().releases().forced())
+        .extracting(ForcedStop::epoch)
+        .containsExactly(30L);
   }
 }
