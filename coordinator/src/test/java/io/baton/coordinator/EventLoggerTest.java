@@ -9,6 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -87,6 +88,8 @@ class EventLoggerTest {
         new Actor("ann", "a \"new\"\nline=1"),
         List.of(),
         0,
-        Map.of("target", "db-2"));
+        Map.of("target", "db-2"),
+        null,
+        HistoryLane.GENERAL);
   }
 }

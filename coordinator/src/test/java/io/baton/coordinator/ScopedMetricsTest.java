@@ -38,7 +38,14 @@ final class ScopedMetricsTest {
                 RouteResponse.of(200, "text/plain", PAGE.getBytes(StandardCharsets.UTF_8)));
     RouteRequest request =
         new RouteRequest(
-            "GET", URI.create("/metrics"), Map.of(), "", "", true, Optional.of("team"));
+            "GET",
+            URI.create("/metrics"),
+            Map.of(),
+            "",
+            "",
+            true,
+            Optional.of("team"),
+            Optional.empty());
     return new ScopedMetrics(page, name -> scope)
         .handle(request)
         .toCompletableFuture()

@@ -61,14 +61,16 @@ record CommandRun(int code, String out, String err) {
     Map<String, String> environment = new HashMap<>(Map.of("USER", "alice", "HOSTNAME", "desk"));
     environment.putAll(variables);
     ByteArrayOutputStream err = new ByteArrayOutputStream();
+    PrintStream errors = new PrintStream(err, true, StandardCharsets.UTF_8);
     ProcessStreams streams =
         new ProcessStreams(
             new PrintStream(out, true, StandardCharsets.UTF_8),
-            new PrintStream(err, true, StandardCharsets.UTF_8),
+            errors,
             new ByteArrayInputStream(in.getBytes(StandardCharsets.UTF_8)),
             interactive,
             environment,
-            terminal);
+            terminal,
+            prompt -> errors.append(prompt).flush());
     int code = new Main(streams).run(args);
     return new CommandRun(
         code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));

@@ -25,18 +25,6 @@ public record RouteRequest(
     boolean tls,
     Optional<String> authenticatedName,
     Optional<SSLSession> session) {
-  /** Creates a request without a TLS session, for requests that do not come from a connection. */
-  public RouteRequest(
-      String method,
-      URI uri,
-      Map<String, String> headers,
-      String body,
-      String address,
-      boolean tls,
-      Optional<String> authenticatedName) {
-    this(method, uri, headers, body, address, tls, authenticatedName, Optional.empty());
-  }
-
   /** Returns the value of a header, or an empty string if it is absent. */
   public String header(String name) {
     return headers.getOrDefault(name.toLowerCase(Locale.ROOT), "");

@@ -47,7 +47,14 @@ class MetricsPageTest {
   private CompletableFuture<RouteResponse> send(String method, String path, String accept) {
     RouteRequest request =
         new RouteRequest(
-            method, URI.create(path), Map.of("accept", accept), "", "", false, Optional.empty());
+            method,
+            URI.create(path),
+            Map.of("accept", accept),
+            "",
+            "",
+            false,
+            Optional.empty(),
+            Optional.empty());
     return page.handle(request).toCompletableFuture();
   }
 

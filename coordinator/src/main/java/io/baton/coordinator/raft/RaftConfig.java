@@ -93,16 +93,6 @@ public record RaftConfig(
      */
     public static final Retention DEFAULT =
         new Retention(50_000, Duration.ofMinutes(10), 128L << 20, 20_000, 8 << 20, false);
-
-    /** Creates rules that keep the given number of entries, whatever their size. */
-    public Retention(
-        long snapshotEntries,
-        Duration snapshotInterval,
-        long snapshotLogBytes,
-        long keptEntries,
-        int segmentBytes) {
-      this(snapshotEntries, snapshotInterval, snapshotLogBytes, keptEntries, segmentBytes, true);
-    }
   }
 
   /** Returns this coordinator's advertised addresses. */

@@ -31,20 +31,17 @@ public record CoreSettings(
     }
   }
 
-  /** Creates settings for a production cluster, in which only operators create groups. */
-  public CoreSettings(
-      String clusterName,
-      String coordinatorId,
-      long electionMillisMax,
-      int driftPermille,
-      InFlightLimit rounds) {
-    this(clusterName, coordinatorId, electionMillisMax, driftPermille, rounds, false, true);
-  }
-
   /** Creates settings for a production cluster with the default limit on rounds in flight. */
   public CoreSettings(
       String clusterName, String coordinatorId, long electionMillisMax, int driftPermille) {
-    this(clusterName, coordinatorId, electionMillisMax, driftPermille, InFlightLimit.DEFAULT);
+    this(
+        clusterName,
+        coordinatorId,
+        electionMillisMax,
+        driftPermille,
+        InFlightLimit.DEFAULT,
+        false,
+        true);
   }
 
   /**

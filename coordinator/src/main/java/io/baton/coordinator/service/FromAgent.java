@@ -32,12 +32,7 @@ public sealed interface FromAgent {
    */
   record KeepAlive(
       long number, Map<String, ReplicationProgress> progress, Map<String, ReplicaReport> replicas)
-      implements FromAgent {
-    /** Creates the keepalive of an agent without replicated data. */
-    public KeepAlive(long number, Map<String, ReplicationProgress> progress) {
-      this(number, progress, Map.of());
-    }
-  }
+      implements FromAgent {}
 
   /** Requests membership in a group. The response echoes {@code joinId}. */
   record Join(
@@ -56,39 +51,6 @@ public sealed interface FromAgent {
       long stoppedEpoch,
       boolean handlesReleaseRequests)
       implements FromAgent {
-
-    /** Creates the join of an agent that predates feature level 3. */
-    public Join(
-        long joinId,
-        String group,
-        String member,
-        String incarnation,
-        String directory,
-        List<String> deadIncarnations,
-        String address,
-        Map<String, String> metadata,
-        MemberLocation site,
-        boolean sharesOut,
-        boolean runsChecks,
-        MemberReadiness readiness,
-        long stoppedEpoch) {
-      this(
-          joinId,
-          group,
-          member,
-          incarnation,
-          directory,
-          deadIncarnations,
-          address,
-          metadata,
-          site,
-          sharesOut,
-          runsChecks,
-          readiness,
-          stoppedEpoch,
-          false);
-    }
-
     /** Returns the join command for a session, in the form that every feature level can log. */
     public AgentCommand.Join command(long session) {
       return command(session, false);
@@ -146,62 +108,7 @@ public sealed interface FromAgent {
       Releases releases,
       @Nullable ReplicaReport replica,
       @Nullable InSyncSet inSync)
-      implements FromAgent {
-    /** Creates the report of an agent that predates feature level 3. */
-    public Report(
-        String group,
-        long joinRevision,
-        MemberReadiness readiness,
-        String readinessDetail,
-        List<SlotEpoch> started,
-        List<Lapse> lapsed,
-        List<SlotEpoch> stopped,
-        long peersRevision,
-        long stoppedEpoch,
-        boolean returns) {
-      this(
-          group,
-          joinRevision,
-          readiness,
-          readinessDetail,
-          started,
-          lapsed,
-          stopped,
-          peersRevision,
-          stoppedEpoch,
-          returns,
-          Releases.NONE);
-    }
-
-    /** Creates the report of a member without replicated data. */
-    public Report(
-        String group,
-        long joinRevision,
-        MemberReadiness readiness,
-        String readinessDetail,
-        List<SlotEpoch> started,
-        List<Lapse> lapsed,
-        List<SlotEpoch> stopped,
-        long peersRevision,
-        long stoppedEpoch,
-        boolean returns,
-        Releases releases) {
-      this(
-          group,
-          joinRevision,
-          readiness,
-          readinessDetail,
-          started,
-          lapsed,
-          stopped,
-          peersRevision,
-          stoppedEpoch,
-          returns,
-          releases,
-          null,
-          null);
-    }
-  }
+      implements FromAgent {}
 
   /**
    * The part of a report that needs feature level 3.

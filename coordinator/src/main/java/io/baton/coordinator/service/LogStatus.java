@@ -32,28 +32,6 @@ public record LogStatus(
     stateVerdicts = Map.copyOf(stateVerdicts);
   }
 
-  /** Creates the status of a log whose voters do not compare their states. */
-  public LogStatus(
-      RaftRole role,
-      long term,
-      String leaderId,
-      long appliedIndex,
-      long committedIndex,
-      long flushedIndex,
-      List<PeerStatus> peers,
-      List<Long> outgoingSilentMillis) {
-    this(
-        role,
-        term,
-        leaderId,
-        appliedIndex,
-        committedIndex,
-        flushedIndex,
-        peers,
-        outgoingSilentMillis,
-        Map.of());
-  }
-
   /** Creates the status of a log whose voters are not changing. */
   public LogStatus(
       RaftRole role,
@@ -63,7 +41,16 @@ public record LogStatus(
       long committedIndex,
       long flushedIndex,
       List<PeerStatus> peers) {
-    this(role, term, leaderId, appliedIndex, committedIndex, flushedIndex, peers, List.of());
+    this(
+        role,
+        term,
+        leaderId,
+        appliedIndex,
+        committedIndex,
+        flushedIndex,
+        peers,
+        List.of(),
+        Map.of());
   }
 
   /** Returns whether a majority of all voters agrees on another state than this coordinator's. */
@@ -99,12 +86,6 @@ public record LogStatus(
       long silentMillis,
       boolean lagging) {
     private static final long UNREACHABLE_MILLIS = 2_000;
-
-    /** Creates the status of a peer that is not lagging. */
-    public PeerStatus(
-        String id, String raftAddress, boolean voter, long matchIndex, long silentMillis) {
-      this(id, raftAddress, voter, matchIndex, silentMillis, false);
-    }
 
     /** Returns whether the peer has not responded to the leader for several heartbeats. */
     public boolean isUnreachable() {

@@ -17,11 +17,6 @@ public record OpenRequest(
     String clusterId,
     String account,
     boolean forOneCommand) {
-  /** Creates the request of an ordinary agent without an account. */
-  public OpenRequest(String agentId, long streamNumber, long session, String clusterId) {
-    this(agentId, streamNumber, session, clusterId, "", false);
-  }
-
   /** Returns a copy with the account of the authenticated caller. */
   public OpenRequest withAccount(String name) {
     return new OpenRequest(agentId, streamNumber, session, clusterId, name, forOneCommand);

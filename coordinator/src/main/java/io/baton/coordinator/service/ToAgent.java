@@ -156,13 +156,7 @@ public sealed interface ToAgent {
       long revokedRevision,
       @Nullable ChangeCause revokeCause,
       long releaseRevision,
-      @Nullable ChangeCause releaseCause) {
-    /** Creates an order without a release request. */
-    public LeaseInstruction(
-        int slot, long epoch, long revokedRevision, @Nullable ChangeCause revokeCause) {
-      this(slot, epoch, revokedRevision, revokeCause, 0, null);
-    }
-  }
+      @Nullable ChangeCause releaseCause) {}
 
   /** Confirms that the renewal with the keepalive number {@code number} has been applied. */
   record Ack(long session, long revision, long number, List<Coverage> covered) implements ToAgent {}
@@ -171,12 +165,7 @@ public sealed interface ToAgent {
    * A membership that an acknowledgement renews. Its TTL counts from the time at which the agent
    * sent the keepalive.
    */
-  record Coverage(String group, long joinRevision, long ttlMillis, boolean drained) {
-    /** Creates the coverage of a member that is not drained. */
-    public Coverage(String group, long joinRevision, long ttlMillis) {
-      this(group, joinRevision, ttlMillis, false);
-    }
-  }
+  record Coverage(String group, long joinRevision, long ttlMillis, boolean drained) {}
 
   /** The response to a join. Exactly one of {@code joined} and {@code refused} is set. */
   record JoinAnswer(

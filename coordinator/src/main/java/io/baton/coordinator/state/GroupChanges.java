@@ -48,7 +48,8 @@ final class GroupChanges {
             revision,
             false,
             List.of(),
-            OperatingState.NORMAL);
+            OperatingState.NORMAL,
+            false);
     Group group = new Group(info);
     state.put(group);
     changes.touch(info.key());

@@ -5,6 +5,7 @@ import io.baton.coordinator.state.model.Candidate;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Slot;
 import java.util.List;
@@ -99,7 +100,8 @@ final class HistoryEventBuilder {
         candidates,
         candidatesOmitted,
         details,
-        startedSlot == null ? null : completedHandover(startedSlot, atMillis));
+        startedSlot == null ? null : completedHandover(startedSlot, atMillis),
+        HistoryLane.GENERAL);
   }
 
   private static @Nullable HandoverRecord completedHandover(Slot slot, long atMillis) {

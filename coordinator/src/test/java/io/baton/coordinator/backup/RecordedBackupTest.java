@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DiskSpaceGuard;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Round;
@@ -69,9 +69,9 @@ final class RecordedBackupTest {
     try (DiskSpaceGuard disk = DiskSpaceGuard.of(data, DiskSpaceGuard.Bounds.DEFAULT);
         RocksStore store = new RocksStore(data.resolve("store"), disk, BackupRestorer.THROWING)) {
       ClusterState state = store.reload();
-      CommandRequest restore =
-          CommandRequest.of(new ClusterCommand.Restore("restored", 0, List.of()));
-      Round first = new Round(new RoundId(new UUID(0, 1), 1), 1_000, List.of(), List.of(restore));
+      CommandRequest restore = CommandRequest.of(TestCommands.restore("restored", 0, List.of()));
+      Round first =
+          TestCommands.round(new RoundId(new UUID(0, 1), 1), 1_000, List.of(), List.of(restore));
 
       assertThat(state.apply(first).outcomes()).singleElement().isInstanceOf(Outcome.Applied.class);
       assertThat(state.revision()).isGreaterThan(backup.state().revision());
@@ -122,7 +122,8 @@ final class RecordedBackupTest {
       int level, @TempDir Path data) throws IOException {
     Backup recorded = read(level);
     LockClaimState resting =
-        new LockClaimState("g", "daily", 1, 0, 0, 1, 60_000, 90_000, LockClaimState.Phase.RESTING);
+        new LockClaimState(
+            "g", "daily", 1, 0, 0, 1, 60_000, 90_000, LockClaimState.Phase.RESTING, "");
     ClusterState state =
         ClusterState.restore(Stream.concat(recorded.state().entities(), Stream.of(resting)));
 

@@ -6,6 +6,7 @@ import io.baton.coordinator.RecoveryTool;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.StateFixture;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import java.io.IOException;
@@ -60,7 +61,7 @@ final class RestoreOptionsTest {
   @Test
   void vouchingIsRefusedDuringTheWaitOfAnEarlierRestore() throws IOException {
     assertRefused(
-        state(FeatureLevel.THIRD, new ClusterCommand.Restore("c", 1_000, List.of())),
+        state(FeatureLevel.THIRD, TestCommands.restore("c", 1_000, List.of())),
         "after an earlier restore");
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.google.protobuf.UnknownFieldSet;
 import io.baton.coordinator.state.SealedRecords;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -85,7 +86,7 @@ class CodecPropertiesTest {
       progress.put("group-" + i, new ReplicationProgress(i, -1));
     }
     Round round =
-        new Round(
+        TestCommands.round(
             new RoundId(new UUID(1, 2), 3), 4, List.of(new Renewal(5, 6, progress)), List.of());
     byte[] bytes = LogCodec.encode(round);
 
@@ -133,7 +134,8 @@ class CodecPropertiesTest {
   @Example
   void decodesAnOldGroupWithoutACountOfObservedFailovers() throws CorruptDataException {
     GroupInfo expected =
-        new GroupInfo("orders", GroupSpec.DEFAULT, 3, 2, false, List.of(), OperatingState.NORMAL);
+        new GroupInfo(
+            "orders", GroupSpec.DEFAULT, 3, 2, false, List.of(), OperatingState.NORMAL, false);
     byte[] old =
         EntityImage.newBuilder()
             .setGroup(
@@ -282,7 +284,7 @@ class CodecPropertiesTest {
   }
 
   private static Round round(Command command) {
-    return new Round(
+    return TestCommands.round(
         new RoundId(new UUID(1, 2), 3), 4, List.of(), List.of(CommandRequest.of(command)));
   }
 

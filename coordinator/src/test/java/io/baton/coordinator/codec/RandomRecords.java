@@ -147,7 +147,21 @@ final class RandomRecords {
   private ReplicatedData replicatedData() {
     ReplicaRecord replica = of(ReplicaRecord.class);
     Lease lease =
-        new Lease(text(), 0, text(), 1, 2, 3, 4, true, true, of(Lease.Revocation.class)).pin(5);
+        new Lease(
+                text(),
+                0,
+                text(),
+                1,
+                2,
+                3,
+                4,
+                true,
+                true,
+                of(Lease.Revocation.class),
+                null,
+                false,
+                0)
+            .pin(5);
     FinalPosition last =
         random.nextBoolean() ? null : new FinalPosition(lease, of(OptionalLong.class));
     return new ReplicatedData(

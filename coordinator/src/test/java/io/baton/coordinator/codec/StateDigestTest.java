@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.RecordedLog;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -132,7 +133,7 @@ class StateDigestTest {
   }
 
   private static Round round(List<CommandRequest> requests) {
-    return new Round(new RoundId(new UUID(1, 1), 1), 1_000, List.of(), requests);
+    return TestCommands.round(new RoundId(new UUID(1, 1), 1), 1_000, List.of(), requests);
   }
 
   private static ClusterState restart(ClusterState state) throws CorruptDataException {

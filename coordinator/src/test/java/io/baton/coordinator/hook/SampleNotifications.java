@@ -4,6 +4,7 @@ import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +27,22 @@ final class SampleNotifications {
     long at = detectedMillis;
     HandoverRecord handover =
         new HandoverRecord(
-            "a", 3, 5, cause, "said \"no\"\n$(true)", null, 0, 0, at, at, cause, at, 0, at, at + 9);
+            "a",
+            3,
+            5,
+            cause,
+            "said \"no\"\n$(true)",
+            null,
+            0,
+            0,
+            at,
+            at,
+            cause,
+            at,
+            0,
+            at,
+            at + 9,
+            null);
     return new HistoryEvent(
         at + slot + 1,
         at + 9,
@@ -41,6 +57,7 @@ final class SampleNotifications {
         List.of(),
         0,
         Map.of(),
-        handover);
+        handover,
+        HistoryLane.GENERAL);
   }
 }

@@ -56,7 +56,8 @@ final class LogSetupTest {
 
   @Test
   void jsonFormatWritesOneObjectPerLine() {
-    LogSetup.apply(logback, new LogConfig(LogLevels.NONE, true));
+    LogSetup.apply(
+        logback, new LogConfig(LogLevels.NONE, true, LogConfig.DEFAULT_EVENTS_PER_SECOND));
 
     logback
         .getLogger("baton")
@@ -86,7 +87,8 @@ final class LogSetupTest {
     logback.getLogger(raft + "Bootstrap").addAppender(separate);
     logback.getLogger(raft + "Bootstrap").setAdditive(false);
 
-    LogSetup.apply(logback, new LogConfig(LogLevels.NONE, false));
+    LogSetup.apply(
+        logback, new LogConfig(LogLevels.NONE, false, LogConfig.DEFAULT_EVENTS_PER_SECOND));
     logback.getLogger(raft + "RoundProposer").debug("proposed");
     logback.getLogger(raft + "FastElection").info("elected");
     logback.getLogger(raft + "ClusterBootstrapper").info("bootstrapped");
@@ -97,7 +99,10 @@ final class LogSetupTest {
 
   @Test
   void noLevelDisablesTheAuditLogOrEnablesFrameLogging() {
-    LogSetup.apply(logback, new LogConfig(LogLevels.parse("off,grpc=trace"), false));
+    LogSetup.apply(
+        logback,
+        new LogConfig(
+            LogLevels.parse("off,grpc=trace"), false, LogConfig.DEFAULT_EVENTS_PER_SECOND));
 
     logback.getLogger("baton").error("unwanted");
     logback.getLogger("io.grpc.netty.shaded.io.grpc.netty.NettyServerHandler").debug("a token");
@@ -137,7 +142,8 @@ final class LogSetupTest {
     JoranConfigurator configurator = new JoranConfigurator();
     configurator.setContext(shipped);
     configurator.doConfigure("src/main/resources/logback.xml");
-    LogSetup.apply(shipped, new LogConfig(LogLevels.NONE, json));
+    LogSetup.apply(
+        shipped, new LogConfig(LogLevels.NONE, json, LogConfig.DEFAULT_EVENTS_PER_SECOND));
     String text = "a\u001b[2J\u009b\u202e\nb";
     try {
       for (String name : List.of("ROOT", "audit")) {

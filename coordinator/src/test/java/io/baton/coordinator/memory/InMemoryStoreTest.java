@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,8 @@ final class InMemoryStoreTest {
         List.of(),
         0,
         Map.of(),
-        null);
+        null,
+        HistoryLane.GENERAL);
   }
 
   @ParameterizedTest

@@ -228,7 +228,8 @@ class CoordinatorMetersTest {
             4_000,
             0,
             4_000,
-            4_200);
+            4_200,
+            null);
     assertThat(HandoverPhase.TOTAL.millisOf(revokedAndSilent)).isEqualTo(5_200);
   }
 

@@ -3,6 +3,7 @@ package io.baton.coordinator.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.disk.Disks;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.JobCommand;
@@ -153,7 +154,7 @@ final class JobMetersTest {
     var lock =
         new LockCommand.Acquire(
             member.session(), member.group(), member.joinRevision(), ++claims, job, 1, 0, false);
-    node.accept(new JobCommand.RequestJob(lock, action, node.millis, 1, null));
+    node.accept(TestCommands.requestJob(lock, action, node.millis, 1, null));
   }
 
   private void run(Member member, String job, Status outcome) {

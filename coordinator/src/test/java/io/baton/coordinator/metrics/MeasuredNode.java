@@ -12,6 +12,8 @@ import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.StateVerdict;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.JoinBuilder;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
@@ -20,7 +22,6 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.Lease;
-import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.storage.RocksStats;
 import io.baton.coordinator.storage.RocksStore;
@@ -149,22 +150,8 @@ final class MeasuredNode implements ReplicatedLog {
 
   /** Opens a session, joins the group, and returns the session id. */
   long join(String group, String member, MemberReadiness readiness) {
-    long session = ((Outcome.Opened) accept(new AgentCommand.OpenSession(member))).session();
-    accept(
-        new AgentCommand.Join(
-            session,
-            group,
-            member,
-            member + "-1",
-            "",
-            List.of(),
-            "",
-            Map.of(),
-            MemberLocation.UNKNOWN,
-            true,
-            true,
-            readiness,
-            0));
+    long session = ((Outcome.Opened) accept(TestCommands.openSession(member))).session();
+    accept(JoinBuilder.of(session, group, member).at("").withReadiness(readiness).build());
     return session;
   }
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.service.LogStatus;
 import io.baton.coordinator.service.VoterChanges.MembershipException;
-import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.spec.FeatureLevel;
@@ -308,7 +308,7 @@ class MembershipTest {
   @Test
   void onlyTheLeaderChangesMembers() throws Exception {
     cluster.bootstrap("n1", "n2", "n3");
-    cluster.apply(new AgentCommand.OpenSession("a"));
+    cluster.apply(TestCommands.openSession("a"));
     // The commands so far needed only a majority, so the third node may still be opening its log.
     cluster.awaitEqualStates();
 

@@ -10,7 +10,7 @@ final class PeerPollPolicyTest {
   private static final LogStatus HEALTHY = status(1, 10, 0);
 
   private static LogStatus status(long term, long matchIndex, long silentMillis) {
-    var peer = new LogStatus.PeerStatus("n2", "n2:7002", true, matchIndex, silentMillis);
+    var peer = new LogStatus.PeerStatus("n2", "n2:7002", true, matchIndex, silentMillis, false);
     return new LogStatus(LogStatus.RaftRole.LEADER, term, "n1", 10, 10, 10, List.of(peer));
   }
 

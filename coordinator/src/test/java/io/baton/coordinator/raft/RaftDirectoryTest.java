@@ -56,7 +56,7 @@ class RaftDirectoryTest {
   @BeforeAll
   void runOnce(@TempDir Path root) throws Exception {
     RaftConfig.Retention keepEverything =
-        new RaftConfig.Retention(100_000, Duration.ofHours(1), 1L << 40, 0, 16 << 10);
+        new RaftConfig.Retention(100_000, Duration.ofHours(1), 1L << 40, 0, 16 << 10, true);
     TestCluster cluster = new TestCluster(root, keepEverything);
     cluster.bootstrap("n1");
     cluster.createGroups("g-", 600);

@@ -173,7 +173,8 @@ class RatisPitfallsTest {
     cluster =
         new TestCluster(
             root,
-            new RaftConfig.Retention(1_000_000, Duration.ofHours(1), 1L << 40, 1_000_000, 16));
+            new RaftConfig.Retention(
+                1_000_000, Duration.ofHours(1), 1L << 40, 1_000_000, 16, true));
     cluster.bootstrap("n1", "n2", "n3");
     cluster.createGroups("before-", 130);
     cluster.awaitEqualStates();
@@ -201,7 +202,8 @@ class RatisPitfallsTest {
     cluster =
         new TestCluster(
             root,
-            new RaftConfig.Retention(1_000_000, Duration.ofSeconds(1), 1L << 40, 0, 16 << 10));
+            new RaftConfig.Retention(
+                1_000_000, Duration.ofSeconds(1), 1L << 40, 0, 16 << 10, true));
     cluster.bootstrap("n1");
     cluster.createGroups("g-", 2);
 
@@ -215,7 +217,8 @@ class RatisPitfallsTest {
   void aSnapshotIsTakenWhenTheLogHasGrown() throws Exception {
     cluster =
         new TestCluster(
-            root, new RaftConfig.Retention(1_000_000, Duration.ofHours(1), 64 << 10, 0, 16 << 10));
+            root,
+            new RaftConfig.Retention(1_000_000, Duration.ofHours(1), 64 << 10, 0, 16 << 10, true));
     cluster.bootstrap("n1");
     cluster.createGroups("g-", 2_000);
 

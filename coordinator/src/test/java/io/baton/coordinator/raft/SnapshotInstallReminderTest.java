@@ -25,7 +25,8 @@ final class SnapshotInstallReminderTest {
   void bootstrap() throws Exception {
     cluster =
         new TestCluster(
-            root, new RaftConfig.Retention(1_000_000, Duration.ofHours(1), 1L << 40, 0, 1 << 20));
+            root,
+            new RaftConfig.Retention(1_000_000, Duration.ofHours(1), 1L << 40, 0, 1 << 20, true));
     cluster.bootstrap("n1", "n2", "n3");
   }
 

@@ -16,7 +16,7 @@ class SnapshotPolicyTest {
   @Test
   void staggersSnapshotsTriggeredByEntryCount() {
     RaftConfig.Retention retention =
-        new RaftConfig.Retention(300, Duration.ofNanos(NEVER), NEVER, 0, 1);
+        new RaftConfig.Retention(300, Duration.ofNanos(NEVER), NEVER, 0, 1, true);
 
     assertThat(snapshotIndexes("n1", retention)).containsExactly(300L, 600L, 900L);
     assertThat(snapshotIndexes("n2", retention)).containsExactly(200L, 500L, 800L);
@@ -26,7 +26,7 @@ class SnapshotPolicyTest {
   @Test
   void staggersSnapshotsTriggeredByTime() {
     RaftConfig.Retention retention =
-        new RaftConfig.Retention(NEVER, Duration.ofNanos(300), NEVER, 0, 1);
+        new RaftConfig.Retention(NEVER, Duration.ofNanos(300), NEVER, 0, 1, true);
 
     assertThat(snapshotIndexes("n1", retention)).containsExactly(300L, 600L, 900L);
     assertThat(snapshotIndexes("n2", retention)).containsExactly(200L, 500L, 800L);
@@ -35,7 +35,7 @@ class SnapshotPolicyTest {
   @Test
   void staggersSnapshotsTriggeredByLogSize() {
     RaftConfig.Retention retention =
-        new RaftConfig.Retention(NEVER, Duration.ofNanos(NEVER), 300, 0, 1);
+        new RaftConfig.Retention(NEVER, Duration.ofNanos(NEVER), 300, 0, 1, true);
 
     assertThat(snapshotIndexes("n1", retention)).containsExactly(300L, 600L, 900L);
     assertThat(snapshotIndexes("n2", retention)).containsExactly(200L, 500L, 800L);
@@ -46,7 +46,9 @@ class SnapshotPolicyTest {
     SnapshotPolicy byDefault = new SnapshotPolicy(config("n2", RaftConfig.Retention.DEFAULT), 0);
     SnapshotPolicy configured =
         new SnapshotPolicy(
-            config("n2", new RaftConfig.Retention(NEVER, Duration.ofNanos(NEVER), 300, 20_000, 1)),
+            config(
+                "n2",
+                new RaftConfig.Retention(NEVER, Duration.ofNanos(NEVER), 300, 20_000, 1, true)),
             0);
 
     assertThat(byDefault.keptEntries(10_000, 1 << 20)).isEqualTo(20_000);
@@ -58,7 +60,8 @@ class SnapshotPolicyTest {
   void waitsUntilTheLogIsAsLargeAsTheState() {
     SnapshotPolicy policy =
         new SnapshotPolicy(
-            config("n1", new RaftConfig.Retention(NEVER, Duration.ofNanos(NEVER), 300, 0, 1)), 0);
+            config("n1", new RaftConfig.Retention(NEVER, Duration.ofNanos(NEVER), 300, 0, 1, true)),
+            0);
 
     assertThat(policy.isDue(-1, 1, 500, 501, 1)).isFalse();
     assertThat(policy.isDue(-1, 1, 501, 501, 1)).isTrue();
@@ -68,7 +71,8 @@ class SnapshotPolicyTest {
   void delaysTheRetryOfAFailedSnapshot() {
     SnapshotPolicy policy =
         new SnapshotPolicy(
-            config("n1", new RaftConfig.Retention(300, Duration.ofNanos(NEVER), NEVER, 0, 1)), 0);
+            config("n1", new RaftConfig.Retention(300, Duration.ofNanos(NEVER), NEVER, 0, 1, true)),
+            0);
 
     policy.recordFailure(1_000);
 

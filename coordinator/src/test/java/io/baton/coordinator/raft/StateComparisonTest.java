@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.service.StateVerdict.Kind;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Round;
@@ -103,7 +104,8 @@ class StateComparisonTest {
   private static void corrupt(TestNode node) {
     CommandRequest ghost =
         CommandRequest.of(new GroupCommand.CreateGroup("ghost", GroupSpec.DEFAULT));
-    Round round = new Round(new RoundId(UUID.randomUUID(), 1), 1, List.of(), List.of(ghost));
+    Round round =
+        TestCommands.round(new RoundId(UUID.randomUUID(), 1), 1, List.of(), List.of(ghost));
     var unused = node.callOnCore(() -> node.replica.state.apply(round));
   }
 

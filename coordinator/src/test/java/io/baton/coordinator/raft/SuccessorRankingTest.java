@@ -12,10 +12,10 @@ class SuccessorRankingTest {
   void aWitnessRanksBelowALaggingVoterButAboveASilentOne() {
     List<PeerStatus> peers =
         List.of(
-            new PeerStatus("silent", "", true, 100, 5_000),
-            new PeerStatus("witness", "", true, 100, 1),
-            new PeerStatus("lagging", "", true, 90, 1),
-            new PeerStatus("current", "", true, 100, 9));
+            new PeerStatus("silent", "", true, 100, 5_000, false),
+            new PeerStatus("witness", "", true, 100, 1, false),
+            new PeerStatus("lagging", "", true, 90, 1, false),
+            new PeerStatus("current", "", true, 100, 9, false));
 
     assertThat(
             SuccessorRanking.bestFirst(

@@ -49,7 +49,7 @@ final class TestCluster {
    * Returns retention limits so small that a few hundred entries trigger snapshots and log purges.
    */
   static RaftConfig.Retention tiny() {
-    return new RaftConfig.Retention(100, Duration.ofHours(1), 1L << 40, 0, 16 << 10);
+    return new RaftConfig.Retention(100, Duration.ofHours(1), 1L << 40, 0, 16 << 10, true);
   }
 
   static RaftConfig.Addresses newPeer(String id) {

@@ -10,11 +10,11 @@ import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.service.SnapshotStore;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
-import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.Entity;
@@ -184,7 +184,7 @@ final class TestNode {
 
   RoundId proposeRound(List<Renewal> renewals, List<CommandRequest> requests) {
     RoundId id = new RoundId(proposer, rounds.incrementAndGet());
-    log.propose(new Round(id, System.currentTimeMillis(), renewals, requests));
+    log.propose(TestCommands.round(id, System.currentTimeMillis(), renewals, requests));
     return id;
   }
 

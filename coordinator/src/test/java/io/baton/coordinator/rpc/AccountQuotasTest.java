@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.rpc.codec.AgentMessageCodec;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.service.FromAgent;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.JobCommand;
@@ -41,7 +42,7 @@ final class AccountQuotasTest extends SecuredApiFixture {
     limited.ready(true);
     apply(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
     grant("mail-*", Account.Role.AGENT, List.of("mail"), "");
-    apply(new AgentCommand.OpenSession("a", "web-*"));
+    apply(new AgentCommand.OpenSession("a", "web-*", false));
     session = api.state.revision();
     Join.Builder join =
         Join.newBuilder()
@@ -84,7 +85,7 @@ final class AccountQuotasTest extends SecuredApiFixture {
     JobRequest job =
         JobRequest.newBuilder().setAction(JobAction.JOB_ACTION_SKIP).setDueMillis(1).build();
     var first = new LockCommand.Acquire(session, "web", joinRevision, 1, "first", 1, 0, false);
-    apply(new JobCommand.RequestJob(first, JobCommand.Action.SKIP, 1, 1, null));
+    apply(TestCommands.requestJob(first, JobCommand.Action.SKIP, 1, 1, null));
 
     assertThat(refusedField(acquire(2, "second").setJob(job))).isEqualTo("limits.jobs-per-account");
   }

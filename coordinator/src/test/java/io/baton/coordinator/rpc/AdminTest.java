@@ -2,12 +2,12 @@ package io.baton.coordinator.rpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
-import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.JoinBuilder;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.MemberLocation;
-import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.RequestId;
@@ -54,23 +54,15 @@ public abstract class AdminTest extends WireTest {
     for (String member : List.of("a", "b")) {
       Outcome.Applied opened =
           (Outcome.Applied)
-              api.apply(CommandRequest.of(new AgentCommand.OpenSession("agent-" + member)));
+              api.apply(CommandRequest.of(TestCommands.openSession("agent-" + member)));
       api.apply(
           CommandRequest.of(
-              new AgentCommand.Join(
-                  opened.revision(),
-                  group,
-                  member,
-                  "i-" + member,
-                  "",
-                  List.of(),
-                  member + ":1",
-                  Map.of("zone", "x"),
-                  new MemberLocation(member.equals("a") ? hostOfA : hostOfB, "", 1, ""),
-                  true,
-                  true,
-                  MemberReadiness.READY,
-                  0)));
+              JoinBuilder.of(opened.revision(), group, member)
+                  .as("i-" + member)
+                  .at(member + ":1")
+                  .with(Map.of("zone", "x"))
+                  .on(new MemberLocation(member.equals("a") ? hostOfA : hostOfB, "", 1, ""))
+                  .build()));
     }
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.LogStatus;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -222,7 +223,7 @@ class AdminWireTest extends AdminTest {
     CreateGroupRequest request = create("g").build();
 
     long first = admin.createGroup(request).getRevision();
-    api.apply(CommandRequest.of(new AgentCommand.OpenSession("x")));
+    api.apply(CommandRequest.of(TestCommands.openSession("x")));
 
     assertThat(admin.createGroup(request).getRevision()).isEqualTo(first);
   }

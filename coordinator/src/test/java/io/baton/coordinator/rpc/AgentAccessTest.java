@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.baton.coordinator.rpc.codec.AgentMessageCodec;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.service.FromAgent;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AccessCommand;
-import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.model.Account;
@@ -55,7 +55,7 @@ final class AgentAccessTest extends SecuredApiFixture {
   @Test
   void aMemberActsOnlyAsItself() throws Exception {
     apply(new GroupCommand.CreateGroup("mail", GroupSpec.DEFAULT));
-    apply(new AgentCommand.OpenSession("a"));
+    apply(TestCommands.openSession("a"));
     long otherSession = api.state.revision();
     apply(((FromAgent.Join) AgentMessageCodec.decode(join("web", "web-2"))).command(otherSession));
     assertRejected(
@@ -74,7 +74,7 @@ final class AgentAccessTest extends SecuredApiFixture {
         .isEqualTo("limits.members");
     assertThat(api.received).isEmpty();
 
-    apply(new AgentCommand.OpenSession("b"));
+    apply(TestCommands.openSession("b"));
     assertRejected("RESOURCE_EXHAUSTED", "limits.sessions", () -> session(0, 0).read());
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.RequestFailure;
-import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.proto.v1.ReportCrashRequest;
 import io.baton.proto.v1.ReportCrashResponse;
@@ -38,7 +38,7 @@ final class CrashReportsTest extends SecuredApiFixture {
 
   @Test
   void onlyTheSecretOfASessionReachesTheLogAndOnlyAtLevel3() {
-    apply(new AgentCommand.OpenSession(AGENT));
+    apply(TestCommands.openSession(AGENT));
     assertThat(report("abc")).isEqualTo(IGNORED);
     apply(new ClusterCommand.RaiseLevel(3, "0.3.0"));
     assertThat(report("abd")).isEqualTo(IGNORED);

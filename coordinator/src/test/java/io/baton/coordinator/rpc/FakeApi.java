@@ -12,6 +12,7 @@ import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.service.ToAgent;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
@@ -77,7 +78,8 @@ public final class FakeApi implements CoordinatorApi {
 
   public Outcome apply(CommandRequest request) {
     Round round =
-        new Round(new RoundId(new UUID(0, 1), ++sequence), 1_000, List.of(), List.of(request));
+        TestCommands.round(
+            new RoundId(new UUID(0, 1), ++sequence), 1_000, List.of(), List.of(request));
     RoundResult result = state.apply(round);
     history.addAll(result.events());
     retained.addAll(result.lasting());

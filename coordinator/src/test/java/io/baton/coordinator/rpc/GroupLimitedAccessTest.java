@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.rpc.codec.AgentMessageCodec;
 import io.baton.coordinator.service.FromAgent;
-import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.JobCommand;
@@ -67,7 +67,7 @@ final class GroupLimitedAccessTest extends SecuredApiFixture {
   /** Adds a member that claims a run of a job. */
   private void join(String group, String host) {
     String id = group + "-" + host;
-    apply(new AgentCommand.OpenSession(id));
+    apply(TestCommands.openSession(id));
     long session = api.state.revision();
     Join.Builder join =
         Join.newBuilder()
@@ -81,7 +81,7 @@ final class GroupLimitedAccessTest extends SecuredApiFixture {
             .command(session));
     long joined = api.state.requireGroup(group).member(id).joinRevision();
     apply(
-        new JobCommand.RequestJob(
+        TestCommands.requestJob(
             new LockCommand.Acquire(session, group, joined, 1, id, 1, 0, false),
             JobCommand.Action.CLAIM,
             1_000,

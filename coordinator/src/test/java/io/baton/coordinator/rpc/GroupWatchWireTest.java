@@ -36,8 +36,8 @@ final class GroupWatchWireTest extends WireTest {
     call.run(() -> watches.watchGroup(watchGroup("g").build(), received));
     await().until(() -> api.groupWatches.size() == 1);
     GroupSpec spec = GroupSpec.of(GroupMode.SHARDED, 7);
-    GroupInfo info = new GroupInfo("g", spec, 3, 2, false, List.of(), OperatingState.NORMAL);
-    Lease lease = new Lease("g", 5, "a", 9, 11, 12, 0, false, true, null);
+    GroupInfo info = new GroupInfo("g", spec, 3, 2, false, List.of(), OperatingState.NORMAL, false);
+    Lease lease = new Lease("g", 5, "a", 9, 11, 12, 0, false, true, null, null, false, 0);
     GroupViewUpdate.MemberEntry a =
         new GroupViewUpdate.MemberEntry(member("a", Map.of("zone", "x")), true);
     core.execute(
@@ -122,7 +122,8 @@ final class GroupWatchWireTest extends WireTest {
         0,
         0,
         false,
-        null);
+        null,
+        false);
   }
 
   @Test

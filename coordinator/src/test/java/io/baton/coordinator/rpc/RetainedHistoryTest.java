@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.query.EventQueries;
 import io.baton.coordinator.rpc.query.LocalRead;
-import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
@@ -35,7 +35,7 @@ class RetainedHistoryTest {
     api.apply(CommandRequest.of(new GroupCommand.CreateGroup("orders", GroupSpec.DEFAULT)));
     api.apply(CommandRequest.of(new OperatorCommand.Pause("orders", 0)));
     for (int i = 0; i < StateLimits.EVENTS_KEPT; i++) {
-      api.apply(CommandRequest.of(new AgentCommand.OpenSession("another")));
+      api.apply(CommandRequest.of(TestCommands.openSession("another")));
     }
     api.apply(CommandRequest.of(new OperatorCommand.Resume("orders")));
   }

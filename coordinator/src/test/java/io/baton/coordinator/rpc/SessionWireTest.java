@@ -7,7 +7,7 @@ import io.baton.coordinator.service.FromAgent;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ToAgent;
-import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.model.ChangeCause;
@@ -167,7 +167,8 @@ class SessionWireTest extends WireTest {
     }
     await().until(() -> api.received.size() == 500);
     for (int i = 0; i < 500; i++) {
-      assertThat(api.received.get(i)).isEqualTo(new FromAgent.KeepAlive(i + 1, new TreeMap<>()));
+      assertThat(api.received.get(i))
+          .isEqualTo(new FromAgent.KeepAlive(i + 1, new TreeMap<>(), Map.of()));
     }
     out.onCompleted();
     await().until(() -> api.closedStreams == 1 && responses.completed);
@@ -335,7 +336,7 @@ class SessionWireTest extends WireTest {
 
   @Test
   void aWatchDeliversEventsAndHeartbeatsUntilCancelled() {
-    api.apply(CommandRequest.of(new AgentCommand.OpenSession("x")));
+    api.apply(CommandRequest.of(TestCommands.openSession("x")));
     ReceivedMessages<WatchResponse> received = new ReceivedMessages<>();
     Context.CancellableContext call = Context.current().withCancellation();
     call.run(() -> watches.watch(WatchRequest.getDefaultInstance(), received));

@@ -46,7 +46,7 @@ final class Agent {
   }
 
   void keepAlive() {
-    connection.received(new FromAgent.KeepAlive(++keepalive, new TreeMap<>()));
+    connection.received(new FromAgent.KeepAlive(++keepalive, new TreeMap<>(), Map.of()));
   }
 
   long join(String group, String member) {
@@ -101,7 +101,9 @@ final class Agent {
             0,
             0,
             false,
-            new FromAgent.Releases(handlesReleaseRequests, List.of(), Map.of())));
+            new FromAgent.Releases(handlesReleaseRequests, List.of(), Map.of()),
+            null,
+            null));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Outcome;
@@ -47,7 +48,7 @@ final class AgentMessagesTest {
     ToAgent.Ack ack = agent.stream.last(ToAgent.Ack.class);
     assertThat(ack.number()).isEqualTo(proposedNumber);
     assertThat(ack.covered())
-        .containsExactly(new ToAgent.Coverage(Cluster.GROUP, agent.joinRevision(), 5_000));
+        .containsExactly(new ToAgent.Coverage(Cluster.GROUP, agent.joinRevision(), 5_000, false));
   }
 
   @Test
@@ -70,7 +71,7 @@ final class AgentMessagesTest {
     assertThat(answer.joinId()).isEqualTo(id);
     assertThat(answer.refused()).isNull();
     assertThat(answer.joined())
-        .isEqualTo(new ToAgent.Coverage(Cluster.GROUP, agent.joinRevision(), 5_000));
+        .isEqualTo(new ToAgent.Coverage(Cluster.GROUP, agent.joinRevision(), 5_000, false));
   }
 
   @Test
@@ -121,7 +122,7 @@ final class AgentMessagesTest {
     Agent agent = cluster.agent("m");
     cluster.quorum = false;
     for (int i = 0; i < RoundBatcher.MAX_WAITING + InFlightLimit.DEFAULT.maxRounds(); i++) {
-      first.submit(new AgentCommand.OpenSession("x"));
+      first.submit(TestCommands.openSession("x"));
     }
     agent.join(Cluster.GROUP, "m");
     assertThat(agent.stream.closed()).isEqualTo(new RequestFailure.Overloaded());
@@ -191,7 +192,10 @@ final class AgentMessagesTest {
             List.of(new FromAgent.SlotEpoch(0, epoch)),
             0,
             0,
-            false));
+            false,
+            FromAgent.Releases.NONE,
+            null,
+            null));
     cluster.commit();
     assertThat(cluster.holder()).isEmpty();
     assertThat(cluster.history(HistoryEvent.Type.LEASE_GRANTED)).hasSize(1);

@@ -70,7 +70,8 @@ final class AgentStreamRegistryTest {
     assertThat(only.group()).isEqualTo(Cluster.GROUP);
     assertThat(only.endedCause()).isNull();
     assertThat(only.leases())
-        .containsExactly(new ToAgent.LeaseInstruction(0, cluster.requireLease().epoch(), 0, null));
+        .containsExactly(
+            new ToAgent.LeaseInstruction(0, cluster.requireLease().epoch(), 0, null, 0, null));
     assertThat(agent.stream.kinds(0)).containsExactly("Welcome", "CompleteSet", "GroupView");
   }
 
@@ -164,7 +165,7 @@ final class AgentStreamRegistryTest {
     ReplicationProgress position = new ReplicationProgress(9, -1);
 
     agent.connection.received(
-        new FromAgent.KeepAlive(1, Map.of(Cluster.GROUP, position, "unknown", position)));
+        new FromAgent.KeepAlive(1, Map.of(Cluster.GROUP, position, "unknown", position), Map.of()));
     cluster.run(250);
 
     assertThat(
@@ -231,7 +232,7 @@ final class AgentStreamRegistryTest {
     cluster.commit();
     int before = old.sent.size();
     assertThat(old.closed()).isInstanceOf(RequestFailure.Replaced.class);
-    oldConnection.received(new FromAgent.KeepAlive(99, new TreeMap<>()));
+    oldConnection.received(new FromAgent.KeepAlive(99, new TreeMap<>(), Map.of()));
     agent.keepAlive();
     cluster.run(200);
     assertThat(old.sent).hasSize(before);
@@ -256,7 +257,7 @@ final class AgentStreamRegistryTest {
     Agent agent = cluster.member("m");
     Agent stranger = new Agent("stranger");
     stranger.connect(first, 1, agent.session());
-    stranger.connection.received(new FromAgent.KeepAlive(1, new TreeMap<>()));
+    stranger.connection.received(new FromAgent.KeepAlive(1, new TreeMap<>(), Map.of()));
     cluster.commit();
     assertThat(stranger.stream.kinds(0)).containsExactly("SessionGone");
     assertThat(agent.stream.closed()).isNull();
@@ -413,7 +414,10 @@ final class AgentStreamRegistryTest {
             List.of(),
             0,
             0,
-            false));
+            false,
+            FromAgent.Releases.NONE,
+            null,
+            null));
     cluster.run(100);
     assertThat(other.stream.last(ToAgent.GroupView.class).active())
         .extracting(ToAgent.Active::started)

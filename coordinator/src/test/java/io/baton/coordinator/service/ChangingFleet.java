@@ -1,6 +1,7 @@
 package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.JoinBuilder;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.GroupCommand;
@@ -141,7 +142,7 @@ final class ChangingFleet {
 
   private Command request(Member member, String job, JobCommand.Action action, long due) {
     long next = (leader.wallMillis() / JOB_PERIOD_MILLIS + 1) * JOB_PERIOD_MILLIS;
-    return new JobCommand.RequestJob(
+    return TestCommands.requestJob(
         lock(member, job),
         action,
         due,
@@ -155,7 +156,7 @@ final class ChangingFleet {
   }
 
   private Member join(String group, String id, String host) {
-    long session = ((Outcome.Opened) leader.accept(new AgentCommand.OpenSession(id))).session();
+    long session = ((Outcome.Opened) leader.accept(TestCommands.openSession(id))).session();
     leader.accept(
         JoinBuilder.of(session, group, id).on(new MemberLocation(host, "", 1, "")).build());
     leader.cooperate();

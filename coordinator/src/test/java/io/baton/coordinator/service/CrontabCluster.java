@@ -8,6 +8,7 @@ import io.baton.coordinator.rpc.query.EventQueries;
 import io.baton.coordinator.service.deadline.HistoryRetentionScanner;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.JoinBuilder;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
@@ -16,7 +17,6 @@ import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.command.Outcome;
-import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.JobAttempt;
@@ -118,7 +118,7 @@ final class CrontabCluster implements StateView, AutoCloseable {
   }
 
   private Command claim(Member member, String job) {
-    return new JobCommand.RequestJob(
+    return TestCommands.requestJob(
         new LockCommand.Acquire(
             member.session(), GROUP, member.joinRevision(), 1, job, 1, 0, false),
         JobCommand.Action.CLAIM,
@@ -129,7 +129,7 @@ final class CrontabCluster implements StateView, AutoCloseable {
 
   /** Lets a member take the group's lease and crash. */
   void crashWhileActive(String member) {
-    long session = ((Outcome.Opened) accept(new AgentCommand.OpenSession(member))).session();
+    long session = ((Outcome.Opened) accept(TestCommands.openSession(member))).session();
     accept(JoinBuilder.of(session, GROUP, member).build());
     accept(new AgentCommand.ReportCrash(member));
   }
@@ -169,7 +169,7 @@ final class CrontabCluster implements StateView, AutoCloseable {
   private List<Outcome> apply(List<? extends Command> commands) {
     RoundId id = new RoundId(new UUID(0, 1), ++rounds);
     List<CommandRequest> requests = commands.stream().map(CommandRequest::of).toList();
-    RoundResult result = state.apply(new Round(id, nowMillis, List.of(), requests));
+    RoundResult result = state.apply(TestCommands.round(id, nowMillis, List.of(), requests));
     long compacted = state.cluster().compactedRevision();
     store.write(1, rounds, result.touched(), result.events(), result.lasting(), compacted);
     return result.outcomes();

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.service.GroupViewReader.View;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
-import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.invariants.RandomWalk;
@@ -67,7 +67,9 @@ final class GroupFeedPropertyTest {
       this.seed = seed;
       RoundId id = new RoundId(new UUID(0, 1), 1);
       Command bootstrap = new ClusterCommand.Found("c", 60_000, 5_000, List.of());
-      write(state().apply(new Round(id, 0, List.of(), List.of(CommandRequest.of(bootstrap)))));
+      write(
+          state()
+              .apply(TestCommands.round(id, 0, List.of(), List.of(CommandRequest.of(bootstrap)))));
       subscription = open(0);
       check();
     }

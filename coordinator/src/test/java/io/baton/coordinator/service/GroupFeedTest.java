@@ -3,6 +3,8 @@ package io.baton.coordinator.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.service.GroupViewReader.View;
+import io.baton.coordinator.state.JoinBuilder;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
@@ -44,7 +46,7 @@ final class GroupFeedTest {
   /** Opens sessions. Each one produces a single event that belongs to no group. */
   private void openSessions(int sessions) {
     for (int i = 0; i < sessions; i++) {
-      cluster.accept(new AgentCommand.OpenSession("agent"));
+      cluster.accept(TestCommands.openSession("agent"));
     }
   }
 
@@ -53,22 +55,14 @@ final class GroupFeedTest {
   }
 
   private long join(String group, String member, String host, Map<String, String> metadata) {
-    long session = cluster.accept(new AgentCommand.OpenSession("agent-" + member)).revision();
+    long session = cluster.accept(TestCommands.openSession("agent-" + member)).revision();
     cluster.accept(
-        new AgentCommand.Join(
-            session,
-            group,
-            member,
-            "i-" + session,
-            "",
-            List.of(),
-            member + ":80",
-            metadata,
-            new MemberLocation(host, "", 1, ""),
-            true,
-            true,
-            MemberReadiness.READY,
-            0));
+        JoinBuilder.of(session, group, member)
+            .as("i-" + session)
+            .at(member + ":80")
+            .with(metadata)
+            .on(new MemberLocation(host, "", 1, ""))
+            .build());
     return session;
   }
 

@@ -85,7 +85,8 @@ final class GroupViewReader implements CoordinatorApi.GroupSink {
         0,
         0,
         false,
-        member.gone());
+        member.gone(),
+        false);
   }
 
   final List<GroupViewUpdate> updates = new ArrayList<>();

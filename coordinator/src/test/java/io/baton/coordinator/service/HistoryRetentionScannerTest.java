@@ -6,6 +6,7 @@ import io.baton.coordinator.service.deadline.HistoryRetentionScanner;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.spec.GroupSetting;
 import java.util.List;
@@ -23,7 +24,8 @@ final class HistoryRetentionScannerTest {
       ClusterState.restore(Stream.<Entity>of(gone, retention("new", 1_000)));
 
   private static HistoryRetention retention(String group, long lastMillis) {
-    return new HistoryRetention(group, List.of(new HistoryRetention.Page(7, 3, lastMillis)));
+    return new HistoryRetention(
+        group, List.of(new HistoryRetention.Page(7, 3, lastMillis, HistoryLane.GENERAL)));
   }
 
   @Test

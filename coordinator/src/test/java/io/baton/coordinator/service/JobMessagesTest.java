@@ -46,7 +46,7 @@ final class JobMessagesTest {
       cluster
           .node()
           .open(
-              new OpenRequest("agent-" + level, 1, 0, "").withAccount("team"),
+              new OpenRequest("agent-" + level, 1, 0, "", "", false).withAccount("team"),
               new RecordingStream());
       cluster.commit();
     }

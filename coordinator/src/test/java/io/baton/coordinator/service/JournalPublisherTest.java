@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,9 @@ class JournalPublisherTest {
               Actor.SYSTEM,
               List.of(),
               0,
-              Map.of()));
+              Map.of(),
+              null,
+              HistoryLane.GENERAL));
     }
     return events;
   }

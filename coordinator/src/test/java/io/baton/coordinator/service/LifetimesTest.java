@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.JoinBuilder;
 import io.baton.coordinator.state.StateRestorer;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -157,7 +158,7 @@ final class LifetimesTest {
     CommandRequest drain =
         new CommandRequest(id, Actor.SYSTEM, new OperatorCommand.DrainHost("h", true));
     Round round =
-        new Round(new RoundId(new UUID(0, 2), 1), START_MILLIS, List.of(), List.of(drain));
+        TestCommands.round(new RoundId(new UUID(0, 2), 1), START_MILLIS, List.of(), List.of(drain));
     List<Outcome> first = leader.state().apply(round).outcomes();
     leader.accept(new OperatorCommand.DrainHost("h", false));
 
@@ -198,7 +199,7 @@ final class LifetimesTest {
   }
 
   private static Command claim(Member member, int number, long dueMillis) {
-    return new JobCommand.RequestJob(
+    return TestCommands.requestJob(
         new LockCommand.Acquire(
             member.session(), "g", member.joinRevision(), number, "job-" + number, 1, 0, false),
         JobCommand.Action.CLAIM,
@@ -208,7 +209,7 @@ final class LifetimesTest {
   }
 
   private Member join(String id, String host) {
-    long session = ((Outcome.Opened) leader.accept(new AgentCommand.OpenSession(id))).session();
+    long session = ((Outcome.Opened) leader.accept(TestCommands.openSession(id))).session();
     leader.accept(JoinBuilder.of(session, "g", id).on(new MemberLocation(host, "", 1, "")).build());
     leader.cooperate();
     return leader.state().requireGroup("g").member(id);

@@ -37,7 +37,8 @@ final class LockHoldTimesTest {
             1,
             MIN_HOLD_MILLIS,
             START_MILLIS + MIN_HOLD_MILLIS,
-            LockClaimState.Phase.RESTING);
+            LockClaimState.Phase.RESTING,
+            "");
 
     holdTimes.observe(Map.of(claim.key(), Optional.of(claim)), 0);
 

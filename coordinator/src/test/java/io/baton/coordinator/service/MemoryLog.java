@@ -18,7 +18,7 @@ final class MemoryLog implements ReplicatedLog {
       new LogStatus(LogStatus.RaftRole.LEADER, 1, "a", 0, 0, 0, List.of(peer("b", 0, 0)));
 
   static LogStatus.PeerStatus peer(String id, long matchIndex, long silentMillis) {
-    return new LogStatus.PeerStatus(id, id + ":7002", true, matchIndex, silentMillis);
+    return new LogStatus.PeerStatus(id, id + ":7002", true, matchIndex, silentMillis, false);
   }
 
   /** Sets the status to that of a leader with the given flushed index and peers. */

@@ -41,7 +41,7 @@ final class ObedientAgent {
 
   private CoordinatorApi.AgentConnection open(MemoryCoordinator leader) {
     return leader.node.open(
-        new OpenRequest(id, nextNumber(), session, ""),
+        new OpenRequest(id, nextNumber(), session, "", "", false),
         new AgentStream() {
           @Override
           public void send(ToAgent message) {
@@ -83,7 +83,7 @@ final class ObedientAgent {
   }
 
   void keepAlive() {
-    send(new FromAgent.KeepAlive(nextNumber(), new TreeMap<>()));
+    send(new FromAgent.KeepAlive(nextNumber(), new TreeMap<>(), Map.of()));
   }
 
   void disconnect() {
@@ -145,6 +145,8 @@ final class ObedientAgent {
             0,
             0,
             false,
-            new FromAgent.Releases(true, List.of(), Map.of())));
+            new FromAgent.Releases(true, List.of(), Map.of()),
+            null,
+            null));
   }
 }

@@ -229,7 +229,10 @@ final class PendingTakeoversTest {
             List.of(new FromAgent.SlotEpoch(0, cluster.requireLease().epoch())),
             0,
             0,
-            false));
+            false,
+            FromAgent.Releases.NONE,
+            null,
+            null));
     old.connection.received(new FromAgent.Leave(Cluster.GROUP, old.joinRevision()));
     old.connection.received(new FromAgent.Close());
     cluster.commit();

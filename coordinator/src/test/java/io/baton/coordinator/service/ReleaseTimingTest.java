@@ -102,7 +102,9 @@ final class ReleaseTimingTest {
         0,
         0,
         false,
-        releases);
+        releases,
+        null,
+        null);
   }
 
   @Test
@@ -203,7 +205,7 @@ final class ReleaseTimingTest {
         new OperatorCommand.AbortHandover(new HandoverSelector.OfSlot(Cluster.GROUP, 0)));
     cluster.run(15_000, holder, next);
 
-    assertThat(order()).isEqualTo(new ToAgent.LeaseInstruction(0, epoch, 0, null));
+    assertThat(order()).isEqualTo(new ToAgent.LeaseInstruction(0, epoch, 0, null, 0, null));
     assertThat(next.stream.last(ToAgent.GroupView.class).active()).hasSize(1);
   }
 }

@@ -3,6 +3,8 @@ package io.baton.coordinator.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.JoinBuilder;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -10,16 +12,12 @@ import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
-import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.Lease;
-import io.baton.coordinator.state.model.MemberLocation;
-import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -44,33 +42,18 @@ final class RenewalTimesTest {
   private RoundResult apply(
       long leaseNanos, List<Renewal> renewals, List<CommandRequest> requests) {
     RoundId id = new RoundId(new UUID(0, 1), ++sequence);
-    RoundResult result = state.apply(new Round(id, 0, renewals, requests));
+    RoundResult result = state.apply(TestCommands.round(id, 0, renewals, requests));
     renewalTimes.observe(result, state, leaseNanos);
     return result;
   }
 
   private long open(long leaseNanos) {
-    apply(leaseNanos, new AgentCommand.OpenSession("agent"));
+    apply(leaseNanos, TestCommands.openSession("agent"));
     return state.revision();
   }
 
   private void join(long leaseNanos, long session, String member) {
-    apply(
-        leaseNanos,
-        new AgentCommand.Join(
-            session,
-            "g",
-            member,
-            member,
-            "",
-            List.of(),
-            "",
-            Map.of(),
-            MemberLocation.UNKNOWN,
-            true,
-            true,
-            MemberReadiness.READY,
-            0));
+    apply(leaseNanos, JoinBuilder.of(session, "g", member).as(member).at("").build());
   }
 
   private void createGroup() {
@@ -171,7 +154,7 @@ final class RenewalTimesTest {
     long renewedSince = open(2);
     long ended = open(3);
     state.apply(
-        new Round(
+        TestCommands.round(
             new RoundId(new UUID(0, 2), 1),
             0,
             List.of(new Renewal(renewedSince, 1)),

@@ -3,6 +3,8 @@ package io.baton.coordinator.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.JoinBuilder;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -18,7 +20,6 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -68,30 +69,21 @@ final class ReportedCommandsTest {
             List.of(),
             0,
             stoppedEpoch,
-            false);
+            false,
+            FromAgent.Releases.NONE,
+            null,
+            null);
     return ReportedCommands.of(state, session, report).stream()
         .filter(AgentCommand.Stopped.class::isInstance)
         .toList();
   }
 
   private long join(String member) {
-    long session =
-        ((Outcome.Opened) apply(new AgentCommand.OpenSession(member)).result()).session();
+    long session = ((Outcome.Opened) apply(TestCommands.openSession(member)).result()).session();
     apply(
-        new AgentCommand.Join(
-            session,
-            GROUP,
-            member,
-            member + "-1",
-            "",
-            List.of(),
-            "10.0.0.1:80",
-            Map.of(),
-            new MemberLocation("", "", 1, member + ":7100"),
-            true,
-            true,
-            MemberReadiness.READY,
-            0));
+        JoinBuilder.of(session, GROUP, member)
+            .on(new MemberLocation("", "", 1, member + ":7100"))
+            .build());
     return session;
   }
 
@@ -105,7 +97,8 @@ final class ReportedCommandsTest {
 
   private Outcome.Applied apply(Command command) {
     RoundId id = new RoundId(new UUID(0, 1), ++rounds);
-    Round round = new Round(id, 1_000 * rounds, List.of(), List.of(CommandRequest.of(command)));
+    Round round =
+        TestCommands.round(id, 1_000 * rounds, List.of(), List.of(CommandRequest.of(command)));
     return (Outcome.Applied) state.apply(round).outcomes().get(0);
   }
 

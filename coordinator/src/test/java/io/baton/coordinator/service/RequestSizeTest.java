@@ -3,6 +3,7 @@ package io.baton.coordinator.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.codec.LogCodec;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
@@ -55,7 +56,7 @@ final class RequestSizeTest {
         new OperatorCommand.ForceHandover(SELECTOR),
         new OperatorCommand.AbortHandover(SELECTOR),
         new ClusterCommand.Found("id", 60_000, 5_000, List.of(coordinator)),
-        new ClusterCommand.Restore("id", 1, List.of(coordinator)),
+        TestCommands.restore("id", 1, List.of(coordinator)),
         new ClusterCommand.RegisterCoordinator(coordinator));
   }
 

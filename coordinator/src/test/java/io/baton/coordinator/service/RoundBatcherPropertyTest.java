@@ -3,7 +3,7 @@ package io.baton.coordinator.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
@@ -85,7 +85,9 @@ final class RoundBatcherPropertyTest {
         case LOSE_LEADERSHIP -> loseLeadership();
         case COMMIT_WHAT_WAS_GIVEN_UP -> commitAbandoned();
         case FOREIGN_ROUND ->
-            apply(new Round(new RoundId(new UUID(0, 2), ++foreign), 0, List.of(), List.of()));
+            apply(
+                TestCommands.round(
+                    new RoundId(new UUID(0, 2), ++foreign), 0, List.of(), List.of()));
       }
       assertThat(log.waiting).hasSizeLessThanOrEqualTo(limit.maxRounds());
       assertThat(log.waiting.isEmpty() || rounds.oldestUnappliedNanos(now + 1) > 0).isTrue();
@@ -94,8 +96,7 @@ final class RoundBatcherPropertyTest {
     private void command() {
       RecordedReply<Outcome> reply = new RecordedReply<>();
       commands.add(reply);
-      rounds.submit(
-          CommandRequest.of(new AgentCommand.OpenSession("agent-" + commands.size())), reply);
+      rounds.submit(CommandRequest.of(TestCommands.openSession("agent-" + commands.size())), reply);
     }
 
     private void read() {

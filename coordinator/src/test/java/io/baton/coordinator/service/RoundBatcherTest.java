@@ -3,7 +3,7 @@ package io.baton.coordinator.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
@@ -38,7 +38,7 @@ final class RoundBatcherTest {
   private final ClusterState state = ClusterState.empty();
 
   private RecordedReply<Outcome> submit() {
-    return submit(new AgentCommand.OpenSession("x"));
+    return submit(TestCommands.openSession("x"));
   }
 
   private RecordedReply<Outcome> submit(Command command) {
@@ -164,12 +164,12 @@ final class RoundBatcherTest {
   @Test
   void rule1_aRoundHoldsAtMost500OperationsInTheirOrder() {
     for (int i = 0; i < 501; i++) {
-      submit(new AgentCommand.OpenSession("agent-" + i));
+      submit(TestCommands.openSession("agent-" + i));
     }
     propose(0);
     assertThat(log.proposed).extracting(r -> r.requests().size()).containsExactly(500, 1);
     assertThat(log.lastProposed().requests().get(0).command())
-        .isEqualTo(new AgentCommand.OpenSession("agent-500"));
+        .isEqualTo(TestCommands.openSession("agent-500"));
   }
 
   @Test
@@ -346,7 +346,7 @@ final class RoundBatcherTest {
     propose(0);
     Round ours = log.waiting.remove();
     RoundId sameSequence = new RoundId(new UUID(0, 2), ours.id().sequence());
-    apply(new Round(sameSequence, 0, List.of(), ours.requests()));
+    apply(TestCommands.round(sameSequence, 0, List.of(), ours.requests()));
     assertThat(reply.isPending()).isTrue();
     apply(ours);
     assertThat(reply.answer()).isInstanceOf(Outcome.Applied.class);

@@ -2,7 +2,7 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.GroupCommand;
@@ -28,7 +28,7 @@ final class ServingTest {
   private final MemoryCoordinator second = cluster.servers.get(1);
 
   private static Command openSession() {
-    return new AgentCommand.OpenSession("agent");
+    return TestCommands.openSession("agent");
   }
 
   private LeaderHint hint(MemoryCoordinator leader) {
@@ -95,7 +95,7 @@ final class ServingTest {
         .isEqualTo(new RequestFailure.NotLeader(hint(first)));
     assertThat(second.read().failure()).isEqualTo(new RequestFailure.NotLeader(hint(first)));
     RecordingStream stream = new RecordingStream();
-    second.node.open(new OpenRequest("x", 1, 0, ""), stream);
+    second.node.open(new OpenRequest("x", 1, 0, "", "", false), stream);
     assertThat(stream.closed()).isEqualTo(new RequestFailure.NotLeader(hint(first)));
     assertThat(second.state().revision()).isEqualTo(first.state().revision());
   }
@@ -154,7 +154,7 @@ final class ServingTest {
     assertThat(first.submit(openSession()).failure()).isInstanceOf(RequestFailure.NotLeader.class);
     assertThat(first.read().failure()).isInstanceOf(RequestFailure.NotLeader.class);
     RecordingStream stream = new RecordingStream();
-    first.node.open(new OpenRequest("x", 1, 0, ""), stream);
+    first.node.open(new OpenRequest("x", 1, 0, "", "", false), stream);
     assertThat(stream.closed()).isInstanceOf(RequestFailure.NotLeader.class);
     cluster.quorum = true;
     cluster.commit();
@@ -170,7 +170,7 @@ final class ServingTest {
     first.readOnly = true;
     assertThat(first.submit(openSession()).failure()).isEqualTo(new RequestFailure.ReadOnly());
     RecordingStream stream = new RecordingStream();
-    first.node.open(new OpenRequest("x", 1, 0, ""), stream);
+    first.node.open(new OpenRequest("x", 1, 0, "", "", false), stream);
     assertThat(stream.closed()).isEqualTo(new RequestFailure.ReadOnly());
     RecordedReply<Long> read = first.read();
     agent.connect(first);
@@ -184,10 +184,10 @@ final class ServingTest {
   @Test
   void anAgentOfAnotherClusterIsRefused() {
     RecordingStream stream = new RecordingStream();
-    first.node.open(new OpenRequest("x", 1, 0, "other"), stream);
+    first.node.open(new OpenRequest("x", 1, 0, "other", "", false), stream);
     assertThat(stream.closed()).isEqualTo(new RequestFailure.WrongCluster(Cluster.ID));
     RecordingStream own = new RecordingStream();
-    first.node.open(new OpenRequest("x", 1, 0, Cluster.ID), own);
+    first.node.open(new OpenRequest("x", 1, 0, Cluster.ID, "", false), own);
     cluster.commit();
     assertThat(own.last(ToAgent.Welcome.class).clusterId()).isEqualTo(Cluster.ID);
   }
@@ -239,7 +239,7 @@ final class ServingTest {
             new CoordinatorInfo("d", "dir-d", "d:7000", "d:7002", "d:7001", false)));
     assertThat(notifications[0]).isEqualTo(2);
 
-    cluster.accept(new AgentCommand.OpenSession("agent"));
+    cluster.accept(TestCommands.openSession("agent"));
     assertThat(notifications[0]).isEqualTo(2);
   }
 

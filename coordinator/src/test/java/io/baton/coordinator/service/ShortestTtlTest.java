@@ -3,6 +3,7 @@ package io.baton.coordinator.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
@@ -43,7 +44,7 @@ class ShortestTtlTest {
 
   private void apply(Command command) {
     RoundId id = new RoundId(new UUID(0, 1), ++rounds);
-    Round round = new Round(id, 0, List.of(), List.of(CommandRequest.of(command)));
+    Round round = TestCommands.round(id, 0, List.of(), List.of(CommandRequest.of(command)));
     shortest.changed(state, state.apply(round).touched());
   }
 }

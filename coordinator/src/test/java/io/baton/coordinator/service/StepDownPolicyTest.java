@@ -4,6 +4,7 @@ import static io.baton.coordinator.service.MemoryLog.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -24,13 +25,14 @@ final class StepDownPolicyTest {
   void needsAMajorityOfTheOutgoingVotersDuringJointConsensus() {
     List<LogStatus.PeerStatus> incoming =
         List.of(
-            new LogStatus.PeerStatus("n2", "", true, 5, 900),
-            new LogStatus.PeerStatus("n3", "", true, 5, 10));
+            new LogStatus.PeerStatus("n2", "", true, 5, 900, false),
+            new LogStatus.PeerStatus("n3", "", true, 5, 10, false));
     Function<List<Long>, Optional<String>> reason =
         outgoing ->
             new StepDownPolicy(600)
                 .reason(
-                    new LogStatus(LogStatus.RaftRole.LEADER, 1, "n1", 5, 5, 5, incoming, outgoing),
+                    new LogStatus(
+                        LogStatus.RaftRole.LEADER, 1, "n1", 5, 5, 5, incoming, outgoing, Map.of()),
                     Long.MAX_VALUE);
 
     assertThat(reason.apply(List.of(0L, 900L, 5_000L))).isPresent();
@@ -74,7 +76,7 @@ final class StepDownPolicyTest {
 
   @Test
   void rule10_ignoresNonVoters() {
-    LogStatus.PeerStatus listener = new LogStatus.PeerStatus("d", "d:1", false, 10, 0);
+    LogStatus.PeerStatus listener = new LogStatus.PeerStatus("d", "d:1", false, 10, 0, false);
     assertThat(reason(leader(9, peer("b", 10, 0), peer("c", 9, 0), listener))).isEmpty();
     assertThat(reason(leader(9, peer("b", 10, 0), peer("c", 10, 0), listener))).isPresent();
     assertThat(reason(leader(9, peer("b", 9, 999), peer("c", 9, 999), listener))).isPresent();

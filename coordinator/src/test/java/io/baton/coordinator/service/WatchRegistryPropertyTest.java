@@ -3,11 +3,10 @@ package io.baton.coordinator.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
-import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.HistoryEvent;
@@ -96,7 +95,7 @@ final class WatchRegistryPropertyTest {
 
     private void produceEvents(int events) {
       for (int i = 0; i < events; i++) {
-        apply(new AgentCommand.OpenSession("agent"));
+        apply(TestCommands.openSession("agent"));
         if (i % 10 == 0) {
           watches.pump(state, now);
         }
@@ -117,7 +116,7 @@ final class WatchRegistryPropertyTest {
     private RoundResult applyAndStore(Command command) {
       RoundId id = new RoundId(new UUID(0, 1), ++rounds);
       RoundResult result =
-          state.apply(new Round(id, 0, List.of(), List.of(CommandRequest.of(command))));
+          state.apply(TestCommands.round(id, 0, List.of(), List.of(CommandRequest.of(command))));
       all.addAll(result.events());
       store.write(
           1,
@@ -146,7 +145,7 @@ final class WatchRegistryPropertyTest {
     /** Simulates a coordinator that missed some rounds and caught up by installing a snapshot. */
     private void installSnapshot() {
       for (int i = 0; i < 5; i++) {
-        applyAndStore(new AgentCommand.OpenSession("agent"));
+        applyAndStore(TestCommands.openSession("agent"));
       }
       watches.clearRecentEvents();
     }

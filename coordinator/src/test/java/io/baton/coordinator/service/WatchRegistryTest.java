@@ -2,7 +2,7 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -27,7 +27,7 @@ final class WatchRegistryTest {
   /** Opens sessions. Each one produces a single event. */
   private void openSessions(int sessions) {
     for (int i = 0; i < sessions; i++) {
-      cluster.accept(new AgentCommand.OpenSession("agent"));
+      cluster.accept(TestCommands.openSession("agent"));
     }
   }
 
@@ -199,7 +199,7 @@ final class WatchRegistryTest {
           public void compacted(long compactedRevision) {}
         });
     long before = revision();
-    leader.submit(new AgentCommand.OpenSession("agent"));
+    leader.submit(TestCommands.openSession("agent"));
     cluster.commit();
     cluster.run(1_500);
     assertThat(sink.heartbeats).allMatch(r -> r <= before + sink.events.size());

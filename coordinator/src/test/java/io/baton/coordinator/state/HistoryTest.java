@@ -72,7 +72,7 @@ final class HistoryTest {
 
   private void openSessions(int times) {
     CommandRequest[] requests = new CommandRequest[times];
-    java.util.Arrays.fill(requests, CommandRequest.of(new AgentCommand.OpenSession("agent")));
+    java.util.Arrays.fill(requests, CommandRequest.of(TestCommands.openSession("agent")));
     cluster.round(List.of(), requests);
   }
 

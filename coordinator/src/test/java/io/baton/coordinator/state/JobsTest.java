@@ -194,7 +194,7 @@ final class JobsTest {
     cluster.accept(claim(a, DUE, 1));
     StateFixture restored =
         new StateFixture(StateRestorer.seed(cluster.state(), cluster.nextMillis()));
-    restored.accept(new ClusterCommand.Restore("new", 1_000, List.of()));
+    restored.accept(TestCommands.restore("new", 1_000, List.of()));
     assertThat(restored.types()).contains(HistoryEvent.Type.JOB_INTERRUPTED);
     assertThat(restored.state().jobs().count(GROUP))
         .isEqualTo(new JobTable.Count(1, 0, Map.of(JobState.Problem.INTERRUPTED, 1)));
@@ -215,7 +215,7 @@ final class JobsTest {
   private static long epochAfterRestore(ClusterState backup, long minLockEpoch) {
     StateFixture restored = new StateFixture(StateRestorer.seed(backup, DUE + HOUR, minLockEpoch));
     restored.setNextMillis(DUE + HOUR);
-    restored.accept(new ClusterCommand.Restore("new", 1_000, List.of()));
+    restored.accept(TestCommands.restore("new", 1_000, List.of()));
     return restored.state().locks().nextEpoch(restored.nextMillis());
   }
 
@@ -298,7 +298,7 @@ final class JobsTest {
     cluster.assertRejected(
         Code.INVALID,
         "job",
-        new JobCommand.RequestJob(
+        TestCommands.requestJob(
             new LockCommand.Acquire(a, GROUP, 1, 1, NAME, 1, 0, true), Action.CLAIM, DUE, 1, null));
   }
 
@@ -309,7 +309,7 @@ final class JobsTest {
   private Command request(
       long session, Action action, long due, int attempts, @Nullable JobTiming schedule) {
     long joined = cluster.membership(session, GROUP).joinRevision();
-    return new JobCommand.RequestJob(
+    return TestCommands.requestJob(
         new LockCommand.Acquire(session, GROUP, joined, 1, NAME, 1, 0, false),
         action,
         due,

@@ -235,7 +235,9 @@ final class LocksTest {
       cluster
           .state()
           .locks()
-          .put(new LockClaimState(GROUP, "n" + i, i, 0, 0, 1, 1, 1, LockClaimState.Phase.RESTING));
+          .put(
+              new LockClaimState(
+                  GROUP, "n" + i, i, 0, 0, 1, 1, 1, LockClaimState.Phase.RESTING, ""));
     }
 
     assertThat(new LockDecisions(cluster.state()).acquire((LockCommand.Acquire) tryAcquire(a, 1)))
@@ -313,7 +315,7 @@ final class LocksTest {
   private static StateFixture restore(StateFixture backup, long atMillis) {
     StateFixture restored = new StateFixture(StateRestorer.seed(backup.state(), atMillis));
     restored.setNextMillis(atMillis);
-    restored.accept(new ClusterCommand.Restore("restored", atMillis / 1_000, List.of()));
+    restored.accept(TestCommands.restore("restored", atMillis / 1_000, List.of()));
     return restored;
   }
 

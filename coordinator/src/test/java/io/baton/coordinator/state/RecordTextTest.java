@@ -7,7 +7,6 @@ import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Renewal;
-import io.baton.coordinator.state.command.RequestId;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.RecordText;
@@ -27,7 +26,8 @@ final class RecordTextTest {
     Command bootstrap =
         new ClusterCommand.Found(
             "c", 1, 0, List.of(new CoordinatorInfo("n1", "d", "", "r", "h", true)));
-    CommandRequest request = new CommandRequest(new RequestId("c", 1, 0), Actor.SYSTEM, bootstrap);
+    CommandRequest request =
+        new CommandRequest(TestCommands.requestId("c", 1, 0), Actor.SYSTEM, bootstrap);
 
     assertThat(RecordText.read(Command.class, RecordText.write((Record) join))).isEqualTo(join);
     assertThat(RecordText.read(CommandRequest.class, RecordText.write(request))).isEqualTo(request);

@@ -51,7 +51,8 @@ public final class RecordedLog {
         requests.add(RecordText.read(CommandRequest.class, text));
       } else if (text.startsWith(DIGEST)) {
         rounds.add(
-            new Round(new RoundId(PROPOSER, rounds.size() + 1), atMillis, renewals, requests));
+            TestCommands.round(
+                new RoundId(PROPOSER, rounds.size() + 1), atMillis, renewals, requests));
         renewals.clear();
         requests.clear();
       }

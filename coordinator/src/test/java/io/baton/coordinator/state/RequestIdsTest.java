@@ -2,7 +2,6 @@ package io.baton.coordinator.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -32,7 +31,7 @@ final class RequestIdsTest {
 
   @Test
   void aRetryGetsTheOriginalResponse() {
-    RequestId id = new RequestId("cli-1", 1, 0);
+    RequestId id = TestCommands.requestId("cli-1", 1, 0);
     Outcome first = cluster.send(id, create("orders"));
     cluster.accept(new GroupCommand.DeleteGroup("orders", 0));
 
@@ -44,7 +43,7 @@ final class RequestIdsTest {
   @Test
   void aRetryInTheSameRoundGetsTheOriginalResponse() {
     CommandRequest request =
-        new CommandRequest(new RequestId("cli-1", 1, 0), Actor.SYSTEM, create("orders"));
+        new CommandRequest(TestCommands.requestId("cli-1", 1, 0), Actor.SYSTEM, create("orders"));
 
     RoundResult result = cluster.round(List.of(), request, request);
 
@@ -56,7 +55,7 @@ final class RequestIdsTest {
   void aRetryOfANoOpDoesNotUndoALaterChange() {
     GroupSpec later = GroupSpec.DEFAULT.withTimes(9_000, 5_000, 3_000);
     cluster.accept(create("orders"));
-    RequestId id = new RequestId("cli-1", 1, cluster.state().revision());
+    RequestId id = TestCommands.requestId("cli-1", 1, cluster.state().revision());
     Command noOp = new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, 0);
     Outcome first = cluster.send(id, noOp);
     cluster.accept(new GroupCommand.UpdateGroup("orders", later, 0));
@@ -67,7 +66,7 @@ final class RequestIdsTest {
 
   @Test
   void aRetryAfterARestoreGetsTheOriginalResponse() {
-    RequestId id = new RequestId("cli-1", 1, 0);
+    RequestId id = TestCommands.requestId("cli-1", 1, 0);
     Outcome first = cluster.send(id, create("orders"));
     StateFixture restored = new StateFixture(ClusterState.restore(cluster.entities()));
 
@@ -76,19 +75,19 @@ final class RequestIdsTest {
 
   @Test
   void anotherClientOrSequenceIsAnotherRequest() {
-    cluster.send(new RequestId("cli-1", 1, 0), create("a"));
+    cluster.send(TestCommands.requestId("cli-1", 1, 0), create("a"));
 
-    assertThat(cluster.send(new RequestId("cli-1", 2, 0), create("b")))
+    assertThat(cluster.send(TestCommands.requestId("cli-1", 2, 0), create("b")))
         .isInstanceOf(Outcome.Applied.class);
     assertThat(cluster.events()).hasSize(1);
-    assertThat(cluster.send(new RequestId("cli-2", 1, 0), create("c")))
+    assertThat(cluster.send(TestCommands.requestId("cli-2", 1, 0), create("c")))
         .isInstanceOf(Outcome.Applied.class);
     assertThat(cluster.events()).hasSize(1);
   }
 
   @Test
   void aRejectionIsNotCached() {
-    RequestId id = new RequestId("cli-1", 1, 0);
+    RequestId id = TestCommands.requestId("cli-1", 1, 0);
     Command delete = new GroupCommand.DeleteGroup("orders", 0);
     assertThat(cluster.send(id, delete)).isInstanceOf(Outcome.Rejected.class);
     cluster.create("orders");
@@ -98,23 +97,23 @@ final class RequestIdsTest {
 
   @Test
   void aRequestIsStaleOnceItsResponseMayHaveBeenEvicted() {
-    RequestId first = new RequestId("cli-1", 1, 0);
+    RequestId first = TestCommands.requestId("cli-1", 1, 0);
     Outcome response = cluster.send(first, openSession());
     for (int i = 2; i <= StateLimits.RESPONSES_KEPT; i++) {
-      cluster.send(new RequestId("cli-1", i, 0), openSession());
+      cluster.send(TestCommands.requestId("cli-1", i, 0), openSession());
     }
     assertThat(cluster.send(first, openSession())).isEqualTo(response);
     assertThat(cluster.state().cluster().answersFloor()).isZero();
 
-    RequestId last = new RequestId("cli-1", StateLimits.RESPONSES_KEPT + 1, 0);
+    RequestId last = TestCommands.requestId("cli-1", StateLimits.RESPONSES_KEPT + 1, 0);
     cluster.send(last, openSession());
 
     long floor = cluster.state().cluster().answersFloor();
     assertThat(floor).isEqualTo(((Outcome.Applied) response).revision() + 1);
     assertThat(cluster.last().touched().get(StoredResponse.keyOf("cli-1", 1))).isEmpty();
     assertStale(cluster.send(first, openSession()));
-    assertStale(cluster.send(new RequestId("cli-2", 1, floor - 1), openSession()));
-    assertThat(cluster.send(new RequestId("cli-2", 1, floor), openSession()))
+    assertStale(cluster.send(TestCommands.requestId("cli-2", 1, floor - 1), openSession()));
+    assertThat(cluster.send(TestCommands.requestId("cli-2", 1, floor), openSession()))
         .isInstanceOf(Outcome.Applied.class);
     assertThat(cluster.send(last, openSession()))
         .as("a cached response is returned regardless of the base revision")
@@ -126,13 +125,13 @@ final class RequestIdsTest {
   void aNoOpIsNotExecutedAgainAfterItsResponseIsEvicted() {
     cluster.accept(create("orders"));
     long base = cluster.state().revision();
-    RequestId first = new RequestId("cli-1", 0, base);
+    RequestId first = TestCommands.requestId("cli-1", 0, base);
     Command noOp = new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, 0);
     cluster.send(first, noOp);
     for (int i = 1; i <= StateLimits.RESPONSES_KEPT; i++) {
-      cluster.send(new RequestId("cli-1", i, base), noOp);
+      cluster.send(TestCommands.requestId("cli-1", i, base), noOp);
     }
-    assertThat(cluster.send(new RequestId("cli-2", 1, base), openSession()))
+    assertThat(cluster.send(TestCommands.requestId("cli-2", 1, base), openSession()))
         .as("a request based on the current revision is not stale")
         .isInstanceOf(Outcome.Applied.class);
 
@@ -146,12 +145,14 @@ final class RequestIdsTest {
     CommandRequest[] requests =
         IntStream.range(0, many)
             .mapToObj(
-                i -> new CommandRequest(new RequestId("cli-1", i, 0), Actor.SYSTEM, openSession()))
+                i ->
+                    new CommandRequest(
+                        TestCommands.requestId("cli-1", i, 0), Actor.SYSTEM, openSession()))
             .toArray(CommandRequest[]::new);
 
     List<Outcome> responses = cluster.round(List.of(), requests).outcomes();
 
-    assertThat(cluster.send(new RequestId("cli-1", 0, 0), openSession()))
+    assertThat(cluster.send(TestCommands.requestId("cli-1", 0, 0), openSession()))
         .isEqualTo(responses.get(0));
     assertThat(cluster.state().cluster().answersFloor()).isZero();
 
@@ -160,11 +161,11 @@ final class RequestIdsTest {
       cluster.round(List.of());
     }
     for (int i = 0; i < 1_000; i++) {
-      cluster.send(new RequestId("cli-2", i, cluster.state().revision()), openSession());
+      cluster.send(TestCommands.requestId("cli-2", i, cluster.state().revision()), openSession());
     }
 
-    assertStale(cluster.send(new RequestId("cli-1", 1_999, 0), openSession()));
-    assertThat(cluster.send(new RequestId("cli-1", 2_000, 0), openSession()))
+    assertStale(cluster.send(TestCommands.requestId("cli-1", 1_999, 0), openSession()));
+    assertThat(cluster.send(TestCommands.requestId("cli-1", 2_000, 0), openSession()))
         .isEqualTo(responses.get(2_000));
   }
 
@@ -175,7 +176,7 @@ final class RequestIdsTest {
     RequestId second = new RequestId("cli-1", 2, 0, 1);
     cluster.send(first, openSession());
     Outcome response = cluster.send(second, openSession());
-    cluster.send(new RequestId("cli-2", 1, 0), openSession());
+    cluster.send(TestCommands.requestId("cli-2", 1, 0), openSession());
 
     cluster.send(new RequestId("cli-1", 3, 0, 2), openSession());
 
@@ -235,16 +236,16 @@ final class RequestIdsTest {
     GroupCommand noOp = new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, 0);
     cluster.accept(create("orders"));
     for (int i = StateLimits.RESPONSES_KEPT; i > 0; i--) {
-      cluster.send(new RequestId("cli-1", i, cluster.state().revision()), noOp);
+      cluster.send(TestCommands.requestId("cli-1", i, cluster.state().revision()), noOp);
     }
     cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
     for (int i = 10; i > 0; i--) {
-      cluster.send(new RequestId("cli-2", i, cluster.state().revision()), noOp);
+      cluster.send(TestCommands.requestId("cli-2", i, cluster.state().revision()), noOp);
     }
     ClusterState restored = ClusterState.restore(cluster.entities());
 
     for (int i = 1; i <= StateLimits.RESPONSES_KEPT + 5; i++) {
-      RequestId id = new RequestId("cli-3", i, cluster.state().revision());
+      RequestId id = TestCommands.requestId("cli-3", i, cluster.state().revision());
       Round later =
           new Round(
               new RoundId(new UUID(0, 0), i),
@@ -270,6 +271,6 @@ final class RequestIdsTest {
   }
 
   private static Command openSession() {
-    return new AgentCommand.OpenSession("agent");
+    return TestCommands.openSession("agent");
   }
 }

@@ -45,13 +45,13 @@ final class RestoreTest {
   void aRestoredStateEvictsTheOldestResponse() {
     CommandRequest[] requests = new CommandRequest[StateLimits.RESPONSES_KEPT];
     for (int i = 0; i < requests.length; i++) {
-      RequestId id = new RequestId("cli", requests.length - i, 0);
-      requests[i] = new CommandRequest(id, Actor.SYSTEM, new AgentCommand.OpenSession("agent"));
+      RequestId id = TestCommands.requestId("cli", requests.length - i, 0);
+      requests[i] = new CommandRequest(id, Actor.SYSTEM, TestCommands.openSession("agent"));
     }
     cluster.round(List.of(), requests);
     StateFixture restored = restored();
 
-    restored.send(new RequestId("cli-2", 1, 0), new AgentCommand.OpenSession("agent"));
+    restored.send(TestCommands.requestId("cli-2", 1, 0), TestCommands.openSession("agent"));
 
     assertThat(restored.last().touched().get(StoredResponse.keyOf("cli", requests.length)))
         .isEmpty();

@@ -265,7 +265,7 @@ public final class Scenario {
 
   private Command command(ScenarioWords words) {
     return switch (words.verb()) {
-      case "open" -> new AgentCommand.OpenSession(words.word(1));
+      case "open" -> TestCommands.openSession(words.word(1));
       case "close" -> new AgentCommand.CloseSession(session(words));
       case "create" -> new GroupCommand.CreateGroup(words.word(1), spec(words, GroupSpec.DEFAULT));
       case "update" ->
@@ -314,7 +314,7 @@ public final class Scenario {
       case "pause" -> new OperatorCommand.Pause(words.wordOr(1, ""), words.option("millis", 0));
       case "resume" -> new OperatorCommand.Resume(words.wordOr(1, ""));
       case "over" -> delayElapsed(words);
-      case "restore" -> new ClusterCommand.Restore("c", words.option("seconds", 0), List.of());
+      case "restore" -> TestCommands.restore("c", words.option("seconds", 0), List.of());
       case "witness" -> new ClusterCommand.Witness(words.option("revision", 0), List.of("*"));
       case "hold-over" ->
           new LeaderCommand.WaitOver("", PendingDelay.Kind.RESTORE, 0, words.option("revision", 0));

@@ -81,7 +81,7 @@ final class ShortRestoreWaitTest {
   private void assertFirstGrantAfter(long millis) {
     long session = cluster.member("a");
     endDelaysUpTo(millis - 1);
-    var unused = cluster.send(new OperatorCommand.Failover("orders", 0, "a", true));
+    var unused = cluster.send(new OperatorCommand.Failover("orders", 0, "a", true, false));
     assertThat(cluster.holder("orders")).isEmpty();
     assertThat(tryLock(session, 1)).isFalse();
 

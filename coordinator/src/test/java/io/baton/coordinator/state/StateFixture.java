@@ -10,7 +10,6 @@ import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.command.RequestId;
-import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.Actor;
@@ -60,7 +59,8 @@ public final class StateFixture {
 
   RoundResult round(List<Renewal> renewals, CommandRequest... requests) {
     RoundId id = new RoundId(PROPOSER, ++rounds);
-    RoundResult result = state.apply(new Round(id, 1_000 * rounds, renewals, List.of(requests)));
+    RoundResult result =
+        state.apply(TestCommands.round(id, 1_000 * rounds, renewals, List.of(requests)));
     last = result;
     return result;
   }
@@ -206,7 +206,7 @@ public final class StateFixture {
   }
 
   public long open(String agent) {
-    return ((Outcome.Opened) accept(new AgentCommand.OpenSession(agent)).result()).session();
+    return ((Outcome.Opened) accept(TestCommands.openSession(agent)).result()).session();
   }
 
   public long join(JoinBuilder join) {

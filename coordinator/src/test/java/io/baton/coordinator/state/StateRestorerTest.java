@@ -31,7 +31,7 @@ final class StateRestorerTest {
     old.create("orders", SpecWords.spec(new ScenarioWords(setting), GroupSpec.DEFAULT));
     old.member("a");
     StateFixture next = new StateFixture(StateRestorer.seed(old.state(), old.nextMillis()));
-    next.accept(new ClusterCommand.Restore("c", NOW, List.of()));
+    next.accept(TestCommands.restore("c", NOW, List.of()));
     next.member("a");
     return next;
   }
@@ -48,7 +48,7 @@ final class StateRestorerTest {
   @ValueSource(strings = {"mode=active-passive", "mode=all-active"})
   void notEvenAnOperatorCanGrantALeaseBeforeTheLongestTtlHasPassed(String mode) {
     StateFixture cluster = restored(mode);
-    var unused = cluster.send(new OperatorCommand.Failover("orders", 0, "a", true));
+    var unused = cluster.send(new OperatorCommand.Failover("orders", 0, "a", true, false));
     assertThat(cluster.holder("orders")).isEmpty();
     assertThat(cluster.state().pendingDelays())
         .anyMatch(delay -> delay.kind() == PendingDelay.Kind.RESTORE && delay.millis() == 60_600);
@@ -66,7 +66,7 @@ final class StateRestorerTest {
     endAllDelays(cluster);
     assertThat(cluster.holder("orders")).isEmpty();
 
-    cluster.accept(new OperatorCommand.Failover("orders", 0, "a", false));
+    cluster.accept(new OperatorCommand.Failover("orders", 0, "a", false, false));
 
     assertThat(cluster.holder("orders")).isEqualTo("a");
   }
@@ -91,7 +91,7 @@ final class StateRestorerTest {
     joinInZone(old, "west");
     old.accept(new OperatorCommand.DrainZone("north", true));
     StateFixture cluster = new StateFixture(StateRestorer.seed(old.state(), old.nextMillis()));
-    cluster.accept(new ClusterCommand.Restore("c", NOW, List.of()));
+    cluster.accept(TestCommands.restore("c", NOW, List.of()));
     joinInZone(cluster, "east");
     joinInZone(cluster, "west");
     endAllDelays(cluster);
@@ -101,7 +101,7 @@ final class StateRestorerTest {
     cluster.accept(
         evacuate
             ? new OperatorCommand.DrainZone("west", true)
-            : new OperatorCommand.Failover("orders", 0, "", false));
+            : new OperatorCommand.Failover("orders", 0, "", false, false));
 
     assertThat(cluster.holder("orders")).isEqualTo(evacuate ? "east-1" : "west-1");
   }

@@ -41,7 +41,8 @@ final class SwitchoversTest {
                 "db-3",
                 "",
                 cluster.event(LEASE_REVOKED).atMillis(),
-                Actor.SYSTEM));
+                Actor.SYSTEM,
+                null));
 
     cluster.accept(StateFixture.stopped(lease));
     assertThat(cluster.types()).containsExactly(LEASE_ENDED, LEASE_GRANTED);

@@ -9,6 +9,7 @@ import io.baton.coordinator.service.SnapshotStore.Position;
 import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
@@ -173,7 +174,8 @@ class HistoryModelTest {
       Long oldest = model.oldest.get(group);
       return oldest == null
           ? null
-          : new HistoryRetention(group, List.of(new HistoryRetention.Page(oldest, 1, 0)));
+          : new HistoryRetention(
+              group, List.of(new HistoryRetention.Page(oldest, 1, 0, HistoryLane.GENERAL)));
     }
 
     private void snapshot() {

@@ -12,6 +12,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.model.SessionInfo;
 import java.io.IOException;
@@ -288,7 +289,8 @@ final class RocksStoreTest extends StoreOnDisk {
   }
 
   private static HistoryRetention retentionOf(String group, long oldest) {
-    return new HistoryRetention(group, List.of(new HistoryRetention.Page(oldest, 1, 0)));
+    return new HistoryRetention(
+        group, List.of(new HistoryRetention.Page(oldest, 1, 0, HistoryLane.GENERAL)));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.coordinator.state.model.SessionInfo;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -131,6 +132,8 @@ abstract class StoreOnDisk {
         Actor.SYSTEM,
         List.of(),
         0,
-        Map.of());
+        Map.of(),
+        null,
+        HistoryLane.GENERAL);
   }
 }

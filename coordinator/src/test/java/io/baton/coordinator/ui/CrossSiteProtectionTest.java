@@ -36,7 +36,8 @@ final class CrossSiteProtectionTest {
       boolean tls, String host, String origin, String site, int fileStatus, int apiStatus) {
     Map<String, String> headers = Map.of("host", host, "origin", origin, "sec-fetch-site", site);
     RouteRequest request =
-        new RouteRequest("GET", URI.create("/ui"), headers, "", "", tls, Optional.empty());
+        new RouteRequest(
+            "GET", URI.create("/ui"), headers, "", "", tls, Optional.empty(), Optional.empty());
     CrossSiteProtection protection = new CrossSiteProtection(List.of("n1.example"));
 
     assertThat(protection.rejection(request, false).map(RouteResponse::status).orElse(200))

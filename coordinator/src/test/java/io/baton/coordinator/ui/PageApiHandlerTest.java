@@ -9,10 +9,10 @@ import io.baton.coordinator.rpc.FakeCoordinator;
 import io.baton.coordinator.rpc.InProcessApi;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TrustSettings;
-import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.JoinBuilder;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.model.MemberLocation;
-import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.http.RouteRequest;
 import java.io.IOException;
@@ -102,22 +102,13 @@ final class PageApiHandlerTest {
   private void groupsWithAMemberEach(int count) {
     for (int i = 0; i < count; i++) {
       coordinator.apply(new GroupCommand.CreateGroup("g" + i, GroupSpec.DEFAULT));
-      coordinator.apply(new AgentCommand.OpenSession("agent-" + i));
+      coordinator.apply(TestCommands.openSession("agent-" + i));
       coordinator.apply(
-          new AgentCommand.Join(
-              coordinator.api.state.revision(),
-              "g" + i,
-              "a",
-              "i-" + i,
-              "",
-              List.of(),
-              "",
-              Map.of(),
-              new MemberLocation("", "", 1, ""),
-              true,
-              true,
-              MemberReadiness.READY,
-              0));
+          JoinBuilder.of(coordinator.api.state.revision(), "g" + i, "a")
+              .as("i-" + i)
+              .at("")
+              .on(new MemberLocation("", "", 1, ""))
+              .build());
     }
   }
 
@@ -138,7 +129,8 @@ final class PageApiHandlerTest {
             JsonParser.parseString(json).toString(),
             "127.0.0.1",
             true,
-            Optional.of("on-call"));
+            Optional.of("on-call"),
+            Optional.empty());
     InProcessApi.Client caller = new InProcessApi.Client("127.0.0.1", Optional.empty(), "");
     return JsonParser.parseString(handler.handle(call, request, caller, arrivedNanos).text())
         .getAsJsonObject();

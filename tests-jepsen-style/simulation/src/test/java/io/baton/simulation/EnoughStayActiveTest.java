@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
@@ -170,7 +171,9 @@ final class EnoughStayActiveTest {
             Actor.SYSTEM,
             List.of(),
             0,
-            details);
+            details,
+            null,
+            HistoryLane.GENERAL);
     invariant.onEvent(event, spec, "host-of-" + member, cluster);
   }
 

@@ -10,6 +10,7 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.simulation.fault.FaultSchedule;
 import io.baton.simulation.invariant.CallbacksArePaired;
 import io.baton.simulation.invariant.CommandsTakeEffectOnce;
@@ -264,6 +265,8 @@ final class InvariantsTest {
         new Actor(actor, ""),
         List.of(),
         0,
-        Map.of());
+        Map.of(),
+        null,
+        HistoryLane.GENERAL);
   }
 }

@@ -8,6 +8,7 @@ import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupMode;
@@ -399,7 +400,9 @@ final class PolicyInvariantsTest {
         event.actor(),
         event.candidates(),
         event.candidatesOmitted(),
-        event.details());
+        event.details(),
+        null,
+        HistoryLane.GENERAL);
   }
 
   private static HistoryEvent event(
@@ -423,6 +426,8 @@ final class PolicyInvariantsTest {
         new Actor("test", ""),
         List.of(),
         0,
-        details);
+        details,
+        null,
+        HistoryLane.GENERAL);
   }
 }

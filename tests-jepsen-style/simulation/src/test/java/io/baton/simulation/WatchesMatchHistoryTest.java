@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.simulation.invariant.ReplicasAgree;
 import io.baton.simulation.invariant.WatchesMatchHistory;
@@ -129,6 +130,8 @@ final class WatchesMatchHistoryTest {
         new Actor("past", ""),
         List.of(),
         0,
-        Map.of());
+        Map.of(),
+        null,
+        HistoryLane.GENERAL);
   }
 }

@@ -34,26 +34,21 @@ public record ProcessStreams(
     Map<String, String> environment,
     Terminal terminal,
     Consumer<String> prompter) {
-
-  /** Creates streams that show prompts on {@code err}. */
-  public ProcessStreams(
-      PrintStream out,
-      PrintStream err,
-      InputStream in,
-      boolean interactive,
-      Map<String, String> environment,
-      Terminal terminal) {
-    this(out, err, in, interactive, environment, terminal, prompt -> err.append(prompt).flush());
-  }
-
-  /** Creates streams that are not attached to a terminal. */
+  /** Creates streams that are not attached to a terminal, and show prompts on {@code err}. */
   public ProcessStreams(
       PrintStream out,
       PrintStream err,
       InputStream in,
       boolean interactive,
       Map<String, String> environment) {
-    this(out, err, in, interactive, environment, Terminal.NONE);
+    this(
+        out,
+        err,
+        in,
+        interactive,
+        environment,
+        Terminal.NONE,
+        prompt -> err.append(prompt).flush());
   }
 
   /**

@@ -30,16 +30,6 @@ public sealed interface AgentCommand extends Command {
    *     from feature level 4
    */
   record OpenSession(String agent, String account, boolean forOneCommand) implements AgentCommand {
-    /** Creates the command for an ordinary session. */
-    public OpenSession(String agent, String account) {
-      this(agent, account, false);
-    }
-
-    /** Creates the command for a session without an account. */
-    public OpenSession(String agent) {
-      this(agent, "");
-    }
-
     @Override
     public int neededLevel() {
       if (forOneCommand) {
@@ -93,38 +83,6 @@ public sealed interface AgentCommand extends Command {
     public Join {
       deadIncarnations = List.copyOf(deadIncarnations);
       metadata = Map.copyOf(metadata);
-    }
-
-    /** Creates the join of an agent that does not handle release requests. */
-    public Join(
-        long session,
-        String group,
-        String member,
-        String incarnation,
-        String directory,
-        List<String> deadIncarnations,
-        String address,
-        Map<String, String> metadata,
-        MemberLocation site,
-        boolean sharesOut,
-        boolean runsChecks,
-        MemberReadiness readiness,
-        long stoppedEpoch) {
-      this(
-          session,
-          group,
-          member,
-          incarnation,
-          directory,
-          deadIncarnations,
-          address,
-          metadata,
-          site,
-          sharesOut,
-          runsChecks,
-          readiness,
-          stoppedEpoch,
-          false);
     }
 
     @Override

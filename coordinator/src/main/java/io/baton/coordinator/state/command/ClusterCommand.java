@@ -106,11 +106,6 @@ public sealed interface ClusterCommand extends Command {
       coordinators = List.copyOf(coordinators);
     }
 
-    /** Creates a restore that waits for the full maximum TTL before it grants leases. */
-    public Restore(String clusterId, long unixSeconds, List<CoordinatorInfo> coordinators) {
-      this(clusterId, unixSeconds, coordinators, "");
-    }
-
     @Override
     public int neededLevel() {
       return vouchedBy.isEmpty() ? FeatureLevel.SECOND : FeatureLevel.THIRD;

@@ -45,16 +45,6 @@ public sealed interface JobCommand extends Command {
       boolean requested,
       boolean unfit)
       implements JobCommand {
-    /** Creates a request about the schedule, from a member that does not declare itself unfit. */
-    public RequestJob(
-        LockCommand.Acquire lock,
-        Action action,
-        long dueMillis,
-        int maxAttempts,
-        @Nullable JobTiming schedule) {
-      this(lock, action, dueMillis, maxAttempts, schedule, false, false);
-    }
-
     @Override
     public int neededLevel() {
       return requested || unfit ? FeatureLevel.FOURTH : FeatureLevel.THIRD;

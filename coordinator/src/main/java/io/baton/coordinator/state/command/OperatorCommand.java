@@ -56,11 +56,6 @@ public sealed interface OperatorCommand extends Command {
    */
   record Failover(String group, int slot, String to, boolean holderIsDead, boolean acceptDataLoss)
       implements OperatorCommand {
-    /** Creates a failover that obeys the replication rules. */
-    public Failover(String group, int slot, String to, boolean holderIsDead) {
-      this(group, slot, to, holderIsDead, false);
-    }
-
     @Override
     public int neededLevel() {
       return acceptDataLoss ? FeatureLevel.THIRD : FeatureLevel.FIRST;

@@ -10,9 +10,4 @@ package io.baton.coordinator.state.command;
  * @param answeredBelow the sequence number below which the client will not retry any command, or 0
  *     if not reported
  */
-public record RequestId(String client, long sequence, long baseRevision, long answeredBelow) {
-  /** Creates the id for a client that does not acknowledge responses. */
-  public RequestId(String client, long sequence, long baseRevision) {
-    this(client, sequence, baseRevision, 0);
-  }
-}
+public record RequestId(String client, long sequence, long baseRevision, long answeredBelow) {}

@@ -1,6 +1,5 @@
 package io.baton.coordinator.state.command;
 
-import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.List;
 
 /**
@@ -15,10 +14,5 @@ public record Round(
   public Round {
     renewals = List.copyOf(renewals);
     requests = List.copyOf(requests);
-  }
-
-  /** Creates a round at feature level 1. */
-  public Round(RoundId id, long atMillis, List<Renewal> renewals, List<CommandRequest> requests) {
-    this(id, atMillis, renewals, requests, FeatureLevel.FIRST);
   }
 }

@@ -29,18 +29,6 @@ public record GroupInfo(
     holds = List.copyOf(holds);
   }
 
-  /** Creates the state of a group in which no lock has been claimed. */
-  public GroupInfo(
-      String name,
-      GroupSpec spec,
-      long specRevision,
-      long createdRevision,
-      boolean deleting,
-      List<Hold> holds,
-      OperatingState operating) {
-    this(name, spec, specRevision, createdRevision, deleting, holds, operating, false);
-  }
-
   /**
    * A TTL reduction at {@code specRevision}. Nothing in the group expires until {@code
    * oldTtlMillis} have passed, because an agent may still use the old TTL (protocol rule 8).

@@ -48,43 +48,6 @@ public record HandoverRecord(
     long grantedMillis,
     long activeMillis,
     @Nullable StopRecord stop) {
-
-  /** Creates a record for which it is unknown how the former holder's work ended. */
-  public HandoverRecord(
-      String from,
-      long session,
-      long epoch,
-      ChangeCause cause,
-      String detail,
-      @Nullable Actor orderedBy,
-      long position,
-      long silentMillis,
-      long detectedMillis,
-      long decidedMillis,
-      ChangeCause ended,
-      long freedMillis,
-      int failedAttempts,
-      long grantedMillis,
-      long activeMillis) {
-    this(
-        from,
-        session,
-        epoch,
-        cause,
-        detail,
-        orderedBy,
-        position,
-        silentMillis,
-        detectedMillis,
-        decidedMillis,
-        ended,
-        freedMillis,
-        failedAttempts,
-        grantedMillis,
-        activeMillis,
-        null);
-  }
-
   /** Creates the record for a lease that ends now. */
   public static HandoverRecord begin(
       Lease lease, LeaseEvent.LeaseEnded event, long position, long atMillis) {

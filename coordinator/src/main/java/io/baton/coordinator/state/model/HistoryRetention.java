@@ -54,12 +54,7 @@ public record HistoryRetention(String group, List<Page> pages, long day, List<Lo
    * @param revision the revision of the first event
    * @param lastMillis the leader's wall-clock time of the last event
    */
-  public record Page(long revision, int events, long lastMillis, HistoryLane lane) {
-    /** Creates a page of the general lane. */
-    public Page(long revision, int events, long lastMillis) {
-      this(revision, events, lastMillis, HistoryLane.GENERAL);
-    }
-  }
+  public record Page(long revision, int events, long lastMillis, HistoryLane lane) {}
 
   /**
    * Returns whether an event belongs to the retained history. A sharded group moves hundreds of

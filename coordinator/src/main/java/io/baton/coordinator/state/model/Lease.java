@@ -32,35 +32,6 @@ public record Lease(
     @Nullable GracefulRelease release,
     boolean withdrawn,
     long abortedRevision) {
-
-  /** Creates a lease that has never been part of a graceful release. */
-  public Lease(
-      String group,
-      int slot,
-      String member,
-      long session,
-      long joinRevision,
-      long epoch,
-      long grantedAtMillis,
-      boolean ordered,
-      boolean started,
-      @Nullable Revocation revocation) {
-    this(
-        group,
-        slot,
-        member,
-        session,
-        joinRevision,
-        epoch,
-        grantedAtMillis,
-        ordered,
-        started,
-        revocation,
-        null,
-        false,
-        0);
-  }
-
   /**
    * The instruction to give up a lease. A revocation is never withdrawn: the slot moves once the
    * holder has stopped or the lease must have expired (protocol rule 16).
@@ -80,20 +51,7 @@ public record Lease(
       String detail,
       long detectedMillis,
       @Nullable Actor orderedBy,
-      @Nullable ChangeCause trigger) {
-
-    /** Creates a revocation that does not follow a graceful release. */
-    public Revocation(
-        long revision,
-        long atMillis,
-        ChangeCause cause,
-        String target,
-        String detail,
-        long detectedMillis,
-        @Nullable Actor orderedBy) {
-      this(revision, atMillis, cause, target, detail, detectedMillis, orderedBy, null);
-    }
-  }
+      @Nullable ChangeCause trigger) {}
 
   /** Returns whether the lease has been revoked. */
   public boolean isRevoked() {

@@ -42,20 +42,6 @@ public record LockClaimState(
     REVOKED
   }
 
-  /** Creates a claim that counts against no account. */
-  public LockClaimState(
-      String group,
-      String name,
-      long epoch,
-      long session,
-      long number,
-      int permits,
-      long restMillis,
-      long restEndMillis,
-      Phase phase) {
-    this(group, name, epoch, session, number, permits, restMillis, restEndMillis, phase, "");
-  }
-
   @Override
   public Key key() {
     return new Key(Kind.CLAIM, "", "", epoch);

@@ -41,42 +41,6 @@ public record Member(
     metadata = java.util.Collections.unmodifiableMap(new TreeMap<>(metadata));
   }
 
-  /** Creates a member whose agent does not handle release requests. */
-  public Member(
-      String group,
-      String id,
-      long session,
-      String incarnation,
-      String directory,
-      long joinRevision,
-      String address,
-      Map<String, String> metadata,
-      MemberLocation site,
-      MemberReadiness readiness,
-      String readinessDetail,
-      long readinessMillis,
-      long yieldedRevision,
-      boolean startFailed,
-      @Nullable Gone gone) {
-    this(
-        group,
-        id,
-        session,
-        incarnation,
-        directory,
-        joinRevision,
-        address,
-        metadata,
-        site,
-        readiness,
-        readinessDetail,
-        readinessMillis,
-        yieldedRevision,
-        startFailed,
-        gone,
-        false);
-  }
-
   /** Records when and why a membership ended. */
   public record Gone(long revision, long atMillis, ChangeCause cause) {}
 

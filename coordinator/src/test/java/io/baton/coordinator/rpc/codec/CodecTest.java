@@ -17,6 +17,7 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Peer;
 import io.baton.coordinator.state.model.PeerList;
@@ -169,8 +170,9 @@ class CodecTest {
 
   @Test
   void everyMessageToAnAgentCanBeEncoded() {
-    ToAgent.Coverage coverage = new ToAgent.Coverage("g", 3, 5_000);
-    ToAgent.LeaseInstruction order = new ToAgent.LeaseInstruction(0, 4, 5, ChangeCause.SWITCHOVER);
+    ToAgent.Coverage coverage = new ToAgent.Coverage("g", 3, 5_000, false);
+    ToAgent.LeaseInstruction order =
+        new ToAgent.LeaseInstruction(0, 4, 5, ChangeCause.SWITCHOVER, 0, null);
     ToAgent.Assignment assignment =
         new ToAgent.Assignment(
             7,
@@ -286,7 +288,8 @@ class CodecTest {
             1_000,
             0,
             1_012,
-            1_340);
+            1_340,
+            null);
     HandoverRecord manual =
         new HandoverRecord(
             "db-0",
@@ -303,7 +306,8 @@ class CodecTest {
             66_000,
             2,
             65_999,
-            999);
+            999,
+            null);
 
     assertThat(EventText.of(started(automatic)))
         .isEqualTo(
@@ -352,7 +356,8 @@ class CodecTest {
         List.of(),
         0,
         Map.of(),
-        record);
+        record,
+        HistoryLane.GENERAL);
   }
 
   private static HistoryEvent event(HistoryEvent.Type type, ChangeCause cause) {
@@ -389,6 +394,8 @@ class CodecTest {
         new Actor("ann@ops", "upgrade"),
         Arrays.stream(FailoverRule.values()).map(r -> new Candidate("m", r, 7)).toList(),
         3,
-        details);
+        details,
+        null,
+        HistoryLane.GENERAL);
   }
 }

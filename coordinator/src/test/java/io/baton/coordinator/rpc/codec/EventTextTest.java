@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,22 @@ import org.junit.jupiter.api.Test;
 final class EventTextTest {
   private static String text(HistoryEvent.Type type, Map<String, String> details) {
     return EventText.of(
-        new HistoryEvent(1, 0, type, "g", "a", 0, 0, 0, null, Actor.SYSTEM, List.of(), 0, details));
+        new HistoryEvent(
+            1,
+            0,
+            type,
+            "g",
+            "a",
+            0,
+            0,
+            0,
+            null,
+            Actor.SYSTEM,
+            List.of(),
+            0,
+            details,
+            null,
+            HistoryLane.GENERAL));
   }
 
   @Test

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.rpc.AdminTest;
 import io.baton.coordinator.state.Scenario;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
-import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
@@ -49,7 +49,7 @@ final class MemberWarningsTest extends AdminTest {
 
   private long join(String group, String member, MemberLocation location, boolean isCurrentAgent) {
     long session =
-        ((Outcome.Applied) api.apply(CommandRequest.of(new AgentCommand.OpenSession(member))))
+        ((Outcome.Applied) api.apply(CommandRequest.of(TestCommands.openSession(member))))
             .revision();
     api.apply(
         CommandRequest.of(
@@ -183,7 +183,8 @@ final class MemberWarningsTest extends AdminTest {
         .containsExactly("max-lag has no effect: no present member reports a position");
 
     Renewal renewal = new Renewal(session, 1).with(Map.of("g", new ReplicationProgress(7, -1)));
-    api.state.apply(new Round(new RoundId(new UUID(0, 2), 1), 0, List.of(renewal), List.of()));
+    api.state.apply(
+        TestCommands.round(new RoundId(new UUID(0, 2), 1), 0, List.of(renewal), List.of()));
     assertThat(warnings(lag)).isEmpty();
   }
 

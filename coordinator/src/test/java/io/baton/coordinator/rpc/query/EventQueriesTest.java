@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.proto.v1.ListEventsResponse;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,9 @@ class EventQueriesTest {
                     Actor.SYSTEM,
                     List.of(),
                     0,
-                    Map.of("detail", detail)))
+                    Map.of("detail", detail),
+                    null,
+                    HistoryLane.GENERAL))
         .toList();
   }
 

@@ -6,6 +6,7 @@ import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.RecentFailures;
 import java.util.List;
@@ -79,7 +80,9 @@ final class FailureTrackerTest {
             new Actor("", ""),
             List.of(),
             0,
-            Map.of("detail", "exited with status 3")));
+            Map.of("detail", "exited with status 3"),
+            null,
+            HistoryLane.GENERAL));
   }
 
   private List<RecentFailures> published(GroupScope scope) {

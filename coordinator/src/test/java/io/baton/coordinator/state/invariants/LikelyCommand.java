@@ -3,6 +3,7 @@ package io.baton.coordinator.state.invariants;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
@@ -67,7 +68,7 @@ final class LikelyCommand {
     List<Supplier<Command>> choices =
         new ArrayList<>(List.of(this::clusterCommand, this::groupCommand, this::operatorCommand));
     if (state.sessions().size() < 5) {
-      choices.add(() -> new AgentCommand.OpenSession("agent-" + dice.below(3)));
+      choices.add(() -> TestCommands.openSession("agent-" + dice.below(3)));
     }
     if (!state.sessions().isEmpty()) {
       choices.addAll(List.of(this::join, this::join, this::join, this::sessionCommand));
@@ -242,7 +243,8 @@ final class LikelyCommand {
         true,
         true,
         dice.pick(MemberReadiness.READY, MemberReadiness.READY, MemberReadiness.SYNCING),
-        dice.oneIn(3) ? 0 : dice.maybeOffByOne(agreement.epoch()));
+        dice.oneIn(3) ? 0 : dice.maybeOffByOne(agreement.epoch()),
+        false);
   }
 
   private List<Member> members() {
@@ -331,12 +333,12 @@ final class LikelyCommand {
     List<Command> choices = new ArrayList<>();
     choices.add(
         new OperatorCommand.Failover(
-            group, slot, dice.pick("", dice.pick(MEMBERS)), dice.oneIn(4)));
-    choices.add(new OperatorCommand.Failover(group, slot, "", dice.oneIn(4)));
+            group, slot, dice.pick("", dice.pick(MEMBERS)), dice.oneIn(4), false));
+    choices.add(new OperatorCommand.Failover(group, slot, "", dice.oneIn(4), false));
     choices.add(new OperatorCommand.Revoke(group, slot, ""));
     if (!leases().isEmpty()) {
       Lease lease = dice.pick(leases());
-      choices.add(new OperatorCommand.Failover(lease.group(), lease.slot(), "", false));
+      choices.add(new OperatorCommand.Failover(lease.group(), lease.slot(), "", false, false));
       choices.add(new OperatorCommand.Revoke(lease.group(), lease.slot(), ""));
     }
     choices.add(new OperatorCommand.DrainMember(group, dice.pick(MEMBERS), dice.oneIn(2)));

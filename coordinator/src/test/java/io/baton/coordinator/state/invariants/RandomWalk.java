@@ -2,7 +2,7 @@ package io.baton.coordinator.state.invariants;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Session;
-import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -46,7 +46,7 @@ public final class RandomWalk {
     List<Command> first = new ArrayList<>();
     int level = replicated && seed % 2 == 0 ? FeatureLevel.FOURTH : FeatureLevel.THIRD;
     first.add(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
-    LikelyCommand.MEMBERS.forEach(id -> first.add(new AgentCommand.OpenSession(id)));
+    LikelyCommand.MEMBERS.forEach(id -> first.add(TestCommands.openSession(id)));
     check.check(step(first));
     check.check(step(new LikelyCommand(state, new SeededRandom(seed), 0).populate(replicated)));
   }
@@ -54,7 +54,8 @@ public final class RandomWalk {
   private Step step(List<Command> commands) {
     List<CommandRequest> requests = commands.stream().map(CommandRequest::of).toList();
     return Step.apply(
-        new Round(new RoundId(PROPOSER, ++rounds), 1_000 * rounds, List.of(), requests), state);
+        TestCommands.round(new RoundId(PROPOSER, ++rounds), 1_000 * rounds, List.of(), requests),
+        state);
   }
 
   /** Applies the round that the seed produces, and returns it as a step for the invariants. */
@@ -82,7 +83,7 @@ public final class RandomWalk {
         dice.pick(List.copyOf(state.groups().get(state.groups().firstKey()).members().values()));
     Command command = LikelyJobCommand.draw(state, dice, member, jobClockMillis / 60_000 * 60_000);
     return Step.apply(
-        new Round(
+        TestCommands.round(
             new RoundId(PROPOSER, ++rounds),
             jobClockMillis,
             List.of(),
@@ -112,7 +113,7 @@ public final class RandomWalk {
     for (int i = 0; i < count; i++) {
       requests.add(request(dice));
     }
-    return new Round(new RoundId(PROPOSER, ++rounds), 1_000 * rounds, renewals, requests);
+    return TestCommands.round(new RoundId(PROPOSER, ++rounds), 1_000 * rounds, renewals, requests);
   }
 
   private static Map<String, ReplicationProgress> progress(Session session, SeededRandom dice) {
@@ -141,7 +142,8 @@ public final class RandomWalk {
 
   private @Nullable RequestId id(SeededRandom dice) {
     return dice.oneIn(2)
-        ? new RequestId(dice.pick("cli-1", "cli-2"), sentRequests.size() + 1, state.revision())
+        ? TestCommands.requestId(
+            dice.pick("cli-1", "cli-2"), sentRequests.size() + 1, state.revision())
         : null;
   }
 }

@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -627,7 +628,8 @@ public final class RaftPeer {
                 id,
                 true,
                 isLeader ? followers.match(each) : -1,
-                isLeader ? silentMillis(each) : -1));
+                isLeader ? silentMillis(each) : -1,
+                false));
       }
     }
     return new LogStatus(
@@ -640,7 +642,8 @@ public final class RaftPeer {
         peers,
         role == RaftRole.LEADER
             ? log.voters().previous().stream().map(this::silentMillis).toList()
-            : List.of());
+            : List.of(),
+        Map.of());
   }
 
   private long silentMillis(Voter voter) {

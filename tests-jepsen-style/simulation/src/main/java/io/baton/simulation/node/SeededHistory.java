@@ -6,6 +6,7 @@ import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,8 @@ public final class SeededHistory {
         new Actor("past", ""),
         List.of(),
         0,
-        Map.of());
+        Map.of(),
+        null,
+        HistoryLane.GENERAL);
   }
 }

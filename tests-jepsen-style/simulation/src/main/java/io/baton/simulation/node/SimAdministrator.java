@@ -74,7 +74,7 @@ public final class SimAdministrator {
     handovers.review(group);
     if (waitsForDeadHolder(state, group)) {
       cluster.recordCase(CoverageCase.HOLDER_VOUCHED_DEAD);
-      cluster.operator().sendWithRetries(new OperatorCommand.Failover(name, 0, "", true));
+      cluster.operator().sendWithRetries(new OperatorCommand.Failover(name, 0, "", true, false));
     }
     if (group.info().operating().isFlapping()) {
       cluster.operator().sendWithRetries(new OperatorCommand.Acknowledge(name));
@@ -91,7 +91,8 @@ public final class SimAdministrator {
           || each.getValue() == FailoverRule.CROSS_ZONE) {
         cluster
             .operator()
-            .sendWithRetries(new OperatorCommand.Failover(name, each.getKey().index(), "", false));
+            .sendWithRetries(
+                new OperatorCommand.Failover(name, each.getKey().index(), "", false, false));
       }
     }
   }
@@ -183,7 +184,7 @@ public final class SimAdministrator {
     String to = random.nextBoolean() ? "" : randomMember();
     cluster
         .operator()
-        .sendWithRetries(new OperatorCommand.Failover(group, randomSlot(group), to, false));
+        .sendWithRetries(new OperatorCommand.Failover(group, randomSlot(group), to, false, false));
   }
 
   public void revoke() {

@@ -186,7 +186,8 @@ public final class SimAgent implements SimMachine {
             setup.location,
             Readiness.READY,
             multiSlot,
-            setup.resyncs);
+            setup.resyncs,
+            null);
     List<String> endpoints = cluster.coordinators().stream().map(SimCoordinator::id).toList();
     return new AgentCore(
         new CoreConfig(

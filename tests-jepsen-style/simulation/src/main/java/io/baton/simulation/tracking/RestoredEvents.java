@@ -5,6 +5,7 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.Restores;
 import io.baton.simulation.node.SimAgent;
@@ -81,6 +82,20 @@ public final class RestoredEvents {
     Actor actor = new Actor("restore", "");
     events.add(
         new HistoryEvent(
-            revision, 0, type, group, member, 0, 0, 0, null, actor, List.of(), 0, details));
+            revision,
+            0,
+            type,
+            group,
+            member,
+            0,
+            0,
+            0,
+            null,
+            actor,
+            List.of(),
+            0,
+            details,
+            null,
+            HistoryLane.GENERAL));
   }
 }

@@ -6,6 +6,7 @@ import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.simulation.Scenario;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.SimulationTrace;
@@ -73,7 +74,7 @@ final class CausesAreTrueTest {
 
   @Test
   void aLossThatTheOperatorDidNotAcceptIsAViolation() {
-    commands.onSent(ACTOR, new OperatorCommand.Failover(GROUP, 0, "m2", false));
+    commands.onSent(ACTOR, new OperatorCommand.Failover(GROUP, 0, "m2", false, false));
     apply(HistoryEvent.Type.FAILOVER_APPROVED, "", ChangeCause.FAILOVER, Map.of("target", "m2"));
     assertThat(violation()).isNull();
 
@@ -109,7 +110,21 @@ final class CausesAreTrueTest {
       Map<String, String> details) {
     HistoryEvent event =
         new HistoryEvent(
-            1, 0, type, GROUP, member, 0, 7, 1, cause, new Actor(ACTOR, ""), List.of(), 0, details);
+            1,
+            0,
+            type,
+            GROUP,
+            member,
+            0,
+            7,
+            1,
+            cause,
+            new Actor(ACTOR, ""),
+            List.of(),
+            0,
+            details,
+            null,
+            HistoryLane.GENERAL);
     invariant.onEvent(event, cluster.releases().held(event.epoch()));
     cluster.releases().onEvent(event, cluster.coordinators().get(0).state());
   }

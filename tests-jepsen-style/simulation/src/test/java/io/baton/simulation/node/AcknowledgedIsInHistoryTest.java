@@ -10,6 +10,7 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.RequestId;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryLane;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.invariant.AcknowledgedIsInHistory;
 import java.util.List;
@@ -119,7 +120,7 @@ final class AcknowledgedIsInHistoryTest {
   @Test
   void responseOlderThanTheRequestIsAViolation() {
     CommandRequest sent =
-        new CommandRequest(new RequestId("c", 1, 5), new Actor("two", ""), UPDATE);
+        new CommandRequest(new RequestId("c", 1, 5, 0), new Actor("two", ""), UPDATE);
 
     invariant.onResponse(sent, stored(3, 3));
 
@@ -135,7 +136,7 @@ final class AcknowledgedIsInHistoryTest {
   }
 
   private static CommandRequest request(String actor, Command command) {
-    return new CommandRequest(new RequestId("c", 1, 0), new Actor(actor, ""), command);
+    return new CommandRequest(new RequestId("c", 1, 0, 0), new Actor(actor, ""), command);
   }
 
   private static GroupSpec spec(long ttlMillis) {
@@ -169,6 +170,8 @@ final class AcknowledgedIsInHistoryTest {
         new Actor(actor, ""),
         List.of(),
         0,
-        ttlMillis == 0 ? Map.of() : Map.of("ttl_millis", Long.toString(ttlMillis)));
+        ttlMillis == 0 ? Map.of() : Map.of("ttl_millis", Long.toString(ttlMillis)),
+        null,
+        HistoryLane.GENERAL);
   }
 }

@@ -76,9 +76,10 @@ final class WireRoundTripTest {
   void openRequestSurvivesTheRoundTrip() {
     byte[] sent =
         WireRoundTrip.encodeFromAgent(
-            FeatureLevel.LATEST, new OutboundMessage.Open("a", 2, 3, "c", 4));
+            FeatureLevel.LATEST, new OutboundMessage.Open("a", 2, 3, "c", 4, false));
 
-    assertThat(WireRoundTrip.decodeOpen(sent)).isEqualTo(new OpenRequest("a", 2, 3, "c"));
+    assertThat(WireRoundTrip.decodeOpen(sent))
+        .isEqualTo(new OpenRequest("a", 2, 3, "c", "", false));
   }
 
   @Test
@@ -95,7 +96,8 @@ final class WireRoundTripTest {
             new io.baton.agent.internal.protocol.ReportedLocation("h", "z", 4, "h:5"),
             io.baton.agent.Readiness.READY,
             true,
-            true);
+            true,
+            null);
 
     assertRoundTrip(
         new OutboundMessage.Join(6, member, io.baton.agent.Readiness.SYNCING, 7),
@@ -127,7 +129,9 @@ final class WireRoundTripTest {
                 "h",
                 io.baton.agent.internal.protocol.MemberProgress.NONE)),
         new FromAgent.KeepAlive(
-            1, Map.of("g", new ReplicationProgress(2, 300), "h", new ReplicationProgress(0, -1))));
+            1,
+            Map.of("g", new ReplicationProgress(2, 300), "h", new ReplicationProgress(0, -1)),
+            Map.of()));
     assertRoundTrip(
         new OutboundMessage.Report(
             "g",
@@ -153,7 +157,9 @@ final class WireRoundTripTest {
             8,
             9,
             false,
-            new FromAgent.Releases(true, List.of(), Map.of())));
+            new FromAgent.Releases(true, List.of(), Map.of()),
+            null,
+            null));
     assertRoundTrip(new OutboundMessage.Leave("g", 1), new FromAgent.Leave("g", 1));
     assertRoundTrip(new OutboundMessage.CloseSession(), new FromAgent.Close());
   }
@@ -178,8 +184,8 @@ final class WireRoundTripTest {
             FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE,
             new ToAgent.PeerLists(PeerList.NONE, PEERS, true),
             List.of(
-                new ToAgent.LeaseInstruction(8, 9, 0, null),
-                new ToAgent.LeaseInstruction(10, 11, 12, ChangeCause.LAPSED)),
+                new ToAgent.LeaseInstruction(8, 9, 0, null, 0, null),
+                new ToAgent.LeaseInstruction(10, 11, 12, ChangeCause.LAPSED, 0, null)),
             ChangeCause.SUPERSEDED,
             List.of(),
             false,
@@ -249,10 +255,10 @@ final class WireRoundTripTest {
   @Test
   void acksJoinResponsesAndGroupViewsSurviveTheRoundTrip() {
     assertRoundTrip(
-        new ToAgent.Ack(1, 2, 3, List.of(new ToAgent.Coverage("g", 4, 5))),
+        new ToAgent.Ack(1, 2, 3, List.of(new ToAgent.Coverage("g", 4, 5, false))),
         new InboundMessage.Ack(1, 2, 3, List.of(new InboundMessage.Coverage("g", 4, 5))));
     assertRoundTrip(
-        new ToAgent.JoinAnswer(1, 2, 3, "g", new ToAgent.Coverage("g", 4, 5), null),
+        new ToAgent.JoinAnswer(1, 2, 3, "g", new ToAgent.Coverage("g", 4, 5, false), null),
         new InboundMessage.JoinAnswer(1, 2, 3, "g", new InboundMessage.Coverage("g", 4, 5), null));
     assertRoundTrip(
         new ToAgent.JoinAnswer(

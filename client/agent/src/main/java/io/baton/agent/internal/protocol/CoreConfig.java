@@ -35,17 +35,6 @@ public record CoreConfig(
   /** Selects a close timeout of max(15 s, the longest demote deadline + 5 s). */
   public static final long DEFAULT_CLOSE_TIMEOUT = -1;
 
-  /** Creates the configuration of an agent that is not expected to restart. */
-  public CoreConfig(
-      String agentId,
-      List<String> endpoints,
-      List<MemberConfig> members,
-      long marginNanos,
-      boolean haltWhenStuck,
-      long closeNanos) {
-    this(agentId, endpoints, members, marginNanos, haltWhenStuck, closeNanos, false, true, false);
-  }
-
   public CoreConfig {
     endpoints = List.copyOf(endpoints);
     members = List.copyOf(members);

@@ -26,14 +26,8 @@ public record KnownLeader(
     coordinators = List.copyOf(coordinators);
   }
 
-  /** Creates a hint without a number of sessions. */
-  public KnownLeader(
-      String clusterId, long term, String address, long revision, List<String> coordinators) {
-    this(clusterId, term, address, revision, coordinators, 0, 0);
-  }
-
   /** Creates a hint without a cluster id. */
   public KnownLeader(long term, String address, List<String> coordinators) {
-    this("", term, address, 0, coordinators);
+    this("", term, address, 0, coordinators, 0, 0);
   }
 }

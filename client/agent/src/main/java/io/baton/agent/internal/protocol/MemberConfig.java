@@ -41,34 +41,6 @@ public record MemberConfig(
     metadata = Collections.unmodifiableMap(new LinkedHashMap<>(metadata));
   }
 
-  /** Creates the settings of a member that does not create its group. */
-  public MemberConfig(
-      String group,
-      String member,
-      String incarnation,
-      String directory,
-      List<String> deadIncarnations,
-      String address,
-      Map<String, String> metadata,
-      ReportedLocation site,
-      Readiness readiness,
-      boolean batched,
-      boolean resyncs) {
-    this(
-        group,
-        member,
-        incarnation,
-        directory,
-        deadIncarnations,
-        address,
-        metadata,
-        site,
-        readiness,
-        batched,
-        resyncs,
-        null);
-  }
-
   MemberConfig withoutCreateGroup() {
     return new MemberConfig(
         group,
@@ -81,6 +53,7 @@ public record MemberConfig(
         site,
         readiness,
         batched,
-        resyncs);
+        resyncs,
+        null);
   }
 }

@@ -30,12 +30,6 @@ public sealed interface OutboundMessage {
       long seenRevision,
       boolean forOneCommand)
       implements OutboundMessage {
-    /** Creates the message of an ordinary agent. */
-    public Open(
-        String agentId, long streamNumber, long session, String clusterId, long seenRevision) {
-      this(agentId, streamNumber, session, clusterId, seenRevision, false);
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.open(this);
@@ -187,11 +181,6 @@ public sealed interface OutboundMessage {
    */
   record Release(String group, long number, long minHoldMillis, @Nullable JobResult result)
       implements OutboundMessage {
-    /** Creates the release of a plain lock. */
-    public Release(String group, long number, long minHoldMillis) {
-      this(group, number, minHoldMillis, null);
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.release(this);

@@ -145,11 +145,20 @@ class AgentCorePropertiesTest {
               ReportedLocation.UNKNOWN,
               Readiness.READY,
               false,
-              false);
+              false,
+              null);
       core =
           new AgentCore(
               new CoreConfig(
-                  "a", List.of("n1:1", "n2:1"), List.of(member), 0, false, 5_000_000_000L),
+                  "a",
+                  List.of("n1:1", "n2:1"),
+                  List.of(member),
+                  0,
+                  false,
+                  5_000_000_000L,
+                  false,
+                  true,
+                  false),
               random.split(),
               this);
       core.start(now());

@@ -46,7 +46,7 @@ final class CoreScript implements CoreEffects {
   long revision = JOIN_REVISION;
   long stream;
   String address = "";
-  OutboundMessage.Open lastOpen = new OutboundMessage.Open("", 0, 0, "", 0);
+  OutboundMessage.Open lastOpen = new OutboundMessage.Open("", 0, 0, "", 0, false);
   private long millis = 1_000;
   private int suspensions;
   private int unmeasuredSuspensions;
@@ -112,13 +112,22 @@ final class CoreScript implements CoreEffects {
         ReportedLocation.UNKNOWN,
         Readiness.READY,
         batched,
-        false);
+        false,
+        null);
   }
 
   private CoreScript(boolean haltWhenStuck, List<MemberConfig> members, long closeNanos) {
     CoreConfig config =
         new CoreConfig(
-            "agent", List.of("n1:1", "n2:1", "n3:1"), members, 0, haltWhenStuck, closeNanos);
+            "agent",
+            List.of("n1:1", "n2:1", "n3:1"),
+            members,
+            0,
+            haltWhenStuck,
+            closeNanos,
+            false,
+            true,
+            false);
     core = new AgentCore(config, new SplittableRandom(1), this);
   }
 

@@ -44,7 +44,8 @@ class DevClusterTest {
 
     assertThat(script.isValid(old)).isFalse();
     assertThat(script.takeEffects()).contains("onPassive 30 LOST");
-    assertThat(script.lastOpen).isEqualTo(new OutboundMessage.Open("agent", 2, 0, "second", 0));
+    assertThat(script.lastOpen)
+        .isEqualTo(new OutboundMessage.Open("agent", 2, 0, "second", 0, false));
     script.onPassiveReturns(30);
     script.revision = 1;
     welcome("second", true);

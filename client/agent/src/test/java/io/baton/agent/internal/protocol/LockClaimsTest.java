@@ -150,7 +150,7 @@ final class LockClaimsTest {
 
     assertThat(isValid(claim)).isFalse();
     assertThat(script.sent(OutboundMessage.Release.class))
-        .containsExactly(new OutboundMessage.Release(GROUP, 77, 0));
+        .containsExactly(new OutboundMessage.Release(GROUP, 77, 0, null));
   }
 
   @Test

@@ -421,10 +421,11 @@ class StreamTest {
   void aHintOfAnotherClusterIsIgnoredWhateverItsTerm() {
     String own = script.address;
     script.core.onLeaderHint(
-        script.now(), new KnownLeader("other", 50, "f1:1", 0, List.of("f1:1", "f2:1")));
+        script.now(), new KnownLeader("other", 50, "f1:1", 0, List.of("f1:1", "f2:1"), 0, 0));
     assertThat(script.address).isEqualTo(own);
     assertThat(script.core.coordinators()).containsExactly("n1:1", "n2:1", "n3:1");
-    script.core.onLeaderHint(script.now(), new KnownLeader("cluster", 2, "n9:1", 0, List.of()));
+    script.core.onLeaderHint(
+        script.now(), new KnownLeader("cluster", 2, "n9:1", 0, List.of(), 0, 0));
     assertThat(script.address).isEqualTo("n9:1");
   }
 
@@ -433,11 +434,12 @@ class StreamTest {
   void usesTheNewestCoordinatorListEvenWithinOneTerm() {
     script.welcome();
     script.core.onLeaderHint(
-        script.now(), new KnownLeader("cluster", 1, script.address, 30, List.of("n4:1", "n5:1")));
+        script.now(),
+        new KnownLeader("cluster", 1, script.address, 30, List.of("n4:1", "n5:1"), 0, 0));
     assertThat(script.core.coordinators()).contains("n4:1", "n5:1");
 
     script.core.onLeaderHint(
-        script.now(), new KnownLeader("cluster", 1, script.address, 20, List.of("n2:1")));
+        script.now(), new KnownLeader("cluster", 1, script.address, 20, List.of("n2:1"), 0, 0));
     assertThat(script.core.coordinators())
         .as("coordinators after an outdated list")
         .contains("n4:1", "n5:1");
@@ -448,12 +450,13 @@ class StreamTest {
     script.core.onStreamClosed(
         script.now(),
         script.stream,
-        new StreamCloseReason.NotLeader(new KnownLeader("other", 50, "f1:1", 0, List.of())));
+        new StreamCloseReason.NotLeader(new KnownLeader("other", 50, "f1:1", 0, List.of(), 0, 0)));
     for (int i = 0; i < 5; i++) {
       script.advance(100);
       assertThat(script.address).startsWith("n");
     }
-    script.core.onLeaderHint(script.now(), new KnownLeader("cluster", 2, "n9:1", 0, List.of()));
+    script.core.onLeaderHint(
+        script.now(), new KnownLeader("cluster", 2, "n9:1", 0, List.of(), 0, 0));
     assertThat(script.address).isEqualTo("n9:1");
   }
 
