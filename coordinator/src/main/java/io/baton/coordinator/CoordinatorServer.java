@@ -55,6 +55,7 @@ import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.storage.RocksStore;
 import io.baton.coordinator.ui.ProblemMonitor;
 import io.baton.coordinator.ui.StatusPage;
+import io.baton.files.internal.LeaseFormulas;
 import io.baton.health.problem.DiskRules;
 import io.baton.http.PageAuthorizer;
 import io.baton.metrics.MetricsPage;
@@ -81,7 +82,6 @@ import org.slf4j.LoggerFactory;
  */
 final class CoordinatorServer {
   private static final Logger LOG = LoggerFactory.getLogger(CoordinatorServer.class);
-  private static final int DRIFT_PERMILLE = 10;
   private static final long SETTLE_MILLIS = 30;
   private static final long TRANSFER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -172,7 +172,7 @@ final class CoordinatorServer {
             config.cluster(),
             config.node().id(),
             config.timing().electionMax().toMillis(),
-            DRIFT_PERMILLE,
+            LeaseFormulas.DRIFT_PERMILLE,
             InFlightLimit.DEFAULT,
             mode.createsGroups(),
             config.timing().delayStandbyRenewals());

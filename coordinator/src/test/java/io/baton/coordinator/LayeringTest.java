@@ -10,6 +10,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.baton.files.internal.GroupKey;
+import io.baton.files.internal.LeaseFormulas;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -47,9 +48,10 @@ class LayeringTest {
           .that()
           .resideInAPackage(ROOT + ".service..")
           .should()
-          .onlyDependOnClassesThat()
-          .resideInAnyPackage(
-              ROOT + ".service..", ROOT + ".state..", "java..", "org.jspecify.annotations");
+          .onlyDependOnClassesThat(
+              resideInAnyPackage(
+                      ROOT + ".service..", ROOT + ".state..", "java..", "org.jspecify.annotations")
+                  .or(belongToAnyOf(LeaseFormulas.class)));
 
   @ArchTest static final ArchRule rpcDependsOnNoOtherAdapter = adapter("rpc");
 

@@ -10,6 +10,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.baton.agent.replication.ReplicaOperations;
+import io.baton.files.internal.LeaseFormulas;
 
 /** Enforces the allowed dependencies between the agent's packages. */
 @AnalyzeClasses(packages = "io.baton.agent", importOptions = DoNotIncludeTests.class)
@@ -29,6 +30,7 @@ class LayersTest {
                   .or(
                       belongToAnyOf(
                           ActiveMember.class,
+                          LeaseFormulas.class,
                           AgentProblem.class,
                           ProblemCode.class,
                           Cause.class,

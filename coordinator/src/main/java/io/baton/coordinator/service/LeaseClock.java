@@ -1,5 +1,6 @@
 package io.baton.coordinator.service;
 
+import io.baton.files.internal.LeaseFormulas;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -12,7 +13,7 @@ final class LeaseClock {
    * The expected interval between two readings. A gap of more than two ticks advances the clock by
    * only two ticks.
    */
-  static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(LeaseFormulas.TICK_MILLIS);
 
   /** The leader's clock is paused while its oldest round in flight is older than this. */
   static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);

@@ -4,6 +4,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.files.internal.LeaseFormulas;
 import java.util.concurrent.TimeUnit;
 
 /** Computes the durations that are derived from a TTL. */
@@ -11,8 +12,6 @@ final class LeaseTiming {
   /** How long a claim that will only join a lock's queue may wait to be batched. */
   static final long QUEUED_CLAIM_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-  private static final long MAX_KEEPALIVE_MILLIS = 2_000;
-  private static final long GRACE_SLACK_MILLIS = 500;
   private static final long MAX_STANDBY_DELAY_MILLIS = 400;
   private static final long MAX_IDLE_ROUND_MILLIS = 1_250;
   private static final int SESSIONS_WITHOUT_WINDOW = 100;
@@ -39,9 +38,7 @@ final class LeaseTiming {
    */
   static long keepaliveNanos(GroupSpec spec) {
     return TimeUnit.MILLISECONDS.toNanos(
-        spec.keepaliveMillis() == 0
-            ? Math.min(spec.ttlMillis() / 5, MAX_KEEPALIVE_MILLIS)
-            : spec.keepaliveMillis());
+        LeaseFormulas.keepaliveMillis(spec.ttlMillis(), spec.keepaliveMillis()));
   }
 
   /**
@@ -50,7 +47,9 @@ final class LeaseTiming {
    */
   static long maxKeepaliveNanos(GroupSpec spec, boolean holdsLeases) {
     long agentDefaultMillis =
-        Math.min(spec.ttlMillis() / (holdsLeases ? 5 : 3), MAX_KEEPALIVE_MILLIS);
+        holdsLeases
+            ? LeaseFormulas.keepaliveMillis(spec.ttlMillis(), 0)
+            : Math.min(spec.ttlMillis() / 3, LeaseFormulas.MAX_KEEPALIVE_MILLIS);
     return Math.max(keepaliveNanos(spec), TimeUnit.MILLISECONDS.toNanos(agentDefaultMillis));
   }
 
@@ -60,8 +59,9 @@ final class LeaseTiming {
    */
   static long reconnectGraceNanos(GroupSpec spec, boolean holdsLeases) {
     long keepaliveNanos = holdsLeases ? keepaliveNanos(spec) : maxKeepaliveNanos(spec, false);
-    long reconnect = 2 * keepaliveNanos + TimeUnit.MILLISECONDS.toNanos(GRACE_SLACK_MILLIS);
-    return Math.min(TimeUnit.MILLISECONDS.toNanos(spec.ttlMillis()), reconnect);
+    long keepaliveMillis = TimeUnit.NANOSECONDS.toMillis(keepaliveNanos);
+    long graceMillis = LeaseFormulas.reconnectGraceMillis(spec.ttlMillis(), keepaliveMillis);
+    return TimeUnit.MILLISECONDS.toNanos(graceMillis);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.baton.cli.doctor;
 
+import io.baton.files.internal.LeaseFormulas;
 import io.baton.health.AmountText;
 import io.baton.health.problem.Area;
 import io.baton.health.problem.Problem;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /** Checks that TTLs and election timeouts are long enough for the measured round trips. */
@@ -77,30 +79,28 @@ final class TimingCheck {
   private static Optional<Problem> checkMargin(
       List<Group> groups, long renewalMicros, long safeMillis, long maxMillis) {
     long needed = RENEWALS * renewalMicros / 1_000;
-    List<Group> checkMargin =
+    List<Group> tight =
         groups.stream().filter(group -> renewalWindowMillis(group, ttl(group)) < needed).toList();
-    if (checkMargin.isEmpty()) {
+    if (tight.isEmpty()) {
       return Optional.empty();
     }
-    Group first = checkMargin.get(0);
+    Group first = tight.get(0);
     String latencyAdvice =
         "reduce the latency of the network to the leader, and of the coordinators' disks";
     OptionalLong sufficientTtl =
         LongStream.iterate(safeMillis, ttl -> ttl <= maxMillis, ttl -> ttl / 1_000 * 1_000 + 1_000)
             .filter(
-                ttl ->
-                    checkMargin.stream()
-                        .allMatch(group -> renewalWindowMillis(group, ttl) >= needed))
+                ttl -> tight.stream().allMatch(group -> renewalWindowMillis(group, ttl) >= needed))
             .findFirst();
     return Optional.of(
         Problem.of(
             ProblemCode.TTL_TIGHT,
             first.getName(),
             "a renewal from here takes %s, and the TTL of %s is too short for %d in a row: an active member with this latency can lose its lease after one brief delay"
-                .formatted(AmountText.micros(renewalMicros), describe(checkMargin), RENEWALS),
+                .formatted(AmountText.micros(renewalMicros), describe(tight), RENEWALS),
             Remedy.advice(
                 sufficientTtl.isPresent()
-                    ? setTtlAdvice(checkMargin, sufficientTtl.getAsLong()) + "; or " + latencyAdvice
+                    ? setTtlAdvice(tight, sufficientTtl.getAsLong()) + "; or " + latencyAdvice
                     : latencyAdvice)));
   }
 
@@ -109,9 +109,10 @@ final class TimingCheck {
    * the drift bound, the safety margin and the keepalive interval.
    */
   private static long renewalWindowMillis(Group group, long ttlMillis) {
-    long configured = group.getSpec().getKeepaliveMillis();
-    long keepalive = configured == 0 ? Math.min(ttlMillis / 5, 2_000) : configured;
-    return ttlMillis - ttlMillis / 100 - Math.max(250, ttlMillis / 10) - keepalive;
+    return ttlMillis
+        - LeaseFormulas.driftMillis(ttlMillis)
+        - TimeUnit.NANOSECONDS.toMillis(LeaseFormulas.defaultMarginNanos(ttlMillis))
+        - LeaseFormulas.keepaliveMillis(ttlMillis, group.getSpec().getKeepaliveMillis());
   }
 
   private static String describe(List<Group> groups) {

@@ -1,5 +1,9 @@
 package io.baton.cli.spec;
 
+import static io.baton.files.internal.LeaseFormulas.PROMISE_MILLIS;
+import static io.baton.files.internal.LeaseFormulas.TICK_MILLIS;
+
+import io.baton.files.internal.LeaseFormulas;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.FailoverKind;
@@ -18,22 +22,10 @@ import java.util.List;
  * new leader gives sessions time to reconnect (protocol rule 9).
  */
 public final class FailoverTime {
-  /** The leader's allowance for the drift between two clocks. */
-  private static final int DRIFT_PERMILLE = 10;
-
-  /** The lease clock's tick. Deadlines are checked once per tick. */
-  private static final long TICK_MILLIS = 100;
-
   /** The election timeouts in a leader change: one to detect the failure, and two attempts. */
   private static final int ELECTION_TIMEOUTS = 3;
 
   private static final long DEFAULT_ELECTION_MAX_MILLIS = 600;
-
-  /** The duration of a peer's promise: two seconds, plus the drift of a slow clock. */
-  private static final long PROMISE_MILLIS = 2_020;
-
-  private static final long MAX_KEEPALIVE_MILLIS = 2_000;
-  private static final long RECONNECT_MILLIS = 500;
 
   private FailoverTime() {}
 
@@ -51,7 +43,7 @@ public final class FailoverTime {
       return List.of("worst-case failover: unbounded, until an operator runs baton failover");
     }
     long ttl = spec.getTtlMillis();
-    long drift = ttl * DRIFT_PERMILLE / 1_000;
+    long drift = LeaseFormulas.driftMillis(ttl);
     boolean replicated =
         spec.getReplication() == Replication.REPLICATION_ASYNCHRONOUS
             || spec.getReplication() == Replication.REPLICATION_SYNCHRONOUS;
@@ -93,7 +85,7 @@ public final class FailoverTime {
    */
   private static List<String> allActiveLines(GroupSpec spec, long electionMaxMillis) {
     long ttl = spec.getTtlMillis();
-    long drift = ttl * DRIFT_PERMILLE / 1_000;
+    long drift = LeaseFormulas.driftMillis(ttl);
     long ended = ttl + drift + TICK_MILLIS;
     long election = electionMillis(electionMaxMillis);
     long withLeaderFailure = Math.max(ended, election + reconnectGraceMillis(spec) + TICK_MILLIS);
@@ -119,17 +111,14 @@ public final class FailoverTime {
   private static long promise(GroupSpec spec) {
     return spec.getFailover().getOnCoordinatorLoss()
             == CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE
-        ? PROMISE_MILLIS
+        ? PROMISE_MILLIS + LeaseFormulas.driftMillis(PROMISE_MILLIS)
         : 0;
   }
 
   /** Returns the time that a new leader gives sessions to reconnect (protocol rule 9). */
   private static long reconnectGraceMillis(GroupSpec spec) {
-    long keepalive =
-        spec.getKeepaliveMillis() == 0
-            ? Math.min(spec.getTtlMillis() / 5, MAX_KEEPALIVE_MILLIS)
-            : spec.getKeepaliveMillis();
-    return Math.min(spec.getTtlMillis(), 2 * keepalive + RECONNECT_MILLIS);
+    long keepalive = LeaseFormulas.keepaliveMillis(spec.getTtlMillis(), spec.getKeepaliveMillis());
+    return LeaseFormulas.reconnectGraceMillis(spec.getTtlMillis(), keepalive);
   }
 
   private static long electionMillis(long electionMaxMillis) {
@@ -142,7 +131,7 @@ public final class FailoverTime {
     return "  assumptions"
         + (electionMaxMillis == 0 ? " (your cluster may differ)" : "")
         + ": drift of "
-        + DRIFT_PERMILLE / 10
+        + LeaseFormulas.DRIFT_PERMILLE / 10
         + "%, election in "
         + TimeFormats.setting(election)
         + " (three timeouts of "

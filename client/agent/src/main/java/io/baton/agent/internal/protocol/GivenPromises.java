@@ -1,16 +1,14 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.files.internal.LeaseFormulas;
+
 /**
  * Tracks this process's promises to the group's active members not to start any lease for a while.
  * The process measures a promise on its own clock, from the time of its response. The active member
  * measures from the time of its request, which is earlier.
  */
 final class GivenPromises {
-  /**
-   * The duration of a promise. It is shorter than any realistic failover, and spans four request
-   * intervals.
-   */
-  static final long PROMISE_MILLIS = 2_000;
+  static final long PROMISE_MILLIS = LeaseFormulas.PROMISE_MILLIS;
 
   private final LeaseDurations durations;
   private long until = NanoTimes.DISTANT_PAST;

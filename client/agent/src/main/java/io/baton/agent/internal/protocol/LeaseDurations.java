@@ -1,14 +1,14 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.files.internal.LeaseFormulas;
+
 /**
  * Computes how long a lease lasts on the agent's side: the TTL minus the clock drift bound and the
  * margin (protocol rule 11).
  */
 final class LeaseDurations {
-  private static final long MIN_DEFAULT_MARGIN = 250 * NanoTimes.MILLI;
-
   private final long configuredMargin;
-  private int driftPermille = 10;
+  private int driftPermille = LeaseFormulas.DRIFT_PERMILLE;
 
   /** Creates an instance. A margin of 0 selects max(250 ms, TTL / 10). */
   LeaseDurations(long configuredMarginNanos) {
@@ -50,8 +50,6 @@ final class LeaseDurations {
   }
 
   long margin(long ttlMillis) {
-    return configuredMargin != 0
-        ? configuredMargin
-        : Math.max(MIN_DEFAULT_MARGIN, ttlMillis * NanoTimes.MILLI / 10);
+    return configuredMargin != 0 ? configuredMargin : LeaseFormulas.defaultMarginNanos(ttlMillis);
   }
 }

@@ -1,5 +1,7 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.files.internal.LeaseFormulas;
+
 /** Constants and helpers for instants and durations of agent time, in nanoseconds. */
 final class NanoTimes {
   /** An instant before every clock reading. As a deadline, it has always passed. */
@@ -17,13 +19,8 @@ final class NanoTimes {
    * Returns the default timing for a TTL, which applies if the group sets no keepalive interval.
    */
   static SessionTiming defaultTiming(long ttlMillis, boolean holdsLeases) {
-    long keepAlive = keepAlive(ttlMillis);
+    long keepAlive = LeaseFormulas.defaultKeepaliveNanos(ttlMillis);
     return new SessionTiming(holdsLeases ? keepAlive : idleKeepAlive(ttlMillis), 2 * keepAlive);
-  }
-
-  /** Returns the keepalive interval for leases with the given TTL. */
-  private static long keepAlive(long ttlMillis) {
-    return Math.min(ttlMillis * MILLI / 5, 2 * SECOND);
   }
 
   /**
@@ -34,6 +31,8 @@ final class NanoTimes {
   private static long idleKeepAlive(long ttlMillis) {
     long ttl = ttlMillis * MILLI;
     long idle = Math.min(ttl / 3, ttl / 2 - SECOND / 2);
-    return Math.max(keepAlive(ttlMillis), Math.min(idle, 2 * SECOND));
+    return Math.max(
+        LeaseFormulas.defaultKeepaliveNanos(ttlMillis),
+        Math.min(idle, LeaseFormulas.MAX_KEEPALIVE_MILLIS * MILLI));
   }
 }
