@@ -48,7 +48,7 @@ public final class GroupHealth {
     Optional<String> wait = ReplicationHealth.waitReason(group.getReplication());
     if (wait.isPresent()
         && group.getHeldBackList().stream()
-            .allMatch(slot -> slot.getRule().equals("CATCHING_UP"))) {
+            .allMatch(slot -> slot.getRule().equals(RuleNames.CATCHING_UP))) {
       return wait.get();
     }
     if (group.getHeldBackCount() > 0) {
@@ -143,7 +143,7 @@ public final class GroupHealth {
 
   /** Returns whether this slot stays free until an operator fails it over. */
   public static boolean waitsForOperator(HeldBack slot) {
-    return slot.getRule().equals("MANUAL") || slot.getRule().equals("OBSERVE");
+    return slot.getRule().equals(RuleNames.MANUAL) || slot.getRule().equals(RuleNames.OBSERVE);
   }
 
   /** Returns whether a member reports that it is unhealthy and is not gone. */

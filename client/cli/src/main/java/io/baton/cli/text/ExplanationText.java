@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.health.RuleNames;
 import io.baton.health.ZoneHealth;
 import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.TimeFormats;
@@ -56,7 +57,7 @@ public final class ExplanationText {
   public static String exclusionReasons(String member, ExplainResponse explanation) {
     List<Candidate> others =
         explanation.getCandidatesList().stream()
-            .filter(c -> !c.getChosen() && !c.getRule().equals("NOT_FIRST"))
+            .filter(c -> !c.getChosen() && !c.getRule().equals(RuleNames.NOT_FIRST))
             .filter(c -> !c.getMember().equals(explanation.getHolder()))
             .toList();
     return EnumNames.printable(

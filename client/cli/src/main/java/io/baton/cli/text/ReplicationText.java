@@ -1,6 +1,7 @@
 package io.baton.cli.text;
 
 import io.baton.health.ReplicationHealth;
+import io.baton.health.RuleNames;
 import io.baton.operator.internal.replica.TaskHarm;
 import io.baton.proto.v1.Candidate;
 import io.baton.proto.v1.ExplainResponse;
@@ -18,15 +19,16 @@ public final class ReplicationText {
   /** The rules that exclude a member because of its data, and that an operator can override. */
   private static final Set<String> OVERRIDABLE =
       Set.of(
-          "STALE_POSITION",
-          "UNKNOWN_DATA",
-          "LAGS",
-          "NOT_IN_SYNC",
-          "BEHIND_FINAL_POSITION",
-          "MAY_BE_BEHIND");
+          RuleNames.STALE_POSITION,
+          RuleNames.UNKNOWN_DATA,
+          RuleNames.LAGS,
+          RuleNames.NOT_IN_SYNC,
+          RuleNames.BEHIND_FINAL_POSITION,
+          RuleNames.MAY_BE_BEHIND);
 
   /** The rules that even {@code --accept-data-loss} does not override. */
-  private static final Set<String> NEVER_PROMOTED = Set.of("NO_POSITION", "OLD_AGENT");
+  private static final Set<String> NEVER_PROMOTED =
+      Set.of(RuleNames.NO_POSITION, RuleNames.OLD_AGENT);
 
   private ReplicationText() {}
 
@@ -144,7 +146,8 @@ public final class ReplicationText {
     boolean unverified = isUnverified(response);
     boolean resolvesItself =
         !response.getChosen().isEmpty()
-            || Set.of("AWAITING_POSITIONS", "CATCHING_UP").contains(response.getHeldBack());
+            || Set.of(RuleNames.AWAITING_POSITIONS, RuleNames.CATCHING_UP)
+                .contains(response.getHeldBack());
     if (resolvesItself && !unverified) {
       return Optional.empty();
     }
@@ -163,7 +166,7 @@ public final class ReplicationText {
   }
 
   private static boolean isUnverified(ExplainResponse response) {
-    return response.getHeldBack().equals("DATA_UNVERIFIED");
+    return response.getHeldBack().equals(RuleNames.DATA_UNVERIFIED);
   }
 
   /** Says what promoting a copy would lose, as a phrase that follows the word "loses". */
@@ -177,7 +180,8 @@ public final class ReplicationText {
         response.getCandidatesList().stream()
             .anyMatch(
                 c ->
-                    c.getMember().equals(replica.getMember()) && c.getRule().equals("NOT_IN_SYNC"));
+                    c.getMember().equals(replica.getMember())
+                        && c.getRule().equals(RuleNames.NOT_IN_SYNC));
     if (replica.getInSync() && !excluded) {
       return "no acknowledged write";
     }

@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.health.RuleNames;
 import io.baton.operator.internal.EnumNames;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.GetStatusResponse;
@@ -75,22 +76,23 @@ record UnfilledSlots(
   private static String advice(
       GetStatusResponse status, Group group, SortedSet<Integer> slots, String rule) {
     return switch (rule) {
-      case "OLD_COPY" -> "the coordinators' data was rolled back to an older copy";
-      case "RESTORED" -> "the cluster was restored: waiting for earlier leases to expire";
-      case "LOCK_DELAY" -> "the last holder did not confirm its stop: waiting for lock-delay";
-      case "AWAITING_POSITIONS" -> "waiting for the members to report their positions";
-      case "CATCHING_UP" -> "waiting for a successor to catch up";
-      case "DATA_UNVERIFIED" ->
+      case RuleNames.OLD_COPY -> "the coordinators' data was rolled back to an older copy";
+      case RuleNames.RESTORED -> "the cluster was restored: waiting for earlier leases to expire";
+      case RuleNames.LOCK_DELAY ->
+          "the last holder did not confirm its stop: waiting for lock-delay";
+      case RuleNames.AWAITING_POSITIONS -> "waiting for the members to report their positions";
+      case RuleNames.CATCHING_UP -> "waiting for a successor to catch up";
+      case RuleNames.DATA_UNVERIFIED ->
           "the records of the data may be stale, so an operator must choose. Try: baton explain "
               + group.getName();
-      case "FLAPPING" -> "the flap budget is exhausted. Try: baton ack " + group.getName();
-      case "PAUSED" ->
+      case RuleNames.FLAPPING -> "the flap budget is exhausted. Try: baton ack " + group.getName();
+      case RuleNames.PAUSED ->
           group.hasPaused() || !status.hasPaused()
               ? "the group is paused. Try: baton resume " + group.getName()
               : "the cluster is paused. Try: baton resume --cluster";
-      case "MANUAL", "OBSERVE" ->
+      case RuleNames.MANUAL, RuleNames.OBSERVE ->
           "failover is manual. Try: baton failover " + slotArguments(group, slots);
-      case "CROSS_ZONE" ->
+      case RuleNames.CROSS_ZONE ->
           "cross-zone failover is manual. Try: baton failover " + slotArguments(group, slots);
       default -> "Try: baton explain " + slotArguments(group, slots);
     };

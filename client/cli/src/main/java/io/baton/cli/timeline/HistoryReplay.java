@@ -1,5 +1,6 @@
 package io.baton.cli.timeline;
 
+import io.baton.health.EventNames;
 import io.baton.operator.internal.StopEvents;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
@@ -62,7 +63,7 @@ final class HistoryReplay {
     Set<Long> granted =
         history
             .ofGroup()
-            .filter(e -> e.getType().equals("LEASE_GRANTED"))
+            .filter(e -> e.getType().equals(EventNames.LEASE_GRANTED))
             .map(Event::getRevision)
             .collect(Collectors.toSet());
     history
@@ -81,11 +82,11 @@ final class HistoryReplay {
   /** Returns whether the event describes a change to an existing lease. */
   private static boolean isLeaseEvent(Event event) {
     return switch (event.getType()) {
-      case "LEASE_STARTED",
-          "LEASE_RELEASE_REQUESTED",
-          "LEASE_RELEASE_ABORTED",
-          "LEASE_REVOKED",
-          "LEASE_ENDED" ->
+      case EventNames.LEASE_STARTED,
+          EventNames.LEASE_RELEASE_REQUESTED,
+          EventNames.LEASE_RELEASE_ABORTED,
+          EventNames.LEASE_REVOKED,
+          EventNames.LEASE_ENDED ->
           true;
       default -> false;
     };
@@ -110,33 +111,35 @@ final class HistoryReplay {
   }
 
   private static MemberState phaseBefore(Event event) {
-    return event.getType().equals("LEASE_STARTED") ? MemberState.STARTING : MemberState.ACTIVE;
+    return event.getType().equals(EventNames.LEASE_STARTED)
+        ? MemberState.STARTING
+        : MemberState.ACTIVE;
   }
 
   private void apply(Event event) {
     switch (event.getType()) {
-      case "MEMBER_JOINED", "READINESS_CHANGED" ->
+      case EventNames.MEMBER_JOINED, EventNames.READINESS_CHANGED ->
           member(event.getMember())
               .setPresence(
                   event.getRevision() > compacted
                       ? readiness(event.getDetailsOrDefault("readiness", ""))
                       : MemberState.UNKNOWN);
-      case "MEMBER_GONE" -> member(event.getMember()).setPresence(MemberState.GONE);
-      case "MEMBER_DRAINED" -> drainedMembers.add(event.getMember());
-      case "MEMBER_UNDRAINED" -> drainedMembers.remove(event.getMember());
-      case "HOST_DRAINED" -> drainedHosts.add(event.getDetailsOrDefault("host", ""));
-      case "HOST_UNDRAINED" -> drainedHosts.remove(event.getDetailsOrDefault("host", ""));
-      case "ZONE_DRAINED" -> drainedZones.add(event.getDetailsOrDefault("zone", ""));
-      case "ZONE_UNDRAINED" -> drainedZones.remove(event.getDetailsOrDefault("zone", ""));
-      case "GROUP_REMOVED" -> drainedMembers.clear();
-      case "LEASE_GRANTED" -> granted(event);
-      case "LEASE_STARTED", "LEASE_RELEASE_ABORTED" ->
+      case EventNames.MEMBER_GONE -> member(event.getMember()).setPresence(MemberState.GONE);
+      case EventNames.MEMBER_DRAINED -> drainedMembers.add(event.getMember());
+      case EventNames.MEMBER_UNDRAINED -> drainedMembers.remove(event.getMember());
+      case EventNames.HOST_DRAINED -> drainedHosts.add(event.getDetailsOrDefault("host", ""));
+      case EventNames.HOST_UNDRAINED -> drainedHosts.remove(event.getDetailsOrDefault("host", ""));
+      case EventNames.ZONE_DRAINED -> drainedZones.add(event.getDetailsOrDefault("zone", ""));
+      case EventNames.ZONE_UNDRAINED -> drainedZones.remove(event.getDetailsOrDefault("zone", ""));
+      case EventNames.GROUP_REMOVED -> drainedMembers.clear();
+      case EventNames.LEASE_GRANTED -> granted(event);
+      case EventNames.LEASE_STARTED, EventNames.LEASE_RELEASE_ABORTED ->
           member(event.getMember()).advance(event.getSlot(), MemberState.ACTIVE);
-      case "LEASE_RELEASE_REQUESTED" ->
+      case EventNames.LEASE_RELEASE_REQUESTED ->
           member(event.getMember()).advance(event.getSlot(), MemberState.RELEASING);
-      case "LEASE_REVOKED" -> revocations.put(event.getEpoch(), event.getCause());
-      case "LEASE_ENDED" -> onLeaseEnded(event);
-      case "CLUSTER_RESTORED" -> onClusterRestored();
+      case EventNames.LEASE_REVOKED -> revocations.put(event.getEpoch(), event.getCause());
+      case EventNames.LEASE_ENDED -> onLeaseEnded(event);
+      case EventNames.CLUSTER_RESTORED -> onClusterRestored();
       default -> {}
     }
     members.forEach((id, member) -> member.drained(isDrained(id)));

@@ -1,5 +1,6 @@
 package io.baton.cli.timeline;
 
+import io.baton.health.EventNames;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Site;
 import java.util.EnumMap;
@@ -42,7 +43,7 @@ public record Timeline(
     /** Returns whether none of the group's events are missing. */
     boolean isComplete() {
       return compactedRevision == 0
-          || ofGroup().anyMatch(event -> event.getType().equals("GROUP_CREATED"));
+          || ofGroup().anyMatch(event -> event.getType().equals(EventNames.GROUP_CREATED));
     }
 
     /** Returns whether the group has retained events from the compacted part of the history. */

@@ -1,5 +1,6 @@
 package io.baton.operator.internal;
 
+import io.baton.health.EventNames;
 import io.baton.operator.DiscardedLog;
 import io.baton.operator.ForcedStop;
 import io.baton.proto.v1.Event;
@@ -53,7 +54,7 @@ final class DrainHistory {
       page = cluster.read(false, stub -> stub.listEvents(request));
       for (Event event : page.getEventsList()) {
         String holder = RemainingLeases.holder(event.getGroup(), event.getMember());
-        if (event.getType().equals("CATCH_UP_TIMED_OUT")) {
+        if (event.getType().equals(EventNames.CATCH_UP_TIMED_OUT)) {
           successors.onCatchUpTimedOut(event.getGroup());
         } else if (drained.contains(holder)) {
           apply(holder, event);
@@ -68,13 +69,13 @@ final class DrainHistory {
 
   private void apply(String holder, Event event) {
     switch (event.getType()) {
-      case "LEASE_RELEASE_ABORTED" -> {
+      case EventNames.LEASE_RELEASE_ABORTED -> {
         if (StopEvents.endsDrain(event)) {
           aborts.putIfAbsent(holder, event);
         }
       }
-      case "LEASE_REVOKED" -> revocations.put(event.getEpoch(), event);
-      case "LEASE_ENDED" -> {
+      case EventNames.LEASE_REVOKED -> revocations.put(event.getEpoch(), event);
+      case EventNames.LEASE_ENDED -> {
         successors.onLeaseEnded(event);
         vacatedGroups.add(event.getGroup());
         StopEvents.forcedStop(event, revocations.remove(event.getEpoch()))
@@ -86,10 +87,10 @@ final class DrainHistory {
 
   /** Only the last grant before a start counts, because each is measured against the same log. */
   private void applyToSuccessor(Event event) {
-    if (event.getType().equals("LEASE_GRANTED")) {
+    if (event.getType().equals(EventNames.LEASE_GRANTED)) {
       discarded.remove(event.getGroup());
       GrantEvents.discarded(event).ifPresent(log -> discarded.put(event.getGroup(), log));
-    } else if (event.getType().equals("LEASE_STARTED")) {
+    } else if (event.getType().equals(EventNames.LEASE_STARTED)) {
       vacatedGroups.remove(event.getGroup());
     }
   }

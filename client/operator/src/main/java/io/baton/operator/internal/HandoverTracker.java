@@ -1,5 +1,6 @@
 package io.baton.operator.internal;
 
+import io.baton.health.EventNames;
 import io.baton.operator.DiscardedLog;
 import io.baton.operator.ForcedStop;
 import io.baton.operator.Switchover;
@@ -124,7 +125,7 @@ public final class HandoverTracker {
     if (!event.getGroup().equals(request.getGroup()) || !isInProgress()) {
       return null;
     }
-    if (event.getType().equals("GROUP_DELETED")) {
+    if (event.getType().equals(EventNames.GROUP_DELETED)) {
       state = State.GROUP_DELETED;
       return line(event, "the group is being deleted");
     }
@@ -134,11 +135,11 @@ public final class HandoverTracker {
     if (event.getSlot() != request.getSlot()) {
       return null;
     }
-    if (event.getType().equals("CATCH_UP_TIMED_OUT")) {
+    if (event.getType().equals(EventNames.CATCH_UP_TIMED_OUT)) {
       catchUpTimedOut = true;
       return line(event, request.getGroup(), "catch-up-deadline passed");
     }
-    if (event.getType().equals("SWITCHOVER_DROPPED")) {
+    if (event.getType().equals(EventNames.SWITCHOVER_DROPPED)) {
       return state == State.WAITING ? notBegun(event, describeDrop(event)) : null;
     }
     return event.getEpoch() < oldEpoch ? null : onLease(event);
@@ -146,14 +147,15 @@ public final class HandoverTracker {
 
   private @Nullable String onLease(Event event) {
     return switch (event.getType()) {
-      case "SWITCHOVER_PLANNED" -> onPlanned(event);
-      case "LEASE_RELEASE_REQUESTED" ->
+      case EventNames.SWITCHOVER_PLANNED -> onPlanned(event);
+      case EventNames.LEASE_RELEASE_REQUESTED ->
           event.getEpoch() == oldEpoch ? onReleaseRequested(event) : null;
-      case "LEASE_RELEASE_ABORTED" -> event.getEpoch() == oldEpoch ? onAborted(event) : null;
-      case "LEASE_REVOKED" -> onRevoked(event);
-      case "LEASE_ENDED" -> ended(event);
-      case "LEASE_GRANTED" -> onGranted(event);
-      case "LEASE_STARTED" -> onStarted(event);
+      case EventNames.LEASE_RELEASE_ABORTED ->
+          event.getEpoch() == oldEpoch ? onAborted(event) : null;
+      case EventNames.LEASE_REVOKED -> onRevoked(event);
+      case EventNames.LEASE_ENDED -> ended(event);
+      case EventNames.LEASE_GRANTED -> onGranted(event);
+      case EventNames.LEASE_STARTED -> onStarted(event);
       default -> null;
     };
   }
@@ -182,7 +184,7 @@ public final class HandoverTracker {
    * count.
    */
   private boolean isLossOfTarget(Event event) {
-    return event.getType().equals("MEMBER_GONE")
+    return event.getType().equals(EventNames.MEMBER_GONE)
         && event.getMember().equals(request.getTo())
         && event.getCause() != Cause.CAUSE_SUPERSEDED
         && event.getCause() != Cause.CAUSE_PROVEN_DEAD;

@@ -1,5 +1,6 @@
 package io.baton.cli.command.inspect;
 
+import io.baton.health.EventNames;
 import io.baton.health.ReadinessCode;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
@@ -30,10 +31,13 @@ final class CommandMemberEvents {
   /** Returns whether an event is routine. The loss of a member is not. */
   boolean isRoutine(Event event) {
     return switch (event.getType()) {
-      case "READINESS_CHANGED" -> identifiesMember(event);
-      case "MEMBER_JOINED", "RELEASE_REQUESTS_ENABLED" -> members.contains(key(event));
-      case "MEMBER_GONE" -> event.getCause() == Cause.CAUSE_LEFT && members.contains(key(event));
-      case "SESSION_OPENED", "SESSION_ENDED" -> sessions.contains(event.getSession());
+      case EventNames.READINESS_CHANGED -> identifiesMember(event);
+      case EventNames.MEMBER_JOINED, EventNames.RELEASE_REQUESTS_ENABLED ->
+          members.contains(key(event));
+      case EventNames.MEMBER_GONE ->
+          event.getCause() == Cause.CAUSE_LEFT && members.contains(key(event));
+      case EventNames.SESSION_OPENED, EventNames.SESSION_ENDED ->
+          sessions.contains(event.getSession());
       default -> false;
     };
   }

@@ -8,6 +8,7 @@ import io.baton.cli.text.Display;
 import io.baton.cli.timeline.Timeline;
 import io.baton.cli.timeline.Timeline.History;
 import io.baton.cli.timeline.TimelineText;
+import io.baton.health.EventNames;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
@@ -105,10 +106,12 @@ public final class TimelineCommand extends ClusterSubcommand {
     GetStatusResponse status = context.operator(cluster).cluster().overview(request);
     status
         .getDrainedHostsList()
-        .forEach(host -> addIfMissing(events, firstUncompacted, "HOST_DRAINED", "host", host));
+        .forEach(
+            host -> addIfMissing(events, firstUncompacted, EventNames.HOST_DRAINED, "host", host));
     status
         .getDrainedZonesList()
-        .forEach(zone -> addIfMissing(events, firstUncompacted, "ZONE_DRAINED", "zone", zone));
+        .forEach(
+            zone -> addIfMissing(events, firstUncompacted, EventNames.ZONE_DRAINED, "zone", zone));
     return events;
   }
 
@@ -161,7 +164,7 @@ public final class TimelineCommand extends ClusterSubcommand {
     Map<String, Site> sites = new HashMap<>();
     if (events.stream()
         .map(Event::getType)
-        .noneMatch(Set.of("HOST_DRAINED", "ZONE_DRAINED")::contains)) {
+        .noneMatch(Set.of(EventNames.HOST_DRAINED, EventNames.ZONE_DRAINED)::contains)) {
       return sites;
     }
     ListMembersRequest request = ListMembersRequest.newBuilder().setLocal(read.local).build();
