@@ -8,6 +8,8 @@ import io.baton.agent.Readiness;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.coordinator.memory.InMemoryCoordinator;
 import io.baton.coordinator.service.CoordinatorCore;
+import io.baton.coordinator.service.ResponseHandler;
+import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.operator.Operator;
 import io.baton.proto.v1.GroupSpec;
@@ -18,9 +20,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** A real coordinator and real agents in this process, connected over the loopback interface. */
@@ -29,12 +33,13 @@ final class LiveCluster implements AutoCloseable {
   private final AgentRuntime runtime = new AgentRuntime();
   private final List<Agent> agents = new ArrayList<>();
   private final InMemoryCoordinator coordinator;
+  private final CoordinatorCore core;
   private final Operator operator;
 
   LiveCluster() throws IOException {
     coordinator =
         new InMemoryCoordinator(coreThread, System::nanoTime, FeatureLevel.LATEST, api -> api);
-    CoordinatorCore core = coordinator.callOnCore(node -> node).join();
+    core = coordinator.callOnCore(node -> node).join();
     var unused = coreThread.scheduleWithFixedDelay(core::tick, 0, 5, TimeUnit.MILLISECONDS);
     operator = Operator.builder(coordinator.endpoint()).timeout(Duration.ofMinutes(1)).connect();
     eventually(() -> !operator.cluster().hello().getClusterId().isEmpty());
@@ -86,6 +91,18 @@ final class LiveCluster implements AutoCloseable {
   /** Returns the holders of all leases, ordered by group. */
   List<String> holders() {
     return operator.groups().leases("").stream().map(Lease::getMember).toList();
+  }
+
+  Operator operator() {
+    return operator;
+  }
+
+  /** Runs a query of the coordinator's state on the core thread. */
+  <T> T read(Function<ClusterState, T> query) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    coreThread.execute(
+        () -> core.read(false, view -> query.apply(view.state()), ResponseHandler.into(result)));
+    return result.orTimeout(1, TimeUnit.MINUTES).join();
   }
 
   String endpoint() {

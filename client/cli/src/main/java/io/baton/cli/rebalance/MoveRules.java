@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which moves one group allows. These rules are stricter than those of a switchover, with
- * which an operator can override the group's preferences.
+ * which an operator can override the group's preferences. {@code MoveRulesPolicyTest} compares them
+ * with the coordinator's failover policy.
  */
 final class MoveRules {
   private final Group group;
