@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,6 +37,10 @@ final class ModuleLayoutTest {
           "client/testkit", List.of("client/agent", "coordinator"),
           "deploy", List.of("client/cli", "coordinator"),
           "examples", List.of("client/agent", "client/fence-jdbc", "client/integrations"));
+
+  /** The libraries whose internal types other modules may use only if they are listed. */
+  private static final Pattern INTERNAL_TYPE =
+      Pattern.compile("io\\.baton\\.((?:agent|operator)\\.internal(?:\\.[a-z]+)*\\.[A-Z]\\w*)");
 
   private static final Pattern MODULE = Pattern.compile("<module>(.*?)</module>");
   private static final Pattern ARTIFACT = Pattern.compile("<artifactId>(baton-.*?)</artifactId>");
@@ -65,6 +71,28 @@ final class ModuleLayoutTest {
 
     assertThat(dependencies).contains("coordinator -> proto", "deploy -> client/cli");
     assertThat(forbidden).isEmpty();
+  }
+
+  @Test
+  void modulesUseOnlyTheListedInternalTypesOfOtherModules() throws IOException {
+    Set<String> used = new TreeSet<>();
+    for (Path file : mainSources()) {
+      Path path = ROOT.relativize(file);
+      if (!path.startsWith("tests-jepsen-style")) {
+        String user = path.subpath(0, 2).toString();
+        matches(INTERNAL_TYPE, Files.readString(file))
+            .filter(type -> !user.equals("client/" + type.substring(0, type.indexOf('.'))))
+            .forEach(type -> used.add(user + " " + type));
+      }
+    }
+
+    Path list = Path.of("src/test/resources/io/baton/layout/shared-types.txt");
+    assertThat(used)
+        .as("the internal types that %s must list", list)
+        .containsExactlyInAnyOrderElementsOf(
+            Files.readAllLines(list).stream()
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .toList());
   }
 
   @Test
