@@ -94,15 +94,11 @@ build_archive() {
 
 # Writes the classes that each process of a short training run loads to $work/training/NAME.classes. The run has a
 # private directory and an empty environment, so that it cannot reach the user's cluster, data or systemd.
-# It skips bytecode verification to save time. The classes are verified when they are archived.
 list_classes() (
   mkdir -m 700 "$work/training" && cd "$work/training" &&
     env -i ${LANG:+"LANG=$LANG"} ${LC_ALL:+"LC_ALL=$LC_ALL"} BATON_CREDENTIALS=admin \
-      "$java" -XX:DumpLoadedClassList=cli.classes -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m \
-      -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote \
-      -XX:CompileThresholdScaling=10 -Duser.home="$PWD" -Djava.io.tmpdir="$PWD" -Djava.library.path="$PWD/../new/lib" \
-      -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false -Dio.grpc.netty.shaded.io.netty.transport.noNative=true \
-      -Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider -Dorg.slf4j.simpleLogger.defaultLogLevel=off \
+      "$java" "@$home/lib/training.args" -XX:DumpLoadedClassList=cli.classes \
+      -Duser.home="$PWD" -Djava.io.tmpdir="$PWD" -Djava.library.path="$PWD/../new/lib" \
       -cp "$home/lib/*:$home/lib/certs/*" io.baton.cli.training.TrainingRun io.baton.coordinator.Main >../log 2>&1
 )
 

@@ -1,7 +1,7 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154
 # Launcher functions for "baton run", "baton once" and "baton lock". The supervised command must inherit the signal masks,
 # file descriptors and environment that the launcher was started with. The shell and the JVM both change that state, so it
-# is saved for the supervisor (see InheritedEnvironment.java).
+# is saved for the supervisor (see InheritedEnvironment.java). bin/baton sources this file after setting $home.
 
 # save_inheritance SIGNAL_MASKS
 save_inheritance() {
@@ -39,11 +39,8 @@ exec_supervisor() {
   signals=HUP,INT,QUIT,TERM,USR1,USR2,WINCH
   # The JVM would use SIGUSR2 internally.
   export _JAVA_SR_SIGNUM=60
-  # The JVM would raise the limit on open files, and the command would inherit that.
-  options="-Xrs -XX:-MaxFDLimit -XX:-UsePerfData --enable-native-access=ALL-UNNAMED"
-  # shellcheck disable=SC2086
-  set -- "$java" $options "$@"
+  options=@$home/lib/supervisor.args
+  set -- "$java" "$options" "$@"
   if env --block-signal=$signals env >/dev/null 2>&1; then exec env --block-signal=$signals "$@"; fi
-  # shellcheck disable=SC2086
-  exec "$java" $options -XX:+DisableAttachMechanism io.baton.run.os.BlockSignalsMain $signals "$@"
+  exec "$java" "$options" -XX:+DisableAttachMechanism io.baton.run.os.BlockSignalsMain $signals "$@"
 }

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class LauncherTest {
+  private static final Path SOURCES = Path.of("../../deploy/src/main/dist");
   private static final String SERIAL = "-XX:+UseSerialGC";
   private static final String SMALL_YOUNG_GENERATION = "-XX:MaxNewSize=32m";
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -55,11 +56,14 @@ final class LauncherTest {
 
   @BeforeEach
   void install() throws IOException, InterruptedException {
-    home = directory.resolve("baton");
+    home = directory.resolve("baton home");
     Files.createDirectories(home.resolve("lib"));
     Files.createDirectories(home.resolve("bin"));
-    for (String file : List.of("bin/baton", "lib/archive.sh", "lib/run.sh")) {
-      Files.copy(Path.of("../../deploy/src/main/dist", file), home.resolve(file));
+    Files.copy(SOURCES.resolve("bin/baton"), home.resolve("bin/baton"));
+    try (Stream<Path> files = Files.list(SOURCES.resolve("lib"))) {
+      for (Path file : files.toList()) {
+        Files.copy(file, home.resolve("lib").resolve(file.getFileName()));
+      }
     }
     Path jdk = Files.createDirectories(directory.resolve("jdk/bin"));
     Files.writeString(jdk.resolve("java"), JAVA);
@@ -228,6 +232,14 @@ final class LauncherTest {
   }
 
   @Test
+  void theTrainingRunHasTheSamePropertiesAsTheCli() throws Exception {
+    assertThat(optionsIn(home.resolve("lib/training.args")))
+        .filteredOn(option -> option.startsWith("-D"))
+        .isNotEmpty()
+        .isSubsetOf(start(Map.of(), "status"));
+  }
+
+  @Test
   void aFailedTrainingRunLeavesNoArchiveAndDoesNotPreventAStart() throws Exception {
     removeArchive();
     Files.createFile(directory.resolve("jdk/bin/fail"));
@@ -363,7 +375,7 @@ final class LauncherTest {
 
   /**
    * Runs the launcher and returns the lines that it printed, which normally are the JVM's arguments
-   * in order.
+   * in order. The launcher's argument files are replaced with their options.
    */
   private List<String> start(Map<String, String> environment, String... arguments)
       throws IOException, InterruptedException {
@@ -379,6 +391,16 @@ final class LauncherTest {
     Process process = builder.start();
     String printed = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor()).as(printed).isZero();
-    return Arrays.asList(printed.split("\n"));
+    List<String> lines = new ArrayList<>();
+    for (String line : printed.split("\n", -1)) {
+      lines.addAll(line.startsWith("@/") ? optionsIn(Path.of(line.substring(1))) : List.of(line));
+    }
+    return lines.stream().filter(line -> !line.isEmpty()).toList();
+  }
+
+  private static List<String> optionsIn(Path argumentFile) throws IOException {
+    return Files.readAllLines(argumentFile).stream()
+        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+        .toList();
   }
 }

@@ -79,9 +79,8 @@ final class ChildWitnessTest {
 
   @Test
   void theLauncherScriptUsesTheSameJvmOptions() throws IOException {
-    String script = Files.readString(Path.of("../../deploy/src/main/dist/bin/baton"));
-    assertThat(script.replaceAll("\\\\\n *", ""))
-        .contains(String.join(" ", WitnessLauncher.JVM_OPTIONS));
+    assertThat(Files.readAllLines(Path.of("../../deploy/src/main/dist/lib/witness.args")))
+        .containsSequence(WitnessLauncher.JVM_OPTIONS);
   }
 
   @Test
