@@ -122,7 +122,7 @@ public class PlacementBenchmark {
   }
 
   private static Object decide(ClusterState state) {
-    List<Event> events = ShardRebalancer.next(new GroupRules(state, state.groupThatExists(GROUP)));
+    List<Event> events = ShardRebalancer.next(new GroupRules(state, state.requireGroup(GROUP)));
     if (events.isEmpty()) {
       throw new IllegalStateException(
           "the rebalancer produced no events, so there is nothing to measure");
