@@ -71,6 +71,7 @@ record OperatorCommandCodec(LogRequest.Builder request)
         DrainHostCommand.newBuilder()
             .setHost(command.host())
             .setDrained(command.drained())
+            .setParallel(command.parallel())
             .setMillis(command.millis()));
   }
 
@@ -80,6 +81,7 @@ record OperatorCommandCodec(LogRequest.Builder request)
         DrainZoneCommand.newBuilder()
             .setZone(command.zone())
             .setDrained(command.drained())
+            .setParallel(command.parallel())
             .setMillis(command.millis()));
   }
 
@@ -183,11 +185,13 @@ record OperatorCommandCodec(LogRequest.Builder request)
       }
       case DRAIN_HOST -> {
         var c = request.getDrainHost();
-        yield new OperatorCommand.DrainHost(c.getHost(), c.getDrained(), c.getMillis());
+        yield new OperatorCommand.DrainHost(
+            c.getHost(), c.getDrained(), c.getMillis(), c.getParallel());
       }
       case DRAIN_ZONE -> {
         var c = request.getDrainZone();
-        yield new OperatorCommand.DrainZone(c.getZone(), c.getDrained(), c.getMillis());
+        yield new OperatorCommand.DrainZone(
+            c.getZone(), c.getDrained(), c.getMillis(), c.getParallel());
       }
       case PAUSE ->
           new OperatorCommand.Pause(request.getPause().getGroup(), request.getPause().getMillis());

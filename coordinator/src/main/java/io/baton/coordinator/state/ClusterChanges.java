@@ -89,7 +89,8 @@ final class ClusterChanges {
   void hostDrained(ClusterEvent.HostDrained event) {
     lifetimes.onDrained(Name.host(event.host()), event.millis());
     HostDrain drain =
-        new HostDrain(event.host(), new DrainRecord(state.revision(), changes.actor()));
+        new HostDrain(
+            event.host(), new DrainRecord(state.revision(), changes.actor(), event.parallel()));
     state.put(drain);
     changes.touch(drain.key());
     state.groups().values().forEach(locks::endWaitingClaimsOfDrainedMembers);
@@ -108,7 +109,8 @@ final class ClusterChanges {
   void zoneDrained(ClusterEvent.ZoneDrained event) {
     lifetimes.onDrained(Name.zone(event.zone()), event.millis());
     ZoneDrain drain =
-        new ZoneDrain(event.zone(), new DrainRecord(state.revision(), changes.actor()));
+        new ZoneDrain(
+            event.zone(), new DrainRecord(state.revision(), changes.actor(), event.parallel()));
     state.put(drain);
     changes.touch(drain.key());
     state.groups().values().forEach(locks::endWaitingClaimsOfDrainedMembers);

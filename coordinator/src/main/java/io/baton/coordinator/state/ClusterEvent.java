@@ -112,12 +112,13 @@ public sealed interface ClusterEvent extends Event {
     }
   }
 
-  record HostDrained(String host, long millis) implements ClusterEvent {
+  record HostDrained(String host, long millis, int parallel) implements ClusterEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.HOST_DRAINED)
           .cause(ChangeCause.REQUESTED)
           .detail("host", host)
+          .detail("parallel", parallel == 0 ? "" : Integer.toString(parallel))
           .detail("millis", millis == 0 ? "" : Long.toString(millis));
     }
 
@@ -142,12 +143,13 @@ public sealed interface ClusterEvent extends Event {
     }
   }
 
-  record ZoneDrained(String zone, long millis) implements ClusterEvent {
+  record ZoneDrained(String zone, long millis, int parallel) implements ClusterEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.ZONE_DRAINED)
           .cause(ChangeCause.REQUESTED)
           .detail("zone", zone)
+          .detail("parallel", parallel == 0 ? "" : Integer.toString(parallel))
           .detail("millis", millis == 0 ? "" : Long.toString(millis));
     }
 

@@ -36,6 +36,7 @@ import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.StoredResponse;
 import io.baton.coordinator.state.model.ZoneDrain;
+import io.baton.coordinator.state.policy.DrainOrder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -79,6 +80,7 @@ public final class ClusterState {
   private final LockTable locks = new LockTable();
   private final JobTable jobs = new JobTable();
   private final LifetimeTable lifetimes = new LifetimeTable();
+  private final DrainOrder drainOrder = new DrainOrder(this);
 
   /** The time of the round that is being applied. It is an input, and not part of the state. */
   private long roundAtMillis;
@@ -343,6 +345,11 @@ public final class ClusterState {
   /** Returns the drained zones by name. */
   public SortedMap<String, ZoneDrain> zoneDrains() {
     return Collections.unmodifiableSortedMap(zoneDrains);
+  }
+
+  /** Returns the order in which groups leave the drained hosts and zones. */
+  public DrainOrder drainOrder() {
+    return drainOrder;
   }
 
   public boolean hasHostOrZoneDrains() {

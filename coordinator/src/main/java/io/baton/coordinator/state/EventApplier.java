@@ -2,6 +2,7 @@ package io.baton.coordinator.state;
 
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.RequestId;
+import io.baton.coordinator.state.decision.DrainTurns;
 import io.baton.coordinator.state.decision.FollowUpDecisions;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ClusterInfo;
@@ -10,8 +11,6 @@ import io.baton.coordinator.state.policy.FailoverCounter;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Applies events to the state during one round. Applying an event never fails, because a decider
@@ -74,24 +73,24 @@ final class EventApplier {
    */
   void settle(FollowUpDecisions followUps) {
     jobs.takeInterruptions().forEach(this::applyEvent);
-    TreeSet<String> settled = new TreeSet<>();
+    DrainTurns turns = new DrainTurns(state, followUps);
     List<Event> drains = List.of();
     do {
       drains.forEach(this::applyEvent);
-      settle(followUps, settled);
-      if (changes.takeRecheckDrainOrder() && state.hasHostOrZoneDrains()) {
-        settled.addAll(state.groups().keySet());
+      settle(followUps, turns);
+      if (changes.takeRecheckDrainOrder()) {
+        turns.considerAll();
       }
-      drains = followUps.ofOrderedDrains(settled);
+      drains = turns.next();
     } while (!drains.isEmpty());
     locks.settle();
   }
 
-  private void settle(FollowUpDecisions followUps, Set<String> settled) {
+  private void settle(FollowUpDecisions followUps, DrainTurns turns) {
     ArrayDeque<Event> next = new ArrayDeque<>();
     while (!changes.isSettled()) {
       for (String group : changes.takeUnsettledGroups()) {
-        settled.add(group);
+        turns.consider(group);
         next.addAll(followUps.of(group));
         if (changes.isLevel2OrHigher()) {
           applyAll(next);

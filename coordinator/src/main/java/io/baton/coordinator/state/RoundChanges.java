@@ -106,16 +106,17 @@ public final class RoundChanges {
   /** Records that the entity was changed or removed. */
   void touch(Entity.Key key) {
     touched.add(key);
+    state.drainOrder().onChange(key);
   }
 
   void put(ClusterInfo info) {
     state.cluster(info);
-    touched.add(ClusterInfo.KEY);
+    touch(ClusterInfo.KEY);
   }
 
   private void put(HistoryRetention retention) {
     state.put(retention);
-    touched.add(retention.key());
+    touch(retention.key());
   }
 
   /** Discards the page of a group's retained history that begins at a revision. */
@@ -147,12 +148,12 @@ public final class RoundChanges {
 
   private void drop(HistoryRetention retention) {
     state.removeHistoryRetention(retention.group());
-    touched.add(retention.key());
+    touch(retention.key());
   }
 
   public void put(Group group, GroupInfo info) {
     group.info(info);
-    touched.add(info.key());
+    touch(info.key());
     unsettledGroups.add(info.name());
   }
 
@@ -164,14 +165,14 @@ public final class RoundChanges {
   void put(Group group, Slot slot) {
     endDrain(group.slots().get(slot.index()));
     group.put(slot);
-    touched.add(slot.key());
+    touch(slot.key());
     unsettledGroups.add(group.info().name());
   }
 
   void drop(Group group, Slot slot) {
     endDrain(slot);
     group.drop(slot.index());
-    touched.add(slot.key());
+    touch(slot.key());
     unsettledGroups.add(group.info().name());
   }
 
@@ -181,7 +182,7 @@ public final class RoundChanges {
 
   void put(Group group, Member member) {
     group.put(member);
-    touched.add(member.key());
+    touch(member.key());
     unsettledGroups.add(group.info().name());
   }
 
@@ -200,7 +201,7 @@ public final class RoundChanges {
   public void startDelay(String group, PendingDelay.Kind kind, long number, long millis) {
     PendingDelay delay = new PendingDelay(group, kind, number, state.revision(), millis);
     state.put(delay);
-    touched.add(delay.key());
+    touch(delay.key());
   }
 
   /**
@@ -218,7 +219,7 @@ public final class RoundChanges {
 
   void endDelay(Entity.Key key) {
     if (state.removePendingDelay(key) != null) {
-      touched.add(key);
+      touch(key);
     }
   }
 

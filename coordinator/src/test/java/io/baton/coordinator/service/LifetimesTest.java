@@ -61,7 +61,7 @@ final class LifetimesTest {
 
   @Test
   void aRestartDoesNotBeginTheDurationOfADrainAgain() throws IOException {
-    leader.accept(new OperatorCommand.DrainHost("h", true, 48 * StateLimits.HOUR_MILLIS));
+    leader.accept(new OperatorCommand.DrainHost("h", true, 48 * StateLimits.HOUR_MILLIS, 0));
     leader.advanceHours(40);
     leader.restart();
 
@@ -111,7 +111,7 @@ final class LifetimesTest {
   void aWallClockThatIsYearsAheadWipesNothing() {
     join("a", "");
     leader.accept(new AgentCommand.CloseSession(join("former", "").session()));
-    leader.accept(new OperatorCommand.DrainHost("h", true, StateLimits.MAX_PAUSE_MILLIS));
+    leader.accept(new OperatorCommand.DrainHost("h", true, StateLimits.MAX_PAUSE_MILLIS, 0));
     leader.advanceHours(2);
 
     leader.clockErrorMillis = 3_650 * StateLimits.DAY_MILLIS;
@@ -140,7 +140,7 @@ final class LifetimesTest {
 
   @Test
   void aRestoreKeepsAgesAndDurations() {
-    leader.accept(new OperatorCommand.DrainHost("h", true, StateLimits.MAX_PAUSE_MILLIS));
+    leader.accept(new OperatorCommand.DrainHost("h", true, StateLimits.MAX_PAUSE_MILLIS, 0));
     leader.advanceHours(5);
 
     ClusterState restored = StateRestorer.seed(leader.state(), leader.wallMillis());

@@ -307,10 +307,16 @@ public final class Scenario {
               words.option("millis", 0));
       case "drain-host", "undrain-host" ->
           new OperatorCommand.DrainHost(
-              words.word(1), words.verb().equals("drain-host"), words.option("millis", 0));
+              words.word(1),
+              words.verb().equals("drain-host"),
+              words.option("millis", 0),
+              (int) words.option("parallel", 0));
       case "drain-zone", "undrain-zone" ->
           new OperatorCommand.DrainZone(
-              words.word(1), words.verb().equals("drain-zone"), words.option("millis", 0));
+              words.word(1),
+              words.verb().equals("drain-zone"),
+              words.option("millis", 0),
+              (int) words.option("parallel", 0));
       case "pause" -> new OperatorCommand.Pause(words.wordOr(1, ""), words.option("millis", 0));
       case "resume" -> new OperatorCommand.Resume(words.wordOr(1, ""));
       case "over" -> delayElapsed(words);

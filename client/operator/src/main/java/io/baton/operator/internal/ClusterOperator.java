@@ -229,6 +229,9 @@ public final class ClusterOperator implements Operator {
   private void requireSupportFor(DrainRequest request) {
     if (request.getMillis() != 0) {
       FeatureLevels.require(FeatureLevels.NAME_LIFETIMES, "give a drain an end", clients.get());
+    } else if (request.getParallel() > 1) {
+      FeatureLevels.require(
+          FeatureLevels.PARALLEL_DRAINS, "drain groups in parallel", clients.get());
     } else if (request.hasZone()) {
       FeatureLevels.requireLevel3(
           request.getUndrain() ? "undrain a zone" : "drain a zone", clients.get());

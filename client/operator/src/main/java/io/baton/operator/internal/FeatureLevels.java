@@ -28,6 +28,8 @@ public record FeatureLevels(int current, int latest) {
   /** The feature level that adds the duration of a drain, and forgetting absent names. */
   static final int NAME_LIFETIMES = 4;
 
+  static final int PARALLEL_DRAINS = 4;
+
   private static final int TOKEN_CHANGES = 4;
 
   /** The highest feature level whose group settings this client knows. */

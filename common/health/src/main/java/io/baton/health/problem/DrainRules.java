@@ -69,7 +69,7 @@ final class DrainRules {
     return Problem.of(
         ProblemCode.DRAIN_QUEUED,
         inProgress,
-        "%s of %s%s is waiting: its %s is drained one group at a time, and %s is in progress"
+        "%s of %s%s is waiting for its turn in the drain of its %s; %s is in progress"
             .formatted(
                 first.getMember(),
                 first.getGroup(),

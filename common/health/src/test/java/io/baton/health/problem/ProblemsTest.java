@@ -35,10 +35,8 @@ class ProblemsTest {
 
     assertThat(Problems.of(ProblemFacts.of(status, List.of())).all().stream().map(Problem::text))
         .contains(
-            "db-1 of orders (and 1 more) is waiting: its host is drained one group at a time, and"
-                + " mail is in progress",
-            "db-1 of queue is waiting: its host is drained one group at a time, and shop is in"
-                + " progress");
+            "db-1 of orders (and 1 more) is waiting for its turn in the drain of its host; mail is in progress",
+            "db-1 of queue is waiting for its turn in the drain of its host; shop is in progress");
   }
 
   @ParameterizedTest

@@ -36,12 +36,18 @@ public final class DrainCodec {
       throw InvalidRequestException.field(
           "millis", "can be set only when draining, not when undraining");
     }
+    int requested = FieldValidation.number("parallel", request.getParallel());
+    if (requested != 0 && (!drained || request.hasMember())) {
+      throw InvalidRequestException.field(
+          "parallel", "can be set only when draining a host or a zone");
+    }
+    int parallel = requested == 1 ? 0 : requested;
     if (request.hasMember()) {
       return new OperatorCommand.DrainMember(target.group(), target.name(), drained, millis);
     }
     return request.hasHost()
-        ? new OperatorCommand.DrainHost(target.name(), drained, millis)
-        : new OperatorCommand.DrainZone(target.name(), drained, millis);
+        ? new OperatorCommand.DrainHost(target.name(), drained, millis, parallel)
+        : new OperatorCommand.DrainZone(target.name(), drained, millis, parallel);
   }
 
   /** Encodes the drained hosts, the drained zones or a group's drained members that are absent. */

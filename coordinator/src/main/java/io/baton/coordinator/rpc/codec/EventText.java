@@ -209,7 +209,11 @@ public final class EventText {
   }
 
   private static String drained(String subject, HistoryEvent event) {
-    return subject + " was marked as drained" + durationClause(event) + ".";
+    String parallel = event.details().get("parallel");
+    return subject
+        + " was marked as drained"
+        + durationClause(event)
+        + (parallel == null ? "." : ", with up to " + parallel + " groups moving at once.");
   }
 
   private static String undrained(String subject, HistoryEvent event) {

@@ -21,7 +21,7 @@ public final class LeaseCodec {
   public LeaseCodec(StateView view, GroupScope scope) {
     this.scope = scope;
     this.view = view;
-    this.drainOrder = new DrainOrder(view.state());
+    this.drainOrder = view.state().drainOrder();
   }
 
   public io.baton.proto.v1.Lease encode(Group group, Lease lease) {

@@ -103,16 +103,21 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
-  /** Drains or undrains all members on a host. Their leases move one group at a time. */
-  record DrainHost(String host, boolean drained, long millis) implements OperatorCommand {
+  /**
+   * Drains or undrains all members on a host.
+   *
+   * @param parallel how many groups may move at once, or 0 for one
+   */
+  record DrainHost(String host, boolean drained, long millis, int parallel)
+      implements OperatorCommand {
     /** Creates a drain without an end, or an undrain. */
     public DrainHost(String host, boolean drained) {
-      this(host, drained, 0);
+      this(host, drained, 0, 0);
     }
 
     @Override
     public int neededLevel() {
-      return millis == 0 ? FeatureLevel.FIRST : FeatureLevel.FOURTH;
+      return millis == 0 && parallel == 0 ? FeatureLevel.FIRST : FeatureLevel.FOURTH;
     }
 
     @Override
@@ -121,16 +126,21 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
-  /** Drains or undrains all members in a zone. Their leases move one group at a time. */
-  record DrainZone(String zone, boolean drained, long millis) implements OperatorCommand {
+  /**
+   * Drains or undrains all members in a zone.
+   *
+   * @param parallel how many groups may move at once, or 0 for one
+   */
+  record DrainZone(String zone, boolean drained, long millis, int parallel)
+      implements OperatorCommand {
     /** Creates a drain without an end, or an undrain. */
     public DrainZone(String zone, boolean drained) {
-      this(zone, drained, 0);
+      this(zone, drained, 0, 0);
     }
 
     @Override
     public int neededLevel() {
-      return millis == 0 ? FeatureLevel.THIRD : FeatureLevel.FOURTH;
+      return millis == 0 && parallel == 0 ? FeatureLevel.THIRD : FeatureLevel.FOURTH;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.decision;
 
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Event;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.lifetime.DrainEnd;
@@ -25,7 +26,7 @@ final class DrainDecisions {
   }
 
   /** Decides the command for a valid name. The group of a member must exist. */
-  Decision decide(Name name, boolean drained, long millis) {
+  Decision decide(Name name, boolean drained, long millis, int parallel) {
     if (millis > StateLimits.MAX_PAUSE_MILLIS) {
       return Decision.reject(
           Outcome.Code.INVALID,
@@ -38,9 +39,10 @@ final class DrainDecisions {
           ? Decision.noChange()
           : Decision.accept(Drains.end(name, DrainEnd.REQUESTED));
     }
+    Event begin = Drains.begin(name, millis, parallel);
     if (before != null) {
-      return millis > 0 || isWorthRepeating(name, before)
-          ? Decision.accept(Drains.begin(name, millis))
+      return millis > 0 || parallel != before.parallel() || isWorthRepeating(name, before)
+          ? Decision.accept(begin)
           : Decision.noChange();
     }
     Group group = state.group(name.group());
@@ -50,8 +52,8 @@ final class DrainDecisions {
       return OperatorDecisions.noMember("member", name.group(), name.name());
     }
     return Drains.of(state, name.type(), name.group()).size() < StateLimits.MAX_DRAINED
-        ? Decision.accept(Drains.begin(name, millis))
-        : makeRoom(name, millis);
+        ? Decision.accept(begin)
+        : makeRoom(name, begin);
   }
 
   /**
@@ -66,11 +68,10 @@ final class DrainDecisions {
             .anyMatch(Lease::isPinned);
   }
 
-  private Decision makeRoom(Name name, long millis) {
+  private Decision makeRoom(Name name, Event begin) {
     List<Name> absent = Drains.longAbsent(state, name.type(), name.group());
     if (!absent.isEmpty()) {
-      return Decision.accept(
-          Drains.end(absent.get(0), DrainEnd.EVICTED), Drains.begin(name, millis));
+      return Decision.accept(Drains.end(absent.get(0), DrainEnd.EVICTED), begin);
     }
     String field = name.type().name().toLowerCase(Locale.ROOT);
     String remedy =

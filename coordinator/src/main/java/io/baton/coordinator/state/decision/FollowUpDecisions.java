@@ -9,14 +9,12 @@ import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Slot;
-import io.baton.coordinator.state.policy.DrainOrder;
 import io.baton.coordinator.state.policy.DrainScope;
 import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.policy.LeaseMoves;
 import io.baton.coordinator.state.policy.ShardRebalancer;
 import io.baton.coordinator.state.policy.SlotGrant;
 import java.util.List;
-import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,31 +37,8 @@ public final class FollowUpDecisions {
     return of(groupName, DrainScope.NONE);
   }
 
-  /**
-   * Returns the next events that host and zone drains cause in the given groups. Call this only
-   * when there are no other follow-up events.
-   *
-   * <p>A host or a zone is drained one group at a time, and the group that may move its leases next
-   * is said to have the <em>turn</em> (see {@link DrainOrder}). This method returns the events of
-   * at most one group, the first by name, because applying them can change which group is next.
-   */
-  public List<Event> ofOrderedDrains(SortedSet<String> groupNames) {
-    if (!state.hasHostOrZoneDrains()) {
-      return List.of();
-    }
-    DrainOrder drains = new DrainOrder(state);
-    for (String name : groupNames) {
-      for (DrainScope scope : drains.drainedScopesWithLeases(name)) {
-        List<Event> next = drains.isTurnOf(name, scope) ? of(name, scope) : List.of();
-        if (!next.isEmpty()) {
-          return next;
-        }
-      }
-    }
-    return List.of();
-  }
-
-  private List<Event> of(String groupName, DrainScope drainingScope) {
+  /** Returns the next follow-up events of a group whose turn it is to leave the given scope. */
+  List<Event> of(String groupName, DrainScope drainingScope) {
     Group group = state.group(groupName);
     if (group == null) {
       return List.of();

@@ -348,7 +348,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     }
     return new DrainDecisions(state)
         .decide(
-            Name.member(command.group(), command.member()), command.drained(), command.millis());
+            Name.member(command.group(), command.member()), command.drained(), command.millis(), 0);
   }
 
   @Override
@@ -357,7 +357,8 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     return wrong != null
         ? new Decision.Reject(wrong)
         : new DrainDecisions(state)
-            .decide(Name.host(command.host()), command.drained(), command.millis());
+            .decide(
+                Name.host(command.host()), command.drained(), command.millis(), command.parallel());
   }
 
   @Override
@@ -366,7 +367,8 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     return wrong != null
         ? new Decision.Reject(wrong)
         : new DrainDecisions(state)
-            .decide(Name.zone(command.zone()), command.drained(), command.millis());
+            .decide(
+                Name.zone(command.zone()), command.drained(), command.millis(), command.parallel());
   }
 
   @Override

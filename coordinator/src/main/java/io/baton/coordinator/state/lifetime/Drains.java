@@ -112,10 +112,10 @@ public final class Drains {
   }
 
   /** Returns the event that drains a name for a duration, or for 0 without an end. */
-  public static Event begin(Name name, long millis) {
+  public static Event begin(Name name, long millis, int parallel) {
     return switch (name.type()) {
-      case HOST -> new ClusterEvent.HostDrained(name.name(), millis);
-      case ZONE -> new ClusterEvent.ZoneDrained(name.name(), millis);
+      case HOST -> new ClusterEvent.HostDrained(name.name(), millis, parallel);
+      case ZONE -> new ClusterEvent.ZoneDrained(name.name(), millis, parallel);
       case MEMBER -> new MemberEvent.MemberDrained(name.group(), name.name(), millis);
       case JOB -> throw new IllegalArgumentException("a job cannot be drained: " + name);
     };

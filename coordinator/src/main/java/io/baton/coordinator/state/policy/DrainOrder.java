@@ -2,14 +2,19 @@ package io.baton.coordinator.state.policy;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.model.DrainRecord;
+import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -17,16 +22,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Determines which group the drain of a host or a zone may move next. Such a {@link DrainScope} is
- * drained one group at a time: the drain takes no lease from a group while a lease that it took in
- * another group is still moving. A group has its <em>turn</em> when the drain may take its leases.
- * Each scope is ordered independently, and an unhealthy member does not wait for its group's turn.
+ * drained one group at a time, unless the operator has allowed more: the drain takes no lease from
+ * a group while that many other groups have a lease moving. A group has its <em>turn</em> when the
+ * drain may take its leases. Each scope is ordered independently, and an unhealthy member does not
+ * wait for its group's turn.
  *
  * <p>A lease is moving until it has ended. If the slot passes to another member immediately or
  * after its lock delay, the move lasts until that member is active or fails. Each step has a
  * deadline, so no group blocks the others indefinitely.
  *
- * <p>The order is derived from the state. An instance scans all groups on first use and caches the
- * result.
+ * <p>The order is derived from the state, which owns the instance and reports every change to it.
+ * Only the groups that have changed are read again, and only while something is drained.
  */
 public final class DrainOrder {
   /** The delays during which a free slot still counts as moving. */
@@ -35,11 +41,26 @@ public final class DrainOrder {
           PendingDelay.Kind.LOCK_DELAY, PendingDelay.Kind.POSITIONS, PendingDelay.Kind.CATCH_UP);
 
   private final ClusterState state;
-  private @Nullable Map<DrainScope, SortedSet<String>> movingGroupsByScope;
+  private final Map<DrainScope, DrainQueue> queues = new TreeMap<>();
+  private final Set<String> changedGroups = new TreeSet<>();
+  private boolean allChanged = true;
 
-  /** Creates an instance that is valid until the state changes. */
+  /** Creates the order of a state. Use {@link ClusterState#drainOrder} to read it. */
   public DrainOrder(ClusterState state) {
     this.state = state;
+  }
+
+  /** Records that an entity was changed or removed. */
+  public void onChange(Entity.Key key) {
+    switch (key.kind()) {
+      case HOST_DRAIN, ZONE_DRAIN -> allChanged = true;
+      case GROUP, SLOT, MEMBER, WAIT -> {
+        if (!allChanged) {
+          changedGroups.add(key.name());
+        }
+      }
+      default -> {}
+    }
   }
 
   /** Returns the scopes from which a drain is currently moving a lease of the group. */
@@ -83,6 +104,17 @@ public final class DrainOrder {
   }
 
   /**
+   * Returns the first group after the given name that has a lease to give up in its turn, or null.
+   */
+  public @Nullable String nextInTurn(String after) {
+    return queues().entrySet().stream()
+        .map(each -> each.getValue().inTurn(limit(each.getKey())).higher(after))
+        .filter(Objects::nonNull)
+        .min(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
+  /**
    * Returns the group that the drain must finish before it takes this lease, or null if the lease
    * is not waiting for another group.
    */
@@ -94,23 +126,39 @@ public final class DrainOrder {
   }
 
   private @Nullable String otherMovingGroup(String group, DrainScope scope) {
-    SortedSet<String> all = movingGroupsByScope().getOrDefault(scope, Collections.emptySortedSet());
-    return all.stream().filter(name -> !name.equals(group)).findFirst().orElse(null);
+    DrainQueue queue = queues().get(scope);
+    return queue == null ? null : queue.blocker(group, limit(scope));
   }
 
-  /** Returns, for each scope, the groups that have a lease moving away from it. */
-  private Map<DrainScope, SortedSet<String>> movingGroupsByScope() {
-    if (movingGroupsByScope == null) {
-      movingGroupsByScope = new TreeMap<>();
-      for (Group group : state.groups().values()) {
-        for (DrainScope scope : scopesWithMovingLeases(state, group)) {
-          movingGroupsByScope
-              .computeIfAbsent(scope, first -> new TreeSet<>())
-              .add(group.info().name());
-        }
-      }
+  /** Returns how many groups may leave the scope at once. */
+  private int limit(DrainScope scope) {
+    DrainRecord drain = scope.drain(state);
+    return drain == null ? 1 : Math.max(1, drain.parallel());
+  }
+
+  private Map<DrainScope, DrainQueue> queues() {
+    if (allChanged) {
+      queues.clear();
+      changedGroups.addAll(state.groups().keySet());
+      allChanged = false;
     }
-    return movingGroupsByScope;
+    changedGroups.forEach(this::requeue);
+    changedGroups.clear();
+    return queues;
+  }
+
+  private void requeue(String name) {
+    queues.values().forEach(queue -> queue.remove(name));
+    Group group = state.group(name);
+    if (group != null) {
+      scopesWithMovingLeases(state, group).forEach(scope -> queue(scope).addMoving(name));
+      drainedScopesWithLeases(name).forEach(scope -> queue(scope).addWaiting(name));
+    }
+    queues.values().removeIf(DrainQueue::isEmpty);
+  }
+
+  private DrainQueue queue(DrainScope scope) {
+    return queues.computeIfAbsent(scope, first -> new DrainQueue());
   }
 
   /**

@@ -1,9 +1,13 @@
 package io.baton.coordinator.state.policy;
 
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.model.DrainRecord;
+import io.baton.coordinator.state.model.HostDrain;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.ZoneDrain;
+import org.jspecify.annotations.Nullable;
 
-/** A host or a zone whose leases a drain moves one group at a time. See {@link DrainOrder}. */
+/** A host or a zone whose leases a drain moves in turns. See {@link DrainOrder}. */
 public record DrainScope(boolean isZone, String name) implements Comparable<DrainScope> {
   /** The scope of a member that reports no host. It is never drained. */
   public static final DrainScope NONE = new DrainScope(false, "");
@@ -13,6 +17,16 @@ public record DrainScope(boolean isZone, String name) implements Comparable<Drai
     return state.zoneDrains().containsKey(member.site().zone())
         ? new DrainScope(true, member.site().zone())
         : new DrainScope(false, member.site().host());
+  }
+
+  /** Returns the drain of this host or zone, or null if it is not drained as a whole. */
+  @Nullable DrainRecord drain(ClusterState state) {
+    if (isZone) {
+      ZoneDrain zone = state.zoneDrains().get(name);
+      return zone == null ? null : zone.drain();
+    }
+    HostDrain host = state.hostDrains().get(name);
+    return host == null ? null : host.drain();
   }
 
   @Override

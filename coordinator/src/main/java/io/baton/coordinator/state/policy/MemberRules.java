@@ -245,8 +245,8 @@ public final class MemberRules {
   }
 
   /**
-   * Returns whether a drain may take the member's leases now. A host or a zone is drained one group
-   * at a time, so its drain may do so only in this group's turn (see {@link DrainOrder}).
+   * Returns whether a drain may take the member's leases now. The drain of a host or a zone may do
+   * so only in this group's turn (see {@link DrainOrder}).
    */
   boolean mayBeTakenByDrain(Member holder) {
     return isDrained(holder)
@@ -256,16 +256,13 @@ public final class MemberRules {
 
   /**
    * Returns the hosts and zones whose drains may take leases of this group: the one passed to the
-   * constructor, and those whose drains have already begun in this group, unless another group is
-   * also moving from them.
+   * constructor, and those whose drains have already begun in this group, unless it is no longer
+   * this group's turn.
    */
   private Set<DrainScope> drainingScopes() {
     if (drainingScopes == null) {
       drainingScopes = DrainOrder.scopesWithMovingLeases(state, group);
-      if (!drainingScopes.isEmpty()) {
-        DrainOrder drains = new DrainOrder(state);
-        drainingScopes.removeIf(scope -> !drains.isTurnOf(group.info().name(), scope));
-      }
+      drainingScopes.removeIf(scope -> !state.drainOrder().isTurnOf(group.info().name(), scope));
       drainingScopes.add(drainingScope);
     }
     return drainingScopes;

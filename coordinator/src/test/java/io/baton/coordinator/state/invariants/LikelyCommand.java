@@ -351,8 +351,8 @@ final class LikelyCommand {
       choices.add(
           dice.pick(
               new OperatorCommand.DrainMember(group, dice.pick(MEMBERS), true, 1_000),
-              new OperatorCommand.DrainHost(dice.pick("h1", "h2"), true, 1_000),
-              new OperatorCommand.DrainZone(dice.pick("x", "y"), true, 1_000)));
+              new OperatorCommand.DrainHost(dice.pick("h1", "h2"), true, 1_000, dice.pick(0, 2)),
+              new OperatorCommand.DrainZone(dice.pick("x", "y"), true, 1_000, dice.pick(0, 2))));
       choices.add(new OperatorCommand.ForgetAbsent(dice.pick("", group), 0));
       choices.add(new LeaderCommand.Sweep(state.lifetimes().clock().hours() + 1));
     }

@@ -6,20 +6,24 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.JoinBuilder;
 import io.baton.coordinator.state.RecordedLog;
 import io.baton.coordinator.state.StateFixture;
+import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.decision.DrainTurns;
 import io.baton.coordinator.state.decision.FollowUpDecisions;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.testing.Work;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -40,10 +44,9 @@ final class DrainOrderTest {
       state.apply(round);
       drained += state.hostDrains().isEmpty() ? 0 : 1;
 
-      assertThat(
-              new FollowUpDecisions(state).ofOrderedDrains(new TreeSet<>(state.groups().keySet())))
-          .as("after %s", round)
-          .isEmpty();
+      DrainTurns turns = new DrainTurns(state, new FollowUpDecisions(state));
+      state.groups().keySet().forEach(turns::consider);
+      assertThat(turns.next()).as("after %s", round).isEmpty();
     }
     assertThat(drained).isGreaterThan(100);
   }
@@ -51,15 +54,7 @@ final class DrainOrderTest {
   @Test
   void aThousandGroupsLeaveAHostOneAfterAnother() {
     List<String> left = new ArrayList<>();
-    long first = cluster.open("a");
-    long second = cluster.open("b");
-    for (int i = 0; i < GROUPS; i++) {
-      String group = group(i);
-      cluster.accept(new GroupCommand.CreateGroup(group, GroupSpec.DEFAULT));
-      cluster.accept(join(first, group, "m1", "h1"));
-      cluster.accept(StateFixture.started(cluster.lease(group, 0)));
-      cluster.accept(join(second, group, "m2", "h2"));
-    }
+    populate(cluster, GROUPS);
 
     cluster.accept(new OperatorCommand.DrainHost("h1", true));
     while (left.size() < GROUPS) {
@@ -73,6 +68,56 @@ final class DrainOrderTest {
 
     assertThat(left).isSorted().doesNotHaveDuplicates();
     assertThat(revokedLeases()).isEmpty();
+  }
+
+  @Test
+  void aParallelDrainKeepsTheAllowedNumberOfGroupsMoving() {
+    populate(cluster, 6);
+    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FOURTH, "0.4.0"));
+
+    cluster.accept(new OperatorCommand.DrainHost("h1", true, 0, 3));
+    assertThat(revokedLeases()).extracting(Lease::group).containsExactly("g0000", "g0001", "g0002");
+
+    cluster.accept(StateFixture.stopped(cluster.lease("g0001", 0)));
+    assertThat(revokedLeases()).extracting(Lease::group).containsExactly("g0000", "g0002");
+    cluster.accept(StateFixture.started(cluster.lease("g0001", 0)));
+    assertThat(revokedLeases()).extracting(Lease::group).containsExactly("g0000", "g0002", "g0003");
+
+    cluster.accept(new OperatorCommand.DrainHost("h1", true));
+    finishMove(cluster, "g0000");
+    finishMove(cluster, "g0002");
+    assertThat(revokedLeases()).extracting(Lease::group).containsExactly("g0003");
+  }
+
+  @Test
+  void aStepOfADrainTakesNoMoreWorkWithTenTimesTheGroups() {
+    assertThat(Work.compare(drainSteps(2_500), drainSteps(250)).allocation()).isLessThan(1.5);
+  }
+
+  private static Runnable drainSteps(int groups) {
+    StateFixture drained = new StateFixture();
+    populate(drained, groups);
+    drained.accept(new OperatorCommand.DrainHost("h1", true));
+    Iterator<String> names = List.copyOf(drained.state().groups().keySet()).iterator();
+    return () -> finishMove(drained, names.next());
+  }
+
+  private static void finishMove(StateFixture cluster, String group) {
+    cluster.accept(StateFixture.stopped(cluster.lease(group, 0)));
+    cluster.accept(StateFixture.started(cluster.lease(group, 0)));
+  }
+
+  /** Creates groups that are active on the host h1, and have a standby on h2. */
+  private static void populate(StateFixture cluster, int groups) {
+    long first = cluster.open("a");
+    long second = cluster.open("b");
+    for (int i = 0; i < groups; i++) {
+      String group = group(i);
+      cluster.accept(new GroupCommand.CreateGroup(group, GroupSpec.DEFAULT));
+      cluster.accept(join(first, group, "m1", "h1"));
+      cluster.accept(StateFixture.started(cluster.lease(group, 0)));
+      cluster.accept(join(second, group, "m2", "h2"));
+    }
   }
 
   private List<Lease> revokedLeases() {

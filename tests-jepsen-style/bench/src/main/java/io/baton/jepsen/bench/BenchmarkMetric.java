@@ -47,7 +47,7 @@ public enum BenchmarkMetric {
   HANDOVER_IN_TURNS("handover, p50", "ms", PreferredDirection.LESS),
   HOST_START("one process becomes active in 1,000 groups", "s", PreferredDirection.LESS),
   HOST_RESIGNS("that process gives up its 1,000 roles", "s", PreferredDirection.LESS),
-  HOST_DRAINED("its host is drained, one group at a time", "s", PreferredDirection.LESS),
+  HOST_DRAINED("its host is drained, all groups at once", "s", PreferredDirection.LESS),
   HOST_LOST("its host is lost, TTL 10 s", "s", PreferredDirection.LESS),
   HOST_KILLED("it is killed; Baton has a crash witness", "s", PreferredDirection.LESS),
   SITE_LOST("a site with 2,000 of 3,000 sessions is lost, TTL 10 s", "s", PreferredDirection.LESS),

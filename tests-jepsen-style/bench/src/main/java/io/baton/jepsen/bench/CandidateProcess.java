@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** A child process that runs {@link CandidateMain}. */
 final class CandidateProcess implements AutoCloseable {
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final String name;
   private final ChildProcess process;

@@ -67,7 +67,7 @@ final class HostBenchmark {
             next,
             () -> {
               long nanos = System.nanoTime();
-              baton.drainHost(active.name());
+              baton.drainHost(active.name(), ELECTIONS);
               return nanos;
             });
       }

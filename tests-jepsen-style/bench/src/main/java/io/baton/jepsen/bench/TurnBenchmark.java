@@ -19,8 +19,8 @@ final class TurnBenchmark {
   private static final LockLoad CONTENDED = new LockLoad(4, 0);
   private static final LockLoad MANY = new LockLoad(128, 8);
 
-  /** Lets the former holder become a candidate again. */
-  private static final long HANDOVER_PAUSE_MILLIS = 30;
+  /** Lets the former holder become a candidate again. etcd takes up a new watch every 100 ms. */
+  private static final long HANDOVER_PAUSE_MILLIS = 120;
 
   private final List<SystemUnderTest> systems;
   private final BenchmarkResults results;

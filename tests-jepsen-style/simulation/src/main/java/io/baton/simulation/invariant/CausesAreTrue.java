@@ -157,11 +157,12 @@ public final class CausesAreTrue extends Invariant {
   }
 
   private static Command drainCommand(HistoryEvent event, boolean drained, long millis) {
+    int parallel = drained ? Integer.parseInt(event.details().getOrDefault("parallel", "0")) : 0;
     return switch (event.type()) {
       case HOST_DRAINED, HOST_UNDRAINED ->
-          new OperatorCommand.DrainHost(detail(event, "host"), drained, millis);
+          new OperatorCommand.DrainHost(detail(event, "host"), drained, millis, parallel);
       case ZONE_DRAINED, ZONE_UNDRAINED ->
-          new OperatorCommand.DrainZone(detail(event, "zone"), drained, millis);
+          new OperatorCommand.DrainZone(detail(event, "zone"), drained, millis, parallel);
       default -> new OperatorCommand.DrainMember(event.group(), event.member(), drained, millis);
     };
   }

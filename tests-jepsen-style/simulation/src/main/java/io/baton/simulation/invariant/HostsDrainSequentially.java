@@ -11,14 +11,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
- * Checks that a host drain moves one group at a time. The drain must not take a lease while another
- * group's lease is still moving off the same host. A move lasts until the lease has ended and, if
- * the drain passes the slot to a successor, until the successor is active or has failed. Leases of
- * unhealthy members are taken immediately. A move is cancelled if its group is deleted, or if its
- * lease is revoked or released for another reason. The check uses only the history. The hosts of a
- * drained zone count as one host.
+ * Checks that a host drain moves one group at a time, or as many as the operator has allowed. The
+ * drain must not take a lease while that many other groups are still moving off the same host. A
+ * move lasts until the lease has ended and, if the drain passes the slot to a successor, until the
+ * successor is active or has failed. Leases of unhealthy members are taken immediately. A move is
+ * cancelled if its group is deleted, or if its lease is revoked or released for another reason. The
+ * check uses only the history. The hosts of a drained zone count as one host.
  */
 public final class HostsDrainSequentially extends Invariant {
   private final Set<String> drainedMembers = new HashSet<>();
@@ -35,6 +36,9 @@ public final class HostsDrainSequentially extends Invariant {
 
   private final Set<String> drainedZones = new HashSet<>();
 
+  /** How many groups may leave each host or zone at once. */
+  private final Map<String, Integer> limits = new HashMap<>();
+
   /**
    * Checks a history event when it is first applied.
    *
@@ -43,8 +47,8 @@ public final class HostsDrainSequentially extends Invariant {
   public void onEvent(HistoryEvent event, String host, SimulatedCluster cluster) {
     SimSlot slot = new SimSlot(event.group(), event.slot());
     switch (event.type()) {
-      case HOST_DRAINED -> lastGroups.remove(event.details().getOrDefault("host", ""));
-      case ZONE_DRAINED -> drainedZones.add(event.details().getOrDefault("zone", ""));
+      case HOST_DRAINED -> lastGroups.remove(onDrained(event, "host"));
+      case ZONE_DRAINED -> drainedZones.add(onDrained(event, "zone"));
       case ZONE_UNDRAINED -> drainedZones.remove(event.details().getOrDefault("zone", ""));
       case MEMBER_DRAINED -> drainedMembers.add(member(event));
       case MEMBER_UNDRAINED -> drainedMembers.remove(member(event));
@@ -83,22 +87,33 @@ public final class HostsDrainSequentially extends Invariant {
     }
   }
 
+  /** Records the limit of a drain, and returns its host or zone. */
+  private String onDrained(HistoryEvent event, String kind) {
+    String name = event.details().getOrDefault(kind, "");
+    limits.put(name, Integer.valueOf(event.details().getOrDefault("parallel", "1")));
+    return name;
+  }
+
   private void checkMove(HistoryEvent event, SimSlot slot, String host, SimulatedCluster cluster) {
     if (!drainedMembers.contains(member(event)) && !unhealthy.contains(member(event))) {
+      String scope = scopeOf(host, cluster);
+      Set<String> others = new TreeSet<>();
       moving.forEach(
           (other, from) -> {
-            if (scopeOf(from, cluster).equals(scopeOf(host, cluster))
-                && !other.group().equals(event.group())) {
-              recordViolation(
-                  slot
-                      + " was moved off "
-                      + host
-                      + " while "
-                      + other
-                      + " was still moving off "
-                      + (from.equals(host) ? "that host" : "its zone"));
+            if (scopeOf(from, cluster).equals(scope) && !other.group().equals(event.group())) {
+              others.add(other.group());
             }
           });
+      if (others.size() >= limits.getOrDefault(scope, 1)) {
+        recordViolation(
+            slot
+                + " was moved off "
+                + host
+                + " while "
+                + others
+                + " were still moving off "
+                + scope);
+      }
       String before = lastGroups.put(host, event.group());
       cluster.recordCase(
           CoverageCase.LEFT_IN_TURN, before != null && !before.equals(event.group()));

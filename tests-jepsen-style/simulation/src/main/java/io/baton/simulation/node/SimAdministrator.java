@@ -79,7 +79,7 @@ public final class SimAdministrator {
     if (group.info().operating().isFlapping()) {
       cluster.operator().sendWithRetries(new OperatorCommand.Acknowledge(name));
     }
-    DrainOrder drains = new DrainOrder(state);
+    DrainOrder drains = state.drainOrder();
     if (group.slots().values().stream().anyMatch(s -> drains.waitsFor(group, s.lease()) != null)) {
       cluster.coverage().recordRule(FailoverRule.NOT_ITS_TURN);
     }
@@ -130,22 +130,26 @@ public final class SimAdministrator {
   }
 
   public void drainHost(SimAgent agent, long nanos) {
-    drainHost(agent.host(), true, durationMillis(nanos));
-    cluster.scheduler().after(nanos, () -> drainHost(agent.host(), false, 0));
+    drainHost(agent.host(), true, durationMillis(nanos), parallel(nanos));
+    cluster.scheduler().after(nanos, () -> drainHost(agent.host(), false, 0, 0));
   }
 
-  private void drainHost(String host, boolean drained, long millis) {
-    cluster.operator().sendWithRetries(new OperatorCommand.DrainHost(host, drained, millis));
+  private void drainHost(String host, boolean drained, long millis, int parallel) {
+    cluster
+        .operator()
+        .sendWithRetries(new OperatorCommand.DrainHost(host, drained, millis, parallel));
   }
 
   public void drainZone(SimAgent agent, long nanos) {
-    drainZone(agent.zone(), true, durationMillis(nanos));
-    cluster.scheduler().after(nanos, () -> drainZone(agent.zone(), false, 0));
+    drainZone(agent.zone(), true, durationMillis(nanos), parallel(nanos));
+    cluster.scheduler().after(nanos, () -> drainZone(agent.zone(), false, 0, 0));
   }
 
-  private void drainZone(String zone, boolean drained, long millis) {
+  private void drainZone(String zone, boolean drained, long millis, int parallel) {
     if (cluster.has(Feature.ZONES) && !zone.isEmpty()) {
-      cluster.operator().sendWithRetries(new OperatorCommand.DrainZone(zone, drained, millis));
+      cluster
+          .operator()
+          .sendWithRetries(new OperatorCommand.DrainZone(zone, drained, millis, parallel));
     }
   }
 
@@ -157,6 +161,14 @@ public final class SimAdministrator {
     long millis = faultNanos / SimScheduler.MILLI;
     return millis % 3 == 0 && cluster.upgrades().clusterLevel() >= FeatureLevel.FOURTH
         ? millis * 3 / 4
+        : 0;
+  }
+
+  /** Lets a quarter of the drains move two groups at once. This draws no random number either. */
+  private int parallel(long faultNanos) {
+    return faultNanos / SimScheduler.MILLI % 4 == 0
+            && cluster.upgrades().clusterLevel() >= FeatureLevel.FOURTH
+        ? 2
         : 0;
   }
 
@@ -218,8 +230,8 @@ public final class SimAdministrator {
     for (SimAgent each : cluster.agents()) {
       if (!each.host().isEmpty()) {
         drain(each, false, 0);
-        drainHost(each.host(), false, 0);
-        drainZone(each.zone(), false, 0);
+        drainHost(each.host(), false, 0, 0);
+        drainZone(each.zone(), false, 0, 0);
       }
     }
     cluster.groups().forEach(this::resume);

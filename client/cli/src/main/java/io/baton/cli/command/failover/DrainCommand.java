@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
       "Move all leases off a member, a host or a zone, and wait until they have moved.",
       "%n  baton drain GROUP MEMBER%n  baton drain --host HOST%n  baton drain --zone ZONE%n",
       "A drained member hands over its leases, and is granted none until it is undrained. The"
-          + " members of a host or zone hand over one after another. A drain never reduces a group's active"
+          + " groups on a host or in a zone move one after another, unless --parallel is given. A drain never reduces a group's active"
           + " members below its min-active. A zone drain also moves groups whose cross-zone failover is manual."
     },
     footer = {
@@ -61,6 +61,13 @@ public final class DrainCommand extends ClusterSubcommand {
       description =
           "Undrain automatically after this duration, at most 30d. Repeating a drain replaces its duration. Default: never.")
   Duration duration = Duration.ZERO;
+
+  @Option(
+      names = "--parallel",
+      paramLabel = "N",
+      description =
+          "Move up to N groups of the host or zone at once. If groups fail to start elsewhere, up to N are down at the same time. Repeating a drain replaces this number. Default: 1.")
+  int parallel = 1;
 
   @Option(
       names = "--force",
@@ -99,6 +106,9 @@ public final class DrainCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient cluster) {
     DrainRequest.Builder request = target.request(context).setMillis(duration.toMillis());
     validateOptions();
+    if (parallel > 1) {
+      request.setParallel(parallel);
+    }
     Duration timeout = context.timeoutOr(Duration.ZERO);
     if (!timeout.isZero()) {
       cluster.setOverallDeadline(Deadline.in(timeout));
@@ -172,6 +182,14 @@ public final class DrainCommand extends ClusterSubcommand {
     if (abort && (dryRun.isEnabled() || !duration.isZero())) {
       throw new CommandFailure(
           ExitCode.USAGE, "--abort cannot be combined with --dry-run or --for");
+    }
+    if (parallel < 1) {
+      throw new CommandFailure(ExitCode.USAGE, "--parallel must be at least 1, but is " + parallel);
+    }
+    if (parallel > 1 && (abort || !(target.isHost() || target.isZone()))) {
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          "--parallel requires --host or --zone, and cannot be combined with --abort");
     }
     if (skipHostCheck && !target.isHost()) {
       throw new CommandFailure(ExitCode.USAGE, "--skip-host-check requires --host");

@@ -1,5 +1,8 @@
 package io.baton.jepsen.bench.systems;
 
+import io.baton.jepsen.bench.GrpcCalls;
+import java.util.concurrent.CompletableFuture;
+import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.agent.Agent;
 import io.baton.agent.Cause;
 import io.baton.agent.Lease;
@@ -207,23 +210,28 @@ public final class BatonNodes implements SystemUnderTest {
   public Candidacy createElections(int count, int ttlMillis) throws InterruptedException {
     Candidacy candidacy = Candidacy.of(name, cluster.harnessEndpoints(), count, ttlMillis);
     GroupSpec spec = GroupSpec.newBuilder().setTtlMillis(ttlMillis).build();
-    int leader = leader();
+    var admin = cluster.admin(leader(), TIMEOUT);
     long base = revision();
-    for (String group : candidacy.names()) {
-      var unused =
-          cluster
-              .admin(leader, TIMEOUT)
-              .createGroup(newGroup(base, spec).toBuilder().setName(group).build());
-    }
+    var futures = AdminServiceGrpc.newFutureStub(admin.getChannel());
+    candidacy.names().stream()
+        .map(group -> newGroup(base, spec).toBuilder().setName(group).build())
+        .map(request -> GrpcCalls.response(futures.createGroup(request)))
+        .toList()
+        .forEach(CompletableFuture::join);
     return candidacy;
   }
 
-  /** Drains a host without waiting for its leases to move. */
-  public void drainHost(String host) throws InterruptedException {
+  /** Drains a host, that many groups at once, without waiting for its leases to move. */
+  public void drainHost(String host, int groups) throws InterruptedException {
     var unused =
         cluster
             .admin(leader(), TIMEOUT)
-            .drain(DrainRequest.newBuilder().setId(request(revision())).setHost(host).build());
+            .drain(
+                DrainRequest.newBuilder()
+                    .setId(request(revision()))
+                    .setHost(host)
+                    .setParallel(groups)
+                    .build());
   }
 
   @Override
