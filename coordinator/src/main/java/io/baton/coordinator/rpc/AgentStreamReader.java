@@ -26,10 +26,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the inbound side of one agent's session stream. The next message is requested from gRPC
- * only after the core thread has processed the previous one and is ready for more. A stream
- * therefore has at most one message in the core queue, and an agent that sends too fast is slowed
- * by flow control.
+ * Reads the inbound side of one agent's session stream. A message is handled only after the core
+ * thread has processed the previous one and is ready for more (see {@link StreamInbox}).
  *
  * <p>gRPC makes one call at a time. The fields {@code connection}, {@code resumedSession} and
  * {@code ended} are owned by the core thread.
@@ -37,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class AgentStreamReader implements StreamObserver<AgentMessage> {
   private final CoordinatorApi api;
   private final CoreQueue core;
-  private final ServerCallStreamObserver<CoordinatorMessage> call;
+  private final StreamInbox inbox;
   private final AgentStreamWriter outbound;
   private final SessionAuthorizer authorizer;
   private final GroupCreationOnJoin groupCreation;
@@ -57,22 +55,22 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
     this.authorizer = authorizer;
     this.api = api;
     this.core = core;
-    this.call = call;
+    this.inbox =
+        new StreamInbox(core, () -> call.request(1), () -> failStream(GrpcErrors.overloaded()));
     this.outbound = outbound;
   }
 
   @Override
   public void onNext(AgentMessage message) {
+    boolean first = !opened;
+    opened = true;
+    Runnable handler;
     try {
-      boolean first = !opened;
-      opened = true;
-      Runnable work = first ? openTask(message) : messageTask(message);
-      if (!core.offer(work)) {
-        failStream(GrpcErrors.overloaded());
-      }
+      handler = first ? openTask(message) : messageTask(message);
     } catch (InvalidRequestException invalid) {
-      failStream(GrpcErrors.of(invalid));
+      handler = () -> failStream(GrpcErrors.of(invalid));
     }
+    inbox.add(handler, message.getSerializedSize());
   }
 
   @Override
@@ -82,8 +80,12 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
 
   @Override
   public void onCompleted() {
-    outbound.complete();
-    end();
+    inbox.add(
+        () -> {
+          outbound.complete();
+          end();
+        },
+        0);
   }
 
   /** Closes the connection on the core thread. Called when either side has ended the stream. */
@@ -129,7 +131,7 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
     if (!ended) {
       resumedSession = open.session();
       connection = api.open(open.withAccount(authorizer.account()), outbound);
-      call.request(1);
+      inbox.done();
     }
   }
 
@@ -157,11 +159,11 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
 
   private void readNext() {
     if (connection != null) {
-      connection.whenReady(() -> call.request(1));
+      connection.whenReady(inbox::done);
     }
   }
 
-  /** Reads no further message until the group is created, so that messages stay in order. */
+  /** Handles no further message until the group is created, so that messages stay in order. */
   private void createAndJoin(FromAgent.Join join, GroupSpec spec) {
     if (rejectIfNotAllowed(join)) {
       readNext();

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class AgentConnection implements CoordinatorApi.AgentConnection {
   /**
    * The number of outstanding commands at which the stream stops reading messages until one of them
-   * completes.
+   * completes, unless the next round still has room.
    */
   static final int MAX_UNANSWERED = 64;
 
@@ -199,7 +199,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   }
 
   private boolean canAcceptMessage() {
-    return backlog.isEmpty() && unanswered < MAX_UNANSWERED;
+    return backlog.isEmpty() && (unanswered < MAX_UNANSWERED || core.hasRoomInNextRound());
   }
 
   private void onCommandCompleted() {

@@ -62,6 +62,9 @@ final class AgentStreamRegistry {
      */
     void proposeSoon(CommandRequest request, ResponseHandler<Outcome> reply);
 
+    /** Returns whether the commands of all streams that are queued leave room in the next round. */
+    boolean hasRoomInNextRound();
+
     void renew(Renewal renewal);
 
     /** Records that a session has lost its stream or has a new one. */

@@ -554,6 +554,11 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     }
 
     @Override
+    public boolean hasRoomInNextRound() {
+      return rounds.hasRoomInNextRound();
+    }
+
+    @Override
     public void renew(Renewal renewal) {
       long delay =
           Math.max(

@@ -113,6 +113,11 @@ final class RoundBatcher {
     reads.add(new WaitingRead(answer, refuse));
   }
 
+  /** Counts the half of a round that is not reserved for renewals. */
+  boolean hasRoomInNextRound() {
+    return requests.size() < MAX_OPERATIONS / 2;
+  }
+
   private boolean isFull() {
     return requests.size() + reads.size() >= MAX_WAITING;
   }

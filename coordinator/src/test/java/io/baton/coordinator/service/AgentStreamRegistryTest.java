@@ -91,20 +91,34 @@ final class AgentStreamRegistryTest {
   @Test
   void anAgentWithTooManyPendingCommandsIsThrottled() {
     Agent agent = cluster.member("m");
-    int[] readyCalls = new int[1];
+    Agent other = cluster.member("n");
     cluster.quorum = false;
-    for (int i = 0; i < AgentConnection.MAX_UNANSWERED; i++) {
-      agent.connection.whenReady(() -> readyCalls[0]++);
-      agent.join("unknown", "m");
-    }
-    assertThat(readyCalls[0]).isEqualTo(AgentConnection.MAX_UNANSWERED);
 
-    agent.connection.whenReady(() -> readyCalls[0]++);
-    assertThat(readyCalls[0]).isEqualTo(AgentConnection.MAX_UNANSWERED);
+    int accepted = joinUntilThrottled(agent);
+    assertThat(accepted)
+        .as("alone")
+        .isBetween(AgentConnection.MAX_UNANSWERED + 1, AgentConnection.MAX_QUEUED);
+    assertThat(joinUntilThrottled(other))
+        .as("behind a full round")
+        .isEqualTo(AgentConnection.MAX_UNANSWERED);
 
+    boolean[] resumed = new boolean[1];
+    agent.connection.whenReady(() -> resumed[0] = true);
+    assertThat(resumed[0]).isFalse();
     cluster.quorum = true;
     cluster.commit();
-    assertThat(readyCalls[0]).isEqualTo(AgentConnection.MAX_UNANSWERED + 1);
+    assertThat(resumed[0]).isTrue();
+  }
+
+  private static int joinUntilThrottled(Agent agent) {
+    int[] readyCalls = new int[1];
+    for (int sent = 0; ; sent++) {
+      agent.connection.whenReady(() -> readyCalls[0]++);
+      if (readyCalls[0] == sent) {
+        return sent;
+      }
+      agent.join("unknown", "m");
+    }
   }
 
   @Test
