@@ -1,5 +1,6 @@
 package io.baton.agent.internal.concurrent;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -30,13 +31,20 @@ public record RuntimeThreads(
   private static final int IO_THREADS = 2;
   private static final int SPARE_THREADS = 2;
   private static final int BLOCKING_THREADS = 4;
-  private static final int IDLE_SECONDS = 5;
+  private static final Duration IDLE_TIME = Duration.ofSeconds(5);
 
   public static RuntimeThreads start(int callbackThreads) {
     ScheduledThreadPoolExecutor io = new ScheduledThreadPoolExecutor(IO_THREADS, named("baton-io"));
     io.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     int unused = io.prestartAllCoreThreads();
-    ThreadPoolExecutor spare = pool(SPARE_THREADS, "baton-spare");
+    ThreadPoolExecutor spare =
+        new ThreadPoolExecutor(
+            SPARE_THREADS,
+            SPARE_THREADS,
+            0,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            named("baton-spare"));
     int unusedToo = spare.prestartAllCoreThreads();
     return new RuntimeThreads(
         io,
@@ -46,21 +54,9 @@ public record RuntimeThreads(
         Executors.newCachedThreadPool(named("baton-observer")));
   }
 
-  private static ThreadPoolExecutor pool(int maxThreads, String name) {
-    return new ThreadPoolExecutor(
-        maxThreads,
-        maxThreads,
-        IDLE_SECONDS,
-        TimeUnit.SECONDS,
-        new LinkedBlockingQueue<>(),
-        named(name));
-  }
-
   /** Returns a pool whose threads are started when needed, and exit when idle. */
   public static ExecutorService onDemand(int maxThreads, String name) {
-    ThreadPoolExecutor pool = pool(maxThreads, name);
-    pool.allowCoreThreadTimeOut(true);
-    return pool;
+    return new OnDemandPool(maxThreads, IDLE_TIME, named(name));
   }
 
   public static ThreadFactory named(String name) {

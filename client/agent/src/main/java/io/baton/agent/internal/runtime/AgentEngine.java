@@ -46,6 +46,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -82,6 +83,13 @@ public final class AgentEngine {
   private final SerialExecutor housekeeping;
   private final Queue<BiConsumer<AgentCore, AgentInstant>> callbackResults =
       new ConcurrentLinkedQueue<>();
+
+  /**
+   * Whether a thread is waiting for the lock to deliver the callback results. The threads of other
+   * callbacks leave theirs to it, and are free for the next call.
+   */
+  private final AtomicBoolean deliveryPending = new AtomicBoolean();
+
   private final Queue<Runnable> deferredActions = new ConcurrentLinkedQueue<>();
   private final PortAccessWatch accessWatch;
   private final AgentMeters meters;
@@ -316,11 +324,21 @@ public final class AgentEngine {
    */
   void submitCallbackResult(BiConsumer<AgentCore, AgentInstant> call) {
     callbackResults.add(call);
+    if (deliveryPending.getAndSet(true)) {
+      return;
+    }
     try {
-      drive(AgentCore::tick);
+      drive(this::deliverPendingResults);
     } catch (RuntimeException | Error e) {
+      deliveryPending.set(false);
       runtime.log().error("unexpected error in the agent's protocol core", e);
     }
+  }
+
+  private void deliverPendingResults(AgentCore target, AgentInstant now) {
+    deliveryPending.set(false);
+    deliverCallbackResults(now);
+    target.tick(now);
   }
 
   /**
@@ -367,16 +385,17 @@ public final class AgentEngine {
   }
 
   private void runStranded() {
+    long now = runtime.clock().nanos();
     for (GroupRuntime groupRuntime : groupRuntimes.all()) {
-      CallbackRun call = strandedCall(groupRuntime);
+      CallbackRun call = strandedCall(groupRuntime, now);
       if (call != null) {
         call.run();
       }
     }
   }
 
-  private synchronized @Nullable CallbackRun strandedCall(GroupRuntime groupRuntime) {
-    return groupRuntime.calls().strandedCall(runtime.clock().nanos());
+  private synchronized @Nullable CallbackRun strandedCall(GroupRuntime groupRuntime, long now) {
+    return groupRuntime.calls().strandedCall(now);
   }
 
   /**
