@@ -46,6 +46,8 @@ public enum BenchmarkMetric {
   LOCKS_1024("locks on 1,024 names, 128 clients", "/s", PreferredDirection.MORE),
   HANDOVER_IN_TURNS("handover, p50", "ms", PreferredDirection.LESS),
   HOST_START("one process becomes active in 1,000 groups", "s", PreferredDirection.LESS),
+  HOST_START_GATHERING(
+      "the same in new groups that wait 3 s for more members", "s", PreferredDirection.LESS),
   HOST_RESIGNS("that process gives up its 1,000 roles", "s", PreferredDirection.LESS),
   HOST_DRAINED("its host is drained, all groups at once", "s", PreferredDirection.LESS),
   HOST_LOST("its host is lost, TTL 10 s", "s", PreferredDirection.LESS),

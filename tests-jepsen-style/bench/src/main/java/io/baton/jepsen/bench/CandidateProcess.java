@@ -30,6 +30,7 @@ final class CandidateProcess implements AutoCloseable {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
+                "-Dslf4j.internal.verbosity=WARN",
                 "-cp",
                 System.getProperty("java.class.path"),
                 CandidateMain.class.getName()));
@@ -37,7 +38,7 @@ final class CandidateProcess implements AutoCloseable {
     command.addAll(candidacy.toArguments());
     process =
         ChildProcess.start(
-            name, new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD));
+            name, new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT));
     Thread reader = new Thread(this::readSteps, "candidate-" + name);
     reader.setDaemon(true);
     reader.start();
@@ -80,6 +81,12 @@ final class CandidateProcess implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     return await(Step.RESIGNING);
+  }
+
+  /** Makes the process give up its roles, and blocks until it has exited. */
+  void resignAndExit() throws InterruptedException {
+    long unused = resign();
+    Await.until("a candidate to exit", TIMEOUT, () -> !process.process().isAlive());
   }
 
   /** Stops the process without closing its connections, as the loss of its machine would. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
@@ -18,10 +19,12 @@ import java.util.function.IntFunction;
 final class ClosedLoopLoad {
   private static final Executor RETRY_DELAY =
       CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
+  private static final int MAX_PAUSE_SECONDS = 30;
 
   private final IntFunction<CompletableFuture<?>> request;
   private final Queue<Latencies.Sample> responses = new ConcurrentLinkedQueue<>();
   private final long startNanos = System.nanoTime();
+  private volatile CountDownLatch nextResponse = new CountDownLatch(0);
   private volatile boolean stopped;
 
   private ClosedLoopLoad(IntFunction<CompletableFuture<?>> request) {
@@ -29,8 +32,8 @@ final class ClosedLoopLoad {
   }
 
   /**
-   * Runs the given number of clients for the given time, and blocks until each has received its
-   * last response.
+   * Runs the given number of clients for the given time, or to the end of a pause that has begun by
+   * then. Blocks until each has received its last response.
    */
   static Latencies run(IntFunction<CompletableFuture<?>> request, int clients, Duration time)
       throws InterruptedException {
@@ -42,11 +45,17 @@ final class ClosedLoopLoad {
       loop.send(i, end);
     }
     TimeUnit.NANOSECONDS.sleep(time.toNanos());
+    loop.awaitResponse();
     loop.stopped = true;
     List<Latencies.Sample> completed = List.copyOf(loop.responses);
     double seconds = (System.nanoTime() - loop.startNanos) / 1e9;
     ends.forEach(CompletableFuture::join);
     return new Latencies(completed, seconds);
+  }
+
+  private void awaitResponse() throws InterruptedException {
+    nextResponse = new CountDownLatch(1);
+    boolean unused = nextResponse.await(MAX_PAUSE_SECONDS, TimeUnit.SECONDS);
   }
 
   private void send(int client, CompletableFuture<Void> end) {
@@ -59,6 +68,7 @@ final class ClosedLoopLoad {
                   if (failure == null) {
                     long now = System.nanoTime();
                     responses.add(new Latencies.Sample(now - startNanos, now - sent));
+                    nextResponse.countDown();
                   }
                   if (stopped) {
                     end.complete(null);

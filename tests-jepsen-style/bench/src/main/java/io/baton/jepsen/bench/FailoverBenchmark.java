@@ -24,7 +24,7 @@ final class FailoverBenchmark {
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(500);
 
   private static final Duration OUTAGE_DELAY = Duration.ofSeconds(2);
-  private static final Duration LOAD_DURATION = Duration.ofSeconds(8);
+  private static final Duration LOAD_DURATION = Duration.ofSeconds(3);
   private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(1);
 
   private final SystemUnderTest system;

@@ -7,6 +7,7 @@ import static io.baton.jepsen.bench.CandidateMain.Step.STARTED;
 
 import io.baton.jepsen.bench.systems.BatonNodes;
 import io.baton.jepsen.machine.ChildProcess;
+import io.baton.proto.v1.GroupSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -41,10 +42,16 @@ final class HostBenchmark {
 
   /** Passes the roles along a chain of processes, each time for another reason. */
   void runWithOneSession() throws InterruptedException {
+    if (system instanceof BatonNodes baton) {
+      GroupSpec defaults = GroupSpec.newBuilder().setTtlMillis(TTL_MILLIS).build();
+      try (CandidateProcess only = start(baton.createGroups(ELECTIONS, defaults))) {
+        recordStart(BenchmarkMetric.HOST_START_GATHERING, only);
+        only.resignAndExit();
+      }
+    }
     Candidacy candidacy = system.createElections(ELECTIONS, TTL_MILLIS);
     try (CandidateProcess first = start(candidacy)) {
-      results.accept(
-          BenchmarkMetric.HOST_START, (first.await(ELECTED) - first.await(STARTED)) / 1e9);
+      recordStart(BenchmarkMetric.HOST_START, first);
       try (CandidateProcess second = start(candidacy)) {
         move(BenchmarkMetric.HOST_RESIGNS, first, second, first::resign);
         try (CandidateProcess third = start(candidacy.withWitness())) {
@@ -58,18 +65,19 @@ final class HostBenchmark {
     }
   }
 
+  private void recordStart(BenchmarkMetric metric, CandidateProcess process)
+      throws InterruptedException {
+    results.accept(metric, (process.await(ELECTED) - process.await(STARTED)) / 1e9);
+  }
+
   private void drain(Candidacy candidacy, CandidateProcess active) throws InterruptedException {
-    if (system instanceof BatonNodes baton) {
+    if (system instanceof BatonNodes baton && baton.drainsInParallel()) {
       try (CandidateProcess next = start(candidacy)) {
         move(
             BenchmarkMetric.HOST_DRAINED,
             active,
             next,
-            () -> {
-              long nanos = System.nanoTime();
-              baton.drainHost(active.name(), ELECTIONS);
-              return nanos;
-            });
+            () -> baton.drainHost(active.name(), ELECTIONS));
       }
     }
   }

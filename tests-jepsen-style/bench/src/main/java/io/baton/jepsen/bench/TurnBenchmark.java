@@ -14,13 +14,15 @@ import java.util.function.ToDoubleFunction;
  */
 final class TurnBenchmark {
   private static final Duration TURN = Duration.ofSeconds(1);
-  private static final int TURNS = 9;
+  private static final int TURNS = 11;
   private static final LockLoad UNCONTENDED = new LockLoad(1, 1);
   private static final LockLoad CONTENDED = new LockLoad(4, 0);
   private static final LockLoad MANY = new LockLoad(128, 8);
 
   /** Lets the former holder become a candidate again. etcd takes up a new watch every 100 ms. */
   private static final long HANDOVER_PAUSE_MILLIS = 120;
+
+  private static final long WARM_UP_PAUSE_MILLIS = 5;
 
   private final List<SystemUnderTest> systems;
   private final BenchmarkResults results;
@@ -65,16 +67,21 @@ final class TurnBenchmark {
     }
   }
 
-  void runHandovers() throws InterruptedException {
+  /** Measures the handovers, after each system has made them for the time of the warm-up. */
+  void runHandovers(Duration warmUp) throws InterruptedException {
     Map<String, ElectionPair> pairs = new LinkedHashMap<>();
     try {
       for (SystemUnderTest system : systems) {
-        pairs.put(system.name(), system.startElectionPair());
+        ElectionPair pair = system.startElectionPair();
+        pairs.put(system.name(), pair);
+        var unused = handoverMillis(pair, warmUp, WARM_UP_PAUSE_MILLIS);
       }
       for (int turn = 0; turn < TURNS; turn++) {
         for (Map.Entry<String, ElectionPair> each : pairs.entrySet()) {
           results.add(
-              BenchmarkMetric.HANDOVER_IN_TURNS, each.getKey(), handoverMillis(each.getValue()));
+              BenchmarkMetric.HANDOVER_IN_TURNS,
+              each.getKey(),
+              handoverMillis(each.getValue(), TURN, HANDOVER_PAUSE_MILLIS));
         }
       }
     } finally {
@@ -82,10 +89,11 @@ final class TurnBenchmark {
     }
   }
 
-  private static double handoverMillis(ElectionPair pair) throws InterruptedException {
+  private static double handoverMillis(ElectionPair pair, Duration time, long pauseMillis)
+      throws InterruptedException {
     List<Double> millis = new ArrayList<>();
-    for (long start = System.nanoTime(); System.nanoTime() - start < TURN.toNanos(); ) {
-      TimeUnit.MILLISECONDS.sleep(HANDOVER_PAUSE_MILLIS);
+    for (long start = System.nanoTime(); System.nanoTime() - start < time.toNanos(); ) {
+      TimeUnit.MILLISECONDS.sleep(pauseMillis);
       millis.add(pair.handOver() / 1e6);
     }
     return BenchmarkResults.quantile(0.5, millis);

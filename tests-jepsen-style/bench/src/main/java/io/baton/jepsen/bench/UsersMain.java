@@ -24,9 +24,12 @@ import picocli.CommandLine.Option;
  */
 public final class UsersMain implements Callable<Integer> {
   private static final String BATON = "Baton";
-  private static final Duration WARM_UP = Duration.ofSeconds(40);
+  private static final Duration WARM_UP = Duration.ofSeconds(30);
   private static final Duration IMPATIENT_ATTEMPT = Duration.ofMillis(100);
-  private static final int FREEZES = 3;
+  private static final int MAX_FREEZES = 15;
+
+  /** A system is not frozen again once its pauses add up to this. */
+  private static final int MAX_PAUSED_SECONDS = 15;
 
   private enum Workload {
     LOCKS,
@@ -98,20 +101,24 @@ public final class UsersMain implements Callable<Integer> {
   private void run(Workload workload) throws Exception {
     switch (workload) {
       case LOCKS -> new TurnBenchmark(systems, results).runLocks(WARM_UP);
-      case HANDOVERS -> new TurnBenchmark(systems, results).runHandovers();
+      case HANDOVERS -> new TurnBenchmark(systems, results).runHandovers(WARM_UP.dividedBy(3));
       case FREEZE -> {
-        for (int i = 0; i < FREEZES; i++) {
-          forEachSystem(
-              system ->
-                  recorder(system)
-                      .accept(
-                          BenchmarkMetric.PAUSE_FROZEN_IMPATIENT,
-                          FailoverBenchmark.frozenLeaderPauseSeconds(system, IMPATIENT_ATTEMPT)));
+        for (int i = 0; i < MAX_FREEZES; i++) {
+          forEachSystem(this::freezeLeader);
         }
       }
       case HOST ->
           forEachSystem(system -> new HostBenchmark(system, recorder(system)).runWithOneSession());
       case SITE -> forEachSystem(this::loseSites);
+    }
+  }
+
+  private void freezeLeader(SystemUnderTest system) throws InterruptedException {
+    BenchmarkMetric metric = BenchmarkMetric.PAUSE_FROZEN_IMPATIENT;
+    if (results.of(metric, system.name()).stream().mapToDouble(pause -> pause).sum()
+        < MAX_PAUSED_SECONDS) {
+      recorder(system)
+          .accept(metric, FailoverBenchmark.frozenLeaderPauseSeconds(system, IMPATIENT_ATTEMPT));
     }
   }
 

@@ -26,6 +26,7 @@ import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.GetGroupRequest;
+import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.RequestId;
@@ -208,8 +209,14 @@ public final class BatonNodes implements SystemUnderTest {
 
   @Override
   public Candidacy createElections(int count, int ttlMillis) throws InterruptedException {
-    Candidacy candidacy = Candidacy.of(name, cluster.harnessEndpoints(), count, ttlMillis);
-    GroupSpec spec = GroupSpec.newBuilder().setTtlMillis(ttlMillis).build();
+    return createGroups(
+        count, GroupSpec.newBuilder().setTtlMillis(ttlMillis).setGatherMillis(0).build());
+  }
+
+  /** Creates groups. By default, new groups wait for more members, which no peer does. */
+  public Candidacy createGroups(int count, GroupSpec spec) throws InterruptedException {
+    Candidacy candidacy =
+        Candidacy.of(name, cluster.harnessEndpoints(), count, (int) spec.getTtlMillis());
     var admin = cluster.admin(leader(), TIMEOUT);
     long base = revision();
     var futures = AdminServiceGrpc.newFutureStub(admin.getChannel());
@@ -221,17 +228,27 @@ public final class BatonNodes implements SystemUnderTest {
     return candidacy;
   }
 
-  /** Drains a host, that many groups at once, without waiting for its leases to move. */
-  public void drainHost(String host, int groups) throws InterruptedException {
-    var unused =
-        cluster
-            .admin(leader(), TIMEOUT)
-            .drain(
-                DrainRequest.newBuilder()
-                    .setId(request(revision()))
-                    .setHost(host)
-                    .setParallel(groups)
-                    .build());
+  /** Returns whether the cluster has feature level 4. */
+  public boolean drainsInParallel() throws InterruptedException {
+    GetStatusRequest request = GetStatusRequest.newBuilder().setWithoutGroups(true).build();
+    return cluster.admin(leader(), TIMEOUT).getStatus(request).getFeatureLevel() >= 4;
+  }
+
+  /**
+   * Drains a host, that many groups at once, without waiting for its leases to move. Returns the
+   * {@link System#nanoTime} of the request.
+   */
+  public long drainHost(String host, int groups) throws InterruptedException {
+    var admin = cluster.admin(leader(), TIMEOUT);
+    DrainRequest drain =
+        DrainRequest.newBuilder()
+            .setId(request(revision()))
+            .setHost(host)
+            .setParallel(groups)
+            .build();
+    long nanos = System.nanoTime();
+    var unused = admin.drain(drain);
+    return nanos;
   }
 
   @Override
