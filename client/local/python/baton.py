@@ -30,6 +30,8 @@ _EXIT_TIMEOUT = 10.0
 _sockets: set[socket.socket] = set()
 _grants: set["Grant"] = set()
 _exiting = False
+_while_active_called_at: float | None = None
+_work_began = False
 
 
 class Error(Exception):
@@ -233,17 +235,22 @@ def while_active(
 ) -> None:
     """Calls `work` on a background thread whenever this process gets the active role.
 
+    It returns immediately, and the thread does not keep the process running.
     `work` must return once `grant.ending` is set, which also happens when the process exits.
     If it raises an exception, it is called again, and the group fails over if that keeps happening.
     """
+    global _while_active_called_at
 
     def run() -> None:
+        global _work_began
         while not _exiting:
             with _attempt(slot, heartbeat) as grant, grant:
+                _work_began = True
                 work(grant)
             time.sleep(1)
 
     _socket_path()
+    _while_active_called_at = time.monotonic()
     _start(run)
 
 
@@ -356,6 +363,12 @@ def _finish_at_exit() -> None:
     """Lets daemon threads finish and release, for example when gunicorn replaces a worker."""
     global _exiting
     _exiting = True
+    called_at = _while_active_called_at
+    if called_at is not None and not _work_began and time.monotonic() - called_at < 1:
+        logging.getLogger(__name__).warning(
+            "The program ended right after baton.while_active(), which only starts a thread; "
+            "keep the main thread running, for example with signal.pause()"
+        )
     deadline, grants = time.monotonic() + _EXIT_TIMEOUT, list(_grants)
     for grant in grants:
         grant._withdraw()
@@ -366,6 +379,8 @@ def _finish_at_exit() -> None:
 
 def _forget_after_fork() -> None:
     """A child holds none of its parent's grants, and must not keep their connections open."""
+    global _while_active_called_at
+    _while_active_called_at = None
     while _sockets:
         with suppress(OSError):
             os.close(_sockets.pop().detach())

@@ -111,6 +111,11 @@ class BlockingTest(unittest.TestCase):
             guide.consume(grant)
         process_batch.assert_called_once_with(grant.epoch)
 
+    def test_a_program_that_ends_right_after_while_active_is_warned(self) -> None:
+        with baton.active():
+            result = python("import baton; baton.while_active(print)")
+        self.assertIn("keep the main thread running", result.stderr)
+
     def test_local_mode_is_explicit(self) -> None:
         with mock.patch.dict(os.environ, BATON_SOCKET=""):
             with self.assertRaisesRegex(baton.Error, "BATON_LOCAL=1"):
