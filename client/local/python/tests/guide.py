@@ -6,16 +6,11 @@ from contextlib import suppress
 import baton
 
 calls: list[object] = []
-process_batch = migrate = send_report = calls.append
+migrate = send_report = calls.append
 
 
 async def serve(grant: baton.Grant) -> None:
     calls.append(grant.epoch)
-
-
-def consume(grant: baton.Grant) -> None:
-    while not grant.ending.wait(1):
-        process_batch(grant.epoch)
 
 
 def lock_and_job() -> None:

@@ -106,10 +106,17 @@ class BlockingTest(unittest.TestCase):
     def test_the_snippets_of_the_guide_do_their_work(self) -> None:
         guide.lock_and_job()
         self.assertEqual([type(call) for call in guide.calls], [int, datetime])
-        with baton.active() as grant, mock.patch.object(guide, "process_batch") as process_batch:
-            process_batch.side_effect = lambda _: grant.ending.set()
-            guide.consume(grant)
-        process_batch.assert_called_once_with(grant.epoch)
+
+    def test_the_program_of_the_guide_works_until_it_is_stopped(self) -> None:
+        command = [sys.executable, "-m", "guide_work"]
+        with (
+            mock.patch.dict(os.environ, BATON_SOCKET="", BATON_LOCAL="1"),
+            subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as program,
+        ):
+            assert program.stdout
+            line = program.stdout.readline()
+            program.terminate()
+        self.assertEqual((line, program.returncode), ("working under epoch 1\n", -signal.SIGTERM))
 
     def test_a_program_that_ends_right_after_while_active_is_warned(self) -> None:
         with baton.active():

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class GuideTest {
   @ParameterizedTest
   @CsvSource({
-    "python, python/tests/gunicorn_conf.py python/tests/guide.py",
+    "python, python/tests/gunicorn_conf.py python/tests/guide.py python/tests/guide_work.py",
     "js, node/tests/service.mjs",
     "go, go/internal/service/main.go"
   })
