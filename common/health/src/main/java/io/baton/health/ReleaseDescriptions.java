@@ -61,7 +61,12 @@ public final class ReleaseDescriptions {
    * @param command the command line without {@code --force} or {@code --abort}
    */
   public static String options(String command) {
-    return "to force: " + command + " --force; to abort: " + command + " --abort";
+    return options(command, command);
+  }
+
+  /** Returns the same hint for a handover that is forced and aborted with different options. */
+  public static String options(String forceCommand, String abortCommand) {
+    return "to force: " + forceCommand + " --force; to abort: " + abortCommand + " --abort";
   }
 
   private static String seconds(long millis) {

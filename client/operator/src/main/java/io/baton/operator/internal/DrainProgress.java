@@ -27,11 +27,18 @@ public final class DrainProgress {
     this.progress = progress;
   }
 
-  /**
-   * Returns the command line that addresses this drain, to which {@code --force} or {@code --abort}
-   * can be appended.
-   */
-  public static String command(DrainRequest request) {
+  /** Returns a hint with the commands that force or abort this drain. */
+  public static String options(DrainRequest request) {
+    return ReleaseDescriptions.options(repeatCommand(request), command(request));
+  }
+
+  /** Includes {@code --parallel}, because a drain that is repeated without it becomes serial. */
+  private static String repeatCommand(DrainRequest request) {
+    int parallel = request.getParallel();
+    return command(request) + (parallel > 1 ? " --parallel " + parallel : "");
+  }
+
+  private static String command(DrainRequest request) {
     if (request.hasZone()) {
       return "baton drain --zone " + request.getZone();
     }
@@ -53,7 +60,7 @@ public final class DrainProgress {
     remaining.releaseLines(System.currentTimeMillis()).forEach(progress);
     if (!optionsShown) {
       optionsShown = true;
-      progress.accept(ReleaseDescriptions.options(command(request)));
+      progress.accept(options(request));
     }
   }
 
@@ -72,7 +79,8 @@ public final class DrainProgress {
     return new CommandFailure(
         ExitCode.FAILED,
         List.of(
-            name() + " still holds leases: " + description, "to try again: " + command(request)));
+            name() + " still holds leases: " + description,
+            "to try again: " + repeatCommand(request)));
   }
 
   CommandFailure timedOut(DrainSuccessors successors, Duration timeout) {
@@ -95,7 +103,7 @@ public final class DrainProgress {
             + "; the drain continues. Remaining holders:");
     lines.addAll(remaining.lines(System.currentTimeMillis()));
     if (!remaining.releasing().isEmpty()) {
-      lines.add(ReleaseDescriptions.options(command(request)));
+      lines.add(options(request));
     }
     return new CommandFailure(ExitCode.OUTCOME_OPEN, lines);
   }
@@ -112,7 +120,7 @@ public final class DrainProgress {
                 + "; "
                 + abort.getMember()
                 + " keeps the role. If it had already begun to stop, it gets a new epoch",
-            "to try again: " + command(request)));
+            "to try again: " + repeatCommand(request)));
   }
 
   private String name() {

@@ -6,7 +6,6 @@ import io.baton.cli.command.DryRunOption;
 import io.baton.cli.command.InterruptNotice;
 import io.baton.cli.output.PlainJson;
 import io.baton.cli.text.DrainText;
-import io.baton.health.ReleaseDescriptions;
 import io.baton.operator.Drain;
 import io.baton.operator.ExitCode;
 import io.baton.operator.ForcedStop;
@@ -66,7 +65,7 @@ public final class DrainCommand extends ClusterSubcommand {
       names = "--parallel",
       paramLabel = "N",
       description =
-          "Move up to N groups of the host or zone at once. If groups fail to start elsewhere, up to N are down at the same time. Repeating a drain replaces this number. Default: 1.")
+          "Move up to N groups of the host or zone at once. A successor that fails to start does not stop the drain, so more than N groups can be down. Repeating a drain replaces this number, also with the default. Default: 1.")
   int parallel = 1;
 
   @Option(
@@ -202,9 +201,7 @@ public final class DrainCommand extends ClusterSubcommand {
   private List<String> interruptNotice(DrainRequest drainRequest) {
     return List.of(
         "interrupted; the drain continues. To see the remaining leases: baton leases",
-        force
-            ? LATER_NOT_FORCED
-            : ReleaseDescriptions.options(DrainProgress.command(drainRequest)));
+        force ? LATER_NOT_FORCED : DrainProgress.options(drainRequest));
   }
 
   private List<ForcedStop> await(Drain drain, Duration timeout) {
