@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -59,7 +60,8 @@ final class ManyGroupsTest {
 
   @ParameterizedTest
   @MethodSource("operations")
-  void anOperationTakesNoMoreWorkBeside100TimesTheGroupsAndLocks(Consumer<BusyAgent> operation) {
+  void anOperationTakesNoMoreWorkBeside100TimesTheGroupsAndLocks(
+      Consumer<BusyAgent> operation, TestInfo test) {
     BusyAgent small = new BusyAgent(100).withSupervisedLocks(100);
     BusyAgent large = new BusyAgent(10_000).withSupervisedLocks(10_000);
     small.script.evaluations = 0;
@@ -67,6 +69,7 @@ final class ManyGroupsTest {
 
     Work.Ratio ratio = Work.compare(() -> operation.accept(large), () -> operation.accept(small));
 
+    System.out.println(test.getDisplayName() + ": " + ratio);
     assertThat(large.script.evaluations).isEqualTo(small.script.evaluations);
     assertThat(ratio.allocation()).isLessThanOrEqualTo(1.5);
   }

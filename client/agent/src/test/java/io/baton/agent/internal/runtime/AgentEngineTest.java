@@ -2,6 +2,7 @@ package io.baton.agent.internal.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Readiness;
 import io.baton.agent.health.CheckSettings;
@@ -141,6 +142,25 @@ class AgentEngineTest {
         .hasMessage("injected failure");
     assertThat(inputsAfter(9)).isZero();
     assertThat(inputsAfter(1)).isOne();
+  }
+
+  @Test
+  void onlyOneCallbackThreadWaitsForTheLock() throws InterruptedException {
+    startQuietly();
+    AtomicInteger delivered = new AtomicInteger();
+    Runnable submit = () -> engine.submitCallbackResult((core, now) -> delivered.incrementAndGet());
+    Thread first = new Thread(submit);
+    Thread second = new Thread(submit);
+
+    synchronized (engine) {
+      first.start();
+      await().until(() -> first.getState() == Thread.State.BLOCKED);
+      second.start();
+      await().until(() -> !second.isAlive());
+    }
+
+    first.join();
+    assertThat(delivered).hasValue(2);
   }
 
   @Test
