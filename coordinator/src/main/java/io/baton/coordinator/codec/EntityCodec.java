@@ -108,11 +108,13 @@ public final class EntityCodec {
       case HOST_DRAIN ->
           new HostDrain(
               image.getHostDrain().getHost(),
-              drain(image.getHostDrain().getDrain(), image.getHostDrain().getParallel()));
+              drain(image.getHostDrain().getDrain()),
+              image.getHostDrain().getParallel());
       case ZONE_DRAIN ->
           new ZoneDrain(
               image.getZoneDrain().getZone(),
-              drain(image.getZoneDrain().getDrain(), image.getZoneDrain().getParallel()));
+              drain(image.getZoneDrain().getDrain()),
+              image.getZoneDrain().getParallel());
       case AGREEMENT -> AgreementCodec.decode(image.getAgreement());
       case CHRONICLE -> decode(image.getChronicle());
       case ACCESS -> AccessCodec.decode(image.getAccess());
@@ -161,8 +163,8 @@ public final class EntityCodec {
         : null;
   }
 
-  private static DrainRecord drain(Noted drain, int parallel) {
-    return new DrainRecord(drain.getRevision(), SharedTypeCodec.decode(drain.getActor()), parallel);
+  private static DrainRecord drain(Noted drain) {
+    return new DrainRecord(drain.getRevision(), SharedTypeCodec.decode(drain.getActor()));
   }
 
   private static ChronicleImage encode(HistoryRetention retention) {
@@ -221,7 +223,7 @@ public final class EntityCodec {
     return ZoneDrainImage.newBuilder()
         .setZone(drain.zone())
         .setDrain(encodeNoted(drain.drain().revision(), drain.drain().actor()))
-        .setParallel(drain.drain().parallel())
+        .setParallel(drain.parallel())
         .build();
   }
 
@@ -229,7 +231,7 @@ public final class EntityCodec {
     return HostDrainImage.newBuilder()
         .setHost(drain.host())
         .setDrain(encodeNoted(drain.drain().revision(), drain.drain().actor()))
-        .setParallel(drain.drain().parallel())
+        .setParallel(drain.parallel())
         .build();
   }
 
@@ -301,7 +303,7 @@ public final class EntityCodec {
 
   private static OperatingState operating(GroupImage image) {
     TreeMap<String, DrainRecord> drained = new TreeMap<>();
-    image.getDrainedList().forEach(d -> drained.put(d.getMember(), drain(d.getDrain(), 0)));
+    image.getDrainedList().forEach(d -> drained.put(d.getMember(), drain(d.getDrain())));
     TreeMap<Long, Long> counted = new TreeMap<>();
     image.getCountedList().forEach(c -> counted.put(c.getSession(), c.getRevision()));
     TreeMap<String, Integer> failures = new TreeMap<>();

@@ -90,7 +90,7 @@ final class ClusterChanges {
     lifetimes.onDrained(Name.host(event.host()), event.millis());
     HostDrain drain =
         new HostDrain(
-            event.host(), new DrainRecord(state.revision(), changes.actor(), event.parallel()));
+            event.host(), new DrainRecord(state.revision(), changes.actor()), event.parallel());
     state.put(drain);
     changes.touch(drain.key());
     state.groups().values().forEach(locks::endWaitingClaimsOfDrainedMembers);
@@ -110,7 +110,7 @@ final class ClusterChanges {
     lifetimes.onDrained(Name.zone(event.zone()), event.millis());
     ZoneDrain drain =
         new ZoneDrain(
-            event.zone(), new DrainRecord(state.revision(), changes.actor(), event.parallel()));
+            event.zone(), new DrainRecord(state.revision(), changes.actor()), event.parallel());
     state.put(drain);
     changes.touch(drain.key());
     state.groups().values().forEach(locks::endWaitingClaimsOfDrainedMembers);

@@ -177,7 +177,7 @@ final class MemberChanges {
 
   void memberDrained(MemberEvent.MemberDrained event) {
     lifetimes.onDrained(Name.member(event.group(), event.member()), event.millis());
-    DrainRecord drain = new DrainRecord(state.revision(), changes.actor(), 0);
+    DrainRecord drain = new DrainRecord(state.revision(), changes.actor());
     changes.updateOperatingState(event.group(), s -> s.drain(event.member(), drain));
     Group group = state.requireGroup(event.group());
     locks.endWaitingClaimsOfDrainedMembers(group);

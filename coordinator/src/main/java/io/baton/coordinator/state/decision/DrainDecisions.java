@@ -9,6 +9,7 @@ import io.baton.coordinator.state.lifetime.Drains;
 import io.baton.coordinator.state.model.DrainRecord;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Lifetime.Name;
+import io.baton.coordinator.state.policy.DrainScope;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.List;
@@ -41,7 +42,7 @@ final class DrainDecisions {
     }
     Event begin = Drains.begin(name, millis, parallel);
     if (before != null) {
-      return millis > 0 || parallel != before.parallel() || isWorthRepeating(name, before)
+      return millis > 0 || changesParallelism(name, parallel) || isWorthRepeating(name, before)
           ? Decision.accept(begin)
           : Decision.noChange();
     }
@@ -54,6 +55,12 @@ final class DrainDecisions {
     return Drains.of(state, name.type(), name.group()).size() < StateLimits.MAX_DRAINED
         ? Decision.accept(begin)
         : makeRoom(name, begin);
+  }
+
+  private boolean changesParallelism(Name name, int parallel) {
+    return name.type() != Name.Type.MEMBER
+        && Math.max(1, parallel)
+            != new DrainScope(name.type() == Name.Type.ZONE, name.name()).maxMovingGroups(state);
   }
 
   /**

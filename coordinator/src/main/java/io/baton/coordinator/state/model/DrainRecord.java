@@ -6,6 +6,5 @@ package io.baton.coordinator.state.model;
  *
  * @param revision the revision of the drain
  * @param actor the operator who requested it
- * @param parallel how many groups may leave a host or a zone at once, or 0 for one
  */
-public record DrainRecord(long revision, Actor actor, int parallel) {}
+public record DrainRecord(long revision, Actor actor) {}

@@ -2,7 +2,6 @@ package io.baton.coordinator.state.policy;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.model.DrainRecord;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
@@ -108,7 +107,7 @@ public final class DrainOrder {
    */
   public @Nullable String nextInTurn(String after) {
     return queues().entrySet().stream()
-        .map(each -> each.getValue().inTurn(limit(each.getKey())).higher(after))
+        .map(each -> each.getValue().inTurn(each.getKey().maxMovingGroups(state)).higher(after))
         .filter(Objects::nonNull)
         .min(Comparator.naturalOrder())
         .orElse(null);
@@ -127,13 +126,7 @@ public final class DrainOrder {
 
   private @Nullable String otherMovingGroup(String group, DrainScope scope) {
     DrainQueue queue = queues().get(scope);
-    return queue == null ? null : queue.blocker(group, limit(scope));
-  }
-
-  /** Returns how many groups may leave the scope at once. */
-  private int limit(DrainScope scope) {
-    DrainRecord drain = scope.drain(state);
-    return drain == null ? 1 : Math.max(1, drain.parallel());
+    return queue == null ? null : queue.blocker(group, scope.maxMovingGroups(state));
   }
 
   private Map<DrainScope, DrainQueue> queues() {

@@ -1,11 +1,9 @@
 package io.baton.coordinator.state.policy;
 
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.model.DrainRecord;
 import io.baton.coordinator.state.model.HostDrain;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.ZoneDrain;
-import org.jspecify.annotations.Nullable;
 
 /** A host or a zone whose leases a drain moves in turns. See {@link DrainOrder}. */
 public record DrainScope(boolean isZone, String name) implements Comparable<DrainScope> {
@@ -19,14 +17,14 @@ public record DrainScope(boolean isZone, String name) implements Comparable<Drai
         : new DrainScope(false, member.site().host());
   }
 
-  /** Returns the drain of this host or zone, or null if it is not drained as a whole. */
-  @Nullable DrainRecord drain(ClusterState state) {
+  /** Returns how many groups may leave this host or zone at once. */
+  public int maxMovingGroups(ClusterState state) {
     if (isZone) {
       ZoneDrain zone = state.zoneDrains().get(name);
-      return zone == null ? null : zone.drain();
+      return zone == null ? 1 : Math.max(1, zone.parallel());
     }
     HostDrain host = state.hostDrains().get(name);
-    return host == null ? null : host.drain();
+    return host == null ? 1 : Math.max(1, host.parallel());
   }
 
   @Override
