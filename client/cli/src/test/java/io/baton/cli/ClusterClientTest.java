@@ -17,6 +17,9 @@ import io.baton.proto.v1.ListLeasesResponse;
 import io.baton.proto.v1.RequestId;
 import io.baton.proto.v1.UpdateGroupResponse;
 import io.grpc.Status;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -50,6 +53,27 @@ class ClusterClientTest {
     assertThat(run.code()).isZero();
     assertThat(first.requests(ListGroupsRequest.class)).hasSize(1);
     assertThat(second.requests(ListGroupsRequest.class)).hasSize(1);
+  }
+
+  @Test
+  void aSlowLeaderIsNotReportedAsALostQuorum() {
+    first.redirectsToLeader(3, second.address());
+    second.doesNotRespond();
+
+    CommandRun run = CommandRun.of("groups", "-e", first.address(), "--timeout", "1s");
+
+    assertThat(run.code()).isNotZero();
+    assertThat(run.err()).contains("--timeout").doesNotContain("there is no leader");
+  }
+
+  @Test
+  void aTimeoutWithoutAnyResponseSuggestsMoreTime() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      CommandRun run =
+          CommandRun.of("groups", "-e", "127.0.0.1:" + silent.getLocalPort(), "--timeout", "1s");
+
+      assertThat(run.err()).contains("no coordinator is reachable", "raise --timeout");
+    }
   }
 
   @Test

@@ -156,9 +156,13 @@ public record CallFailure(
             || status == Status.Code.CANCELLED);
   }
 
+  boolean timedOut() {
+    return !isFromCoordinator() && status == Status.Code.DEADLINE_EXCEEDED;
+  }
+
   /** Returns whether the request was sent, but timed out without a response. */
   boolean timedOutAfterSend() {
-    return !isFromCoordinator() && sent && status == Status.Code.DEADLINE_EXCEEDED;
+    return sent && timedOut();
   }
 
   /** Converts this failure to the error that the caller gets if there is no further retry. */

@@ -369,10 +369,15 @@ public final class ClusterClient implements AutoCloseable {
               + " is reachable, but the request timed out; allow more time, for example with"
               + " --timeout 1m");
     }
+    boolean reportedLeaderless =
+        lastRejection != null && lastRejection.detail().getLeader().getAddress().isEmpty();
     return new CommandFailure(
         ExitCode.NO_LEADER,
-        "coordinators are reachable, but there is no leader (quorum may be lost); for details, run:"
-            + " baton status --local");
+        "coordinators are reachable, but "
+            + (reportedLeaderless
+                ? "there is no leader (quorum may be lost)"
+                : "no leader responded in time; if the cluster is only slow, raise --timeout")
+            + "; for details, run: baton status --local");
   }
 
   private CommandFailure unreachable(CallFailure last) {
@@ -387,7 +392,8 @@ public final class ClusterClient implements AutoCloseable {
             + (last.isCertificateRejected()
                 ? "); use a host name that is in the certificate, and check the CA in BATON_CREDENTIALS"
                 : "); start one with baton server, or specify other endpoints with -e or"
-                    + " BATON_ENDPOINTS"));
+                    + " BATON_ENDPOINTS")
+            + (last.timedOut() ? "; if this machine or the network is slow, raise --timeout" : ""));
   }
 
   public static CommandFailure interrupted() {
