@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Installs a service's bundle: its credentials, and what {@code baton-run@GROUP} runs. The
@@ -44,8 +45,10 @@ public final class ServiceInstallation {
    * Checks and installs the bundle, and returns a report.
    *
    * @param replace whether an installed service may be changed and restarted
+   * @param progress receives what the service is waiting for
    */
-  public String install(boolean replace) throws IOException, InterruptedException {
+  public String install(boolean replace, Consumer<String> progress)
+      throws IOException, InterruptedException {
     ServiceSetup before = ServiceSetup.read(target, group);
     ServiceSetup connected = connect(before);
     ServiceSetup after = connected.running(workload, ServiceSetup.isHttpFree(target, group));
@@ -68,7 +71,7 @@ public final class ServiceInstallation {
 
     String report = "The credentials in " + credentials + " " + writeCredentials(before, after);
     if (!workload.units().isEmpty() && !after.runsLike(before)) {
-      return report + " " + adoptUnits(after);
+      return report + " " + adoptUnits(after, progress);
     }
     if (!after.equals(before)) {
       after.write(target, group);
@@ -132,7 +135,8 @@ public final class ServiceInstallation {
     return Optional.empty();
   }
 
-  private String adoptUnits(ServiceSetup setup) throws IOException, InterruptedException {
+  private String adoptUnits(ServiceSetup setup, Consumer<String> progress)
+      throws IOException, InterruptedException {
     return new UnitInstallation(group)
         .install(
             workload.units(),
@@ -142,7 +146,8 @@ public final class ServiceInstallation {
                 credentials,
                 ServiceSetup.ENDPOINTS,
                 setup.value(ServiceSetup.ENDPOINTS)),
-            target.startTimeout());
+            target.startTimeout(),
+            progress);
   }
 
   /** Starts the service, and returns to the earlier setup if it fails. */

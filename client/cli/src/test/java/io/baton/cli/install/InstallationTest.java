@@ -222,7 +222,7 @@ final class InstallationTest {
 
   private void install(Bundle bundle, Workload workload, boolean replace) throws Exception {
     try (StagedBundle staged = StagedBundle.of(bundle)) {
-      var unused = new ServiceInstallation(target, staged, workload).install(replace);
+      var unused = new ServiceInstallation(target, staged, workload).install(replace, line -> {});
     }
   }
 

@@ -159,7 +159,7 @@ public final class InstallCommand implements Callable<Integer> {
       return isCoordinator
           ? new CoordinatorInstallation(target, staged, user)
               .install(skipHostCheck ? null : context.streams().host())
-          : new ServiceInstallation(target, staged, workload).install(replace);
+          : new ServiceInstallation(target, staged, workload).install(replace, context::notice);
     }
   }
 

@@ -83,7 +83,11 @@ final class UnitOptions {
         uninstall
             ? installation.uninstall()
             : installation.install(
-                names, arguments(parsed), variables(context), context.timeoutOr(ADOPTION_TIMEOUT)));
+                names,
+                arguments(parsed),
+                variables(context),
+                context.timeoutOr(ADOPTION_TIMEOUT),
+                context::notice));
   }
 
   /** Returns the options for the service, whose working directory differs from the user's. */

@@ -9,13 +9,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Sets up {@code baton-run@GROUP} for existing units, and gives the units back. The supervisor in
  * that service adopts them, exactly as one in the foreground does.
  */
 public final class UnitInstallation {
-  private static final long POLL_MILLIS = 500;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   private final UnitLayout layout;
   private final Systemctl systemctl = SystemdService.SYSTEMCTL;
@@ -34,11 +35,16 @@ public final class UnitInstallation {
    *
    * @param options the options of {@code baton run}
    * @param variables further environment variables for the service
+   * @param progress receives what the service is waiting for
    * @return a sentence for the user
    * @throws IllegalArgumentException if the units cannot be made safe
    */
   public String install(
-      List<String> names, List<String> options, Map<String, String> variables, Duration timeout)
+      List<String> names,
+      List<String> options,
+      Map<String, String> variables,
+      Duration timeout,
+      Consumer<String> progress)
       throws IOException, InterruptedException {
     String text = ServiceEnvironment.text(options, variables);
     UnitSet units = ManagedUnits.examine(layout, names, systemctl);
@@ -56,7 +62,8 @@ public final class UnitInstallation {
     Instant started = Instant.now();
     try {
       service.enableAndStart();
-      awaitAdoption(timeout);
+      AdoptionWait.await(
+          new StartedService(service.pid(), started), timeout, POLL_INTERVAL, progress);
     } catch (IOException e) {
       String log = service.lastLogLines(started);
       restore(earlier, wasAdopted);
@@ -67,20 +74,6 @@ public final class UnitInstallation {
     }
     return "%s is enabled, and runs %s while this member is active."
         .formatted(service, String.join(", ", units.all()));
-  }
-
-  private void awaitAdoption(Duration timeout) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + timeout.toNanos();
-    String pid = Long.toString(service.pid());
-    while (!Files.exists(layout.adoptedFile())) {
-      if (!Files.exists(Path.of("/proc", pid))) {
-        throw new IOException("it has exited");
-      }
-      if (System.nanoTime() - deadline > 0) {
-        throw new IOException("timed out after " + timeout.toSeconds() + " s");
-      }
-      Thread.sleep(POLL_MILLIS);
-    }
   }
 
   private void restore(Optional<String> earlier, boolean wasAdopted)
@@ -138,5 +131,30 @@ public final class UnitInstallation {
 
   private Optional<String> read() throws IOException {
     return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
+  }
+
+  private final class StartedService implements AdoptionWait.Service {
+    private final long pid;
+    private final Instant started;
+
+    StartedService(long pid, Instant started) {
+      this.pid = pid;
+      this.started = started;
+    }
+
+    @Override
+    public boolean hasAdopted() {
+      return Files.exists(layout.adoptedFile());
+    }
+
+    @Override
+    public boolean isRunning() {
+      return Files.exists(Path.of("/proc", Long.toString(pid)));
+    }
+
+    @Override
+    public String lastLogLines() throws InterruptedException {
+      return service.lastLogLines(started);
+    }
   }
 }
