@@ -47,20 +47,28 @@ final class MassExpiryDetectorTest {
   }
 
   @Test
-  void rule10_nineOfNineAreNotAnIncident() {
+  void rule10_fewSessionsAreAnIncidentOnlyIfAllAreLost() {
     renewed(1, 9);
-    assertThat(evaluate(sessions(1, 9), 0)).isEqualTo(Advice.EXPIRE);
+    assertThat(evaluate(sessions(1, 8), 0)).isEqualTo(Advice.EXPIRE);
+    assertThat(evaluate(sessions(1, 9), 0)).isEqualTo(Advice.SUSPECT);
+  }
+
+  @Test
+  void rule10_theOnlySessionIsNotAnIncident() {
+    renewed(1, 1);
+    assertThat(evaluate(sessions(1, 1), 0)).isEqualTo(Advice.EXPIRE);
   }
 
   @Test
   void rule10_sessionsThatNeverRenewedInThisTermDontCount() {
     renewed(1, 5);
+    renewed(51, 51);
     assertThat(evaluate(sessions(1, 50), 0)).isEqualTo(Advice.EXPIRE);
   }
 
   @Test
   void rule10_lossesAddUpOnlyWithinOneTtl() {
-    renewed(1, 12);
+    renewed(1, 13);
     assertThat(evaluate(sessions(1, 6), 0)).isEqualTo(Advice.EXPIRE);
     assertThat(evaluate(sessions(7, 12), TTL + 1)).isEqualTo(Advice.EXPIRE);
   }

@@ -63,6 +63,16 @@ final class SiteLossTest {
   void aLeaderThatIsCutOffFromItsMembersCostsNoRole() {
     List<ObedientAgent> all = new ArrayList<>(agents("active-"));
     all.addAll(agents("standby-"));
+    assertThatCuttingOffTheLeaderCostsNoRole(all);
+  }
+
+  @Test
+  void aLeaderThatIsCutOffFromTwoHostsWithManyGroupsCostsNoRole() {
+    assertThatCuttingOffTheLeaderCostsNoRole(
+        List.of(large.agent("a", groups), large.agent("b", groups)));
+  }
+
+  private void assertThatCuttingOffTheLeaderCostsNoRole(List<ObedientAgent> all) {
     large.run(5_000);
 
     large.cutOff(all, List.of(large.cluster.leader()));

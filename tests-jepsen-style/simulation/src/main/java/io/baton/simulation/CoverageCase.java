@@ -211,8 +211,7 @@ public enum CoverageCase {
   ALL_STRUCK(HealthyMembersKeepLeases.class, "fault injected into all coordinators at once"),
   LEADER_UNHEARD(HealthyMembersKeepLeases.class, "leader cut off from all agents"),
   SUSPECTED_ITSELF(
-      HealthyMembersKeepLeases.class,
-      "leader transferred leadership to avoid a mass expiry (ten sessions or more)"),
+      HealthyMembersKeepLeases.class, "leader transferred leadership to avoid a mass expiry"),
   SITE_FAILED_OVER(SiteFailsOverInTime.class, "failover timed after the loss of a site"),
 
   WAIT_OVER(DelaysAreRespected.class, "delay ended after its full duration"),

@@ -65,7 +65,7 @@ public final class SimulationObserver {
    * The number of sessions from which the leader is expected to detect a mass expiry (protocol rule
    * 10). It includes a margin for sessions that have just ended.
    */
-  private static final int MASS_EXPIRY_MIN_SESSIONS = 12;
+  private static final int MASS_EXPIRY_MIN_SESSIONS = 4;
 
   private final SimulatedCluster cluster;
   private final OneHolderPerSlot oneHolder = new OneHolderPerSlot();
@@ -460,8 +460,8 @@ public final class SimulationObserver {
   }
 
   /**
-   * Handles the start of a partition between the leader and all agents. With too few sessions the
-   * leader does not detect a mass expiry, and is allowed to expire them.
+   * Handles the start of a partition between the leader and all agents. A leader may expire its
+   * only session.
    */
   public void onLeaderCutOff(long untilNanos) {
     cluster.recordCase(CoverageCase.LEADER_UNHEARD);
