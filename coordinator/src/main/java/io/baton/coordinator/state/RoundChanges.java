@@ -12,6 +12,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.DrainOrder;
 import io.baton.coordinator.state.policy.SyncRanks;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.StateLimits;
@@ -177,7 +178,8 @@ public final class RoundChanges {
   }
 
   private void endDrain(@Nullable Slot before) {
-    drainOrderNeedsRecheck |= before != null && before.drainedFrom() != null;
+    drainOrderNeedsRecheck |=
+        before != null && (before.drainedFrom() != null || DrainOrder.hasFailed(state, before));
   }
 
   void put(Group group, Member member) {

@@ -104,6 +104,14 @@ public final class DrainProgress {
     lines.addAll(remaining.lines(System.currentTimeMillis()));
     if (!remaining.releasing().isEmpty()) {
       lines.add(options(request));
+    } else {
+      remaining
+          .awaitedGroup()
+          .ifPresent(
+              group ->
+                  lines.add(
+                      "if %s cannot start elsewhere, repair it, or pass over it with: %s"
+                          .formatted(group, repeatCommand(request))));
     }
     return new CommandFailure(ExitCode.OUTCOME_OPEN, lines);
   }

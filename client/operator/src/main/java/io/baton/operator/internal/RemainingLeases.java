@@ -59,6 +59,15 @@ public final class RemainingLeases {
     return byHolder.keySet();
   }
 
+  /** Returns a group for which a lease is waiting in the drain of a host or a zone. */
+  Optional<String> awaitedGroup() {
+    return byHolder.values().stream()
+        .flatMap(List::stream)
+        .map(Lease::getDrainWaitsFor)
+        .filter(group -> !group.isEmpty())
+        .findFirst();
+  }
+
   /** Returns the leases whose holders are finishing their work. */
   List<Lease> releasing() {
     return byHolder.values().stream()
@@ -87,7 +96,11 @@ public final class RemainingLeases {
     if (isEmpty() || byHolder.keySet().equals(before.byHolder.keySet())) {
       return List.of();
     }
-    return List.of("waiting for " + String.join(", ", byHolder.keySet()));
+    int more = byHolder.size() - MAX_LISTED;
+    return List.of(
+        "waiting for "
+            + byHolder.keySet().stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
+            + (more > 0 ? " and " + more + " more" : ""));
   }
 
   /**

@@ -76,7 +76,8 @@ final class DrainRules {
                 leases.size() == 1 ? "" : " (and " + (leases.size() - 1) + " more)",
                 byZone ? "zone" : "host",
                 inProgress),
-        Remedy.advice("wait for that handover"));
+        Remedy.advice(
+            "wait for that handover; if its successor cannot start, repair it, or repeat the drain to pass over it"));
   }
 
   /** An autoscaler drains many names a day, so one note covers all of a kind. */

@@ -9,6 +9,7 @@ import io.baton.coordinator.state.lifetime.Drains;
 import io.baton.coordinator.state.model.DrainRecord;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Lifetime.Name;
+import io.baton.coordinator.state.policy.DrainOrder;
 import io.baton.coordinator.state.policy.DrainScope;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.StateLimits;
@@ -42,7 +43,7 @@ final class DrainDecisions {
     }
     Event begin = Drains.begin(name, millis, parallel);
     if (before != null) {
-      return millis > 0 || changesParallelism(name, parallel) || isWorthRepeating(name, before)
+      return millis > 0 || changesTurns(name, parallel) || isWorthRepeating(name, before)
           ? Decision.accept(begin)
           : Decision.noChange();
     }
@@ -57,10 +58,19 @@ final class DrainDecisions {
         : makeRoom(name, begin);
   }
 
-  private boolean changesParallelism(Name name, int parallel) {
+  /**
+   * Repeating the drain of a host or zone replaces its parallelism, and passes over failed moves.
+   */
+  private boolean changesTurns(Name name, int parallel) {
+    DrainScope scope = new DrainScope(name.type() == Name.Type.ZONE, name.name());
     return name.type() != Name.Type.MEMBER
-        && Math.max(1, parallel)
-            != new DrainScope(name.type() == Name.Type.ZONE, name.name()).maxMovingGroups(state);
+        && (Math.max(1, parallel) != scope.maxMovingGroups(state)
+            || state.groups().values().stream().anyMatch(group -> halts(group, scope)));
+  }
+
+  private boolean halts(Group group, DrainScope scope) {
+    return group.slots().values().stream()
+        .anyMatch(slot -> scope.equals(DrainOrder.haltedScope(state, group, slot)));
   }
 
   /**

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes how and when a slot passed from one active member to the next. The slot stores the
  * record from the end of the old lease until the next holder is active, and then the record moves
- * to the history event for that start. The record is informational, and no decision depends on it.
+ * to the history event for that start. The record is informational, except that a drain stops at a
+ * failed attempt (see {@link Slot#failedDrainFrom}).
  *
  * <p>Each timestamp is the wall-clock time of a round's proposer, or 0 if it is unknown or still in
  * the future. Two timestamps can come from different clocks if leadership changed between them.

@@ -141,6 +141,17 @@ public record Slot(
         : null;
   }
 
+  /**
+   * Returns the member that gave this slot up for a drain, if a successor has failed to start and
+   * none has become active since. Returns null otherwise.
+   */
+  public @Nullable String failedDrainFrom() {
+    HandoverRecord record = handover == null ? null : handover.record();
+    return record != null && record.cause() == ChangeCause.DRAINED && record.failedAttempts() > 0
+        ? record.from()
+        : null;
+  }
+
   /** Returns whether an operator requested the current handover. */
   public boolean isOperatorRequested() {
     return handover != null && (handover.approved() || handover.cause().isOperatorCommand());

@@ -2,12 +2,15 @@ package io.baton.coordinator.state.policy;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.lifetime.Drains;
+import io.baton.coordinator.state.model.DrainRecord;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -28,7 +31,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A lease is moving until it has ended. If the slot passes to another member immediately or
  * after its lock delay, the move lasts until that member is active or fails. Each step has a
- * deadline, so no group blocks the others indefinitely.
+ * deadline. From feature level 4 on, a move whose successor has failed to start keeps its turn
+ * until a member is active, or the operator repeats the drain. The fault may affect every group,
+ * and must not take them all down.
  *
  * <p>The order is derived from the state, which owns the instance and reports every change to it.
  * Only the groups that have changed are read again, and only while something is drained.
@@ -43,6 +48,7 @@ public final class DrainOrder {
   private final Map<DrainScope, DrainQueue> queues = new TreeMap<>();
   private final Set<String> changedGroups = new TreeSet<>();
   private boolean allChanged = true;
+  private int level;
 
   /** Creates the order of a state. Use {@link ClusterState#drainOrder} to read it. */
   public DrainOrder(ClusterState state) {
@@ -70,8 +76,29 @@ public final class DrainOrder {
       if (from != null && (slot.lease() != null || isDelayed(state, slot))) {
         scopes.add(scopeOf(state, group, from));
       }
+      DrainScope halted = haltedScope(state, group, slot);
+      if (halted != null) {
+        scopes.add(halted);
+      }
     }
     return scopes;
+  }
+
+  /** Returns whether the slot's successor in a drain has failed, and that can halt the drain. */
+  public static boolean hasFailed(ClusterState state, Slot slot) {
+    return state.cluster().featureLevel() >= FeatureLevel.FOURTH && slot.failedDrainFrom() != null;
+  }
+
+  /** Returns the scope whose current drain took the slot and has failed to start it, or null. */
+  public static @Nullable DrainScope haltedScope(ClusterState state, Group group, Slot slot) {
+    String from = hasFailed(state, slot) ? slot.failedDrainFrom() : null;
+    Member member = from == null ? null : presentOrFormer(group, from);
+    if (member == null) {
+      return null;
+    }
+    DrainScope scope = DrainScope.of(state, member);
+    DrainRecord drain = Drains.find(state, scope.toName());
+    return drain != null && member.yieldedRevision() > drain.revision() ? scope : null;
   }
 
   private static boolean isDelayed(ClusterState state, Slot slot) {
@@ -130,7 +157,8 @@ public final class DrainOrder {
   }
 
   private Map<DrainScope, DrainQueue> queues() {
-    if (allChanged) {
+    if (allChanged || level != state.cluster().featureLevel()) {
+      level = state.cluster().featureLevel();
       queues.clear();
       changedGroups.addAll(state.groups().keySet());
       allChanged = false;
@@ -170,8 +198,12 @@ public final class DrainOrder {
   }
 
   private static DrainScope scopeOf(ClusterState state, Group group, String id) {
-    Member present = group.member(id);
-    Member member = present != null ? present : group.formerMember(id);
+    Member member = presentOrFormer(group, id);
     return member == null ? DrainScope.NONE : DrainScope.of(state, member);
+  }
+
+  private static @Nullable Member presentOrFormer(Group group, String id) {
+    Member present = group.member(id);
+    return present != null ? present : group.formerMember(id);
   }
 }

@@ -2,6 +2,7 @@ package io.baton.coordinator.state.policy;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.model.HostDrain;
+import io.baton.coordinator.state.model.Lifetime.Name;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.ZoneDrain;
 
@@ -15,6 +16,10 @@ public record DrainScope(boolean isZone, String name) implements Comparable<Drai
     return state.zoneDrains().containsKey(member.site().zone())
         ? new DrainScope(true, member.site().zone())
         : new DrainScope(false, member.site().host());
+  }
+
+  Name toName() {
+    return isZone ? Name.zone(name) : Name.host(name);
   }
 
   /** Returns how many groups may leave this host or zone at once. */

@@ -13,8 +13,10 @@ import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.decision.DrainTurns;
 import io.baton.coordinator.state.decision.FollowUpDecisions;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -87,6 +89,39 @@ final class DrainOrderTest {
     finishMove(cluster, "g0000");
     finishMove(cluster, "g0002");
     assertThat(revokedLeases()).extracting(Lease::group).containsExactly("g0003");
+  }
+
+  @Test
+  void aDrainGoesNoFurtherWhileASuccessorCannotStart() {
+    failFirstMove();
+    assertThat(revokedLeases()).isEmpty();
+
+    cluster.ready(cluster.member("g0000", "m2").session(), "g0000", MemberReadiness.READY);
+    assertThat(revokedLeases()).isEmpty();
+    cluster.accept(StateFixture.started(cluster.lease("g0000", 0)));
+
+    assertThat(revokedLeases()).extracting(Lease::group).containsExactly("g0001");
+  }
+
+  @Test
+  void aRepeatedDrainPassesOverTheGroupThatCannotStart() {
+    failFirstMove();
+    assertThat(revokedLeases()).isEmpty();
+
+    cluster.accept(new OperatorCommand.DrainHost("h1", true));
+
+    assertThat(revokedLeases()).extracting(Lease::group).containsExactly("g0001");
+  }
+
+  private void failFirstMove() {
+    populate(cluster, 3);
+    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FOURTH, "0.4.0"));
+    cluster.accept(new OperatorCommand.DrainHost("h1", true));
+    cluster.accept(StateFixture.stopped(cluster.lease("g0000", 0)));
+    Lease successor = cluster.lease("g0000", 0);
+    cluster.accept(StateFixture.lapsed(successor, ChangeCause.PROMOTION_FAILED));
+    cluster.ready(successor.session(), "g0000", MemberReadiness.UNHEALTHY);
+    cluster.accept(StateFixture.stopped(successor));
   }
 
   @Test

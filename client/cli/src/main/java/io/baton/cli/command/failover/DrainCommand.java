@@ -65,7 +65,7 @@ public final class DrainCommand extends ClusterSubcommand {
       names = "--parallel",
       paramLabel = "N",
       description =
-          "Move up to N groups of the host or zone at once. A successor that fails to start does not stop the drain, so more than N groups can be down. Repeating a drain replaces this number, also with the default. Default: 1.")
+          "Move up to N groups of the host or zone at once. A group whose successor fails to start still counts, so the drain takes at most N groups down. Repeating a drain replaces this number, also with the default. Default: 1.")
   int parallel = 1;
 
   @Option(
