@@ -152,7 +152,8 @@ class AgentEngineTest {
     Thread first = new Thread(submit);
     Thread second = new Thread(submit);
 
-    synchronized (engine) {
+    AgentEngine lock = engine;
+    synchronized (lock) {
       first.start();
       await().until(() -> first.getState() == Thread.State.BLOCKED);
       second.start();
