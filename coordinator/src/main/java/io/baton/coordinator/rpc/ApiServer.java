@@ -78,7 +78,7 @@ public final class ApiServer implements AutoCloseable {
    * Starts the server. Until {@link #startServing} is called, Baton's services reject every call
    * with a "coordinator is starting" error.
    *
-   * @param core the queue through which requests reach {@code api} on the core thread
+   * @param coreQueue the queue through which requests reach {@code api} on the core thread
    * @param wallMillis the wall clock, used only for timestamps that are shown to users
    * @param stateHash computes the SHA-256 hash of the canonical state, in hex
    * @param startupServices services that are available immediately, because coordinators call them
@@ -90,13 +90,14 @@ public final class ApiServer implements AutoCloseable {
       CoordinatorIdentity identity,
       AuthInterceptor auth,
       CoordinatorApi api,
-      CoreQueue core,
+      CoreQueue coreQueue,
       VoterChanges voterChanges,
       BackupSource backups,
       LongSupplier wallMillis,
       Function<ClusterState, String> stateHash,
       List<BindableService> startupServices)
       throws IOException {
+    CoreQueue core = new AuthorizedQueue(coreQueue);
     StartupInterceptor startup = new StartupInterceptor();
     ExecutorService threads = Executors.newFixedThreadPool(THREADS, ApiServer::thread);
     ClusterQueries cluster = new ClusterQueries(identity, wallMillis, stateHash);

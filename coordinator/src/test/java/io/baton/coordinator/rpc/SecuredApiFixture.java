@@ -39,10 +39,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
@@ -60,7 +63,9 @@ public abstract class SecuredApiFixture {
   public final Path directory;
   public final Authority authority;
   public final FakeApi api = new FakeApi().bootstrapped();
-  private final ExecutorService thread = Executors.newSingleThreadExecutor();
+  final BlockingQueue<Runnable> coreTasks = new LinkedBlockingQueue<>();
+  private final ExecutorService thread =
+      new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, coreTasks);
   final CoreQueue core = new UnboundedCore(thread);
   private final List<String> audit = new CopyOnWriteArrayList<>();
   final List<ManagedChannel> channels = new ArrayList<>();

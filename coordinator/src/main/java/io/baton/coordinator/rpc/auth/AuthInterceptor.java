@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,8 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
       Attributes.Key.create("baton-visit");
   private static final Context.Key<Caller> CALLER = Context.key("baton-caller");
   private static final Context.Key<Supplier<GroupScope>> SCOPE = Context.key("baton-scope");
+  private static final Context.Key<BooleanSupplier> CONFIRMATION =
+      Context.keyWithDefault("baton-confirmation", () -> true);
 
   /**
    * The limit on open calls for an unauthenticated client when authentication is required. Such a
@@ -117,6 +120,14 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     return Objects.requireNonNull(SCOPE.get());
   }
 
+  /**
+   * Returns a check that any thread may run later. It fails the gRPC call of the current thread,
+   * and returns false, if the accounts no longer allow the call. Outside a call, it returns true.
+   */
+  public static BooleanSupplier confirmation() {
+    return CONFIRMATION.get();
+  }
+
   /** Returns the context for a call that this coordinator makes to itself. */
   public static Context contextWith(GroupScope scope) {
     return Context.current().withValue(SCOPE, () -> scope);
@@ -165,7 +176,14 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
       AuthorizedCall<Q, A> authorizedCall = new AuthorizedCall<>(call, this, caller);
       return authorizedCall.wrapListener(
           Contexts.interceptCall(
-              Context.current().withValues(CALLER, caller, SCOPE, authorizedCall::scope),
+              Context.current()
+                  .withValues(
+                      CALLER,
+                      caller,
+                      SCOPE,
+                      authorizedCall::scope,
+                      CONFIRMATION,
+                      authorizedCall::confirm),
               authorizedCall,
               headers,
               next),

@@ -29,6 +29,7 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
   private @Nullable Object firstRequest;
   private @Nullable AccessControl checkedAccess;
   private GroupScope scope = GroupScope.NONE;
+  private GroupScope firstScope = GroupScope.NONE;
   private boolean denied;
   private boolean closed;
 
@@ -84,6 +85,22 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     return checkAuthorized() ? scope : GroupScope.NONE;
   }
 
+  /**
+   * Checks a single request again, just before it is executed. If the caller may now see other
+   * groups than the service was told, the caller has to retry. A session checks each of its
+   * messages itself.
+   */
+  synchronized boolean confirm() {
+    if (!getMethodDescriptor().getType().clientSendsOneMessage()) {
+      return true;
+    }
+    if (checkAuthorized() && !scope.equals(firstScope)) {
+      denied = true;
+      GrpcErrors.close(this, AuthInterceptor.notCaughtUp());
+    }
+    return !denied;
+  }
+
   private synchronized boolean isDenied() {
     return denied;
   }
@@ -92,6 +109,7 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     if (firstRequest == null) {
       firstRequest = message;
       if (checkAuthorized()) {
+        firstScope = scope;
         auth.clients().callStarted(this, caller, message);
       }
     }
