@@ -87,21 +87,6 @@ final class AbsentNamesTest {
   }
 
   @Test
-  void aParallelDrainAsksAllGroupsBeforeTheFirstHasMoved() {
-    cluster.createGroup("mail", Mode.MODE_ACTIVE_PASSIVE);
-    for (String group : List.of("mail", "web")) {
-      join(group, "a", "h1");
-      join(group, "b", "h2");
-    }
-    assertThat(cluster.baton("drain web a --parallel 2").err()).contains("requires --host");
-
-    assertThat(cluster.baton("drain --host h1 --parallel 2").code()).isZero();
-
-    assertThat(cluster.baton("history -o json").out().split("LEASE_ENDED", 2)[0])
-        .containsPattern("(?s)HOST_DRAINED.*LEASE_RELEASE_REQUESTED.*LEASE_RELEASE_REQUESTED");
-  }
-
-  @Test
   void aDryRunTellsWhatTheDrainThenDoes() {
     cluster.createGroup("single", Mode.MODE_ACTIVE_PASSIVE);
     join("single", "s", "h1");

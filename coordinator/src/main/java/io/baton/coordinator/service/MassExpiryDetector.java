@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
  * Detects when so many sessions stop renewing that the leader is more likely at fault than the
  * agents (protocol rule 10). That is the case if, within one TTL, the leader loses at least ten
  * sessions and more than half of those that renewed with it in this term, or all of them and at
- * least two. Two hosts may hold a thousand roles, and a leader that hears nobody has no standby to
- * promote.
+ * least two. Two hosts may hold a thousand roles, and a leader that has lost every session has no
+ * standby to promote.
  *
  * <p>The leader then tries to transfer leadership at once, but only once per incident. It does
  * expire the sessions if the transfer has not succeeded within an election timeout, or if it became
