@@ -124,12 +124,10 @@ final class BuildsIT {
   private String build(String name, String repositories, String dependencies) throws IOException {
     Path sources = Files.createDirectories(directory.resolve(name + "/src/main/java/service"));
     Files.copy(Artifacts.resource(name + ".java"), sources.resolve(name + ".java"));
-    String declarations =
-        guide.blocks("xml").get(1).replaceFirst("(?m)^</dependencies>", dependencies + "$0");
+    String pom = guide.blocks("xml").get(1);
     Files.writeString(
         directory.resolve(name + "/pom.xml"),
-        Files.readString(Artifacts.resource("project.xml"))
-            .replace("<build>", repositories + declarations + "<build>"));
+        pom.replaceFirst("</dependencies>\\s*(?=</project>)", dependencies + "$0" + repositories));
     maven(name, "mvn compile dependency:copy-dependencies -DincludeScope=runtime");
     return "%1$s/target/classes:%1$s/target/dependency/*".formatted(directory.resolve(name));
   }
