@@ -110,7 +110,7 @@ final class PagesTest {
       }
       String[] parts = link.split("#", 2);
       Path target = parts[0].isEmpty() ? page.path() : page.path().resolveSibling(parts[0]);
-      if (!Files.exists(target)
+      if (!Files.isRegularFile(target) // the site has no pages for directories
           || (parts.length > 1 && !Page.of(target).anchors().contains(parts[1]))) {
         broken.add(link);
       }
