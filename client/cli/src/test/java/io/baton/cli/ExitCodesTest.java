@@ -187,7 +187,7 @@ class ExitCodesTest {
     CommandRun run = CommandRun.of("status", "-e", "127.0.0.1:" + port, "--timeout", "300ms");
 
     assertThat(run.code()).isEqualTo(3);
-    assertThat(run.err()).contains("127.0.0.1:" + port, "BATON_ENDPOINTS");
+    assertThat(run.err()).contains("127.0.0.1:" + port, "BATON_ENDPOINTS", "BATON_CREDENTIALS");
     assertOneLine(run);
   }
 

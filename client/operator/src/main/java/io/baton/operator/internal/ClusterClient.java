@@ -392,7 +392,7 @@ public final class ClusterClient implements AutoCloseable {
             + (last.isCertificateRejected()
                 ? "); use a host name that is in the certificate, and check the CA in BATON_CREDENTIALS"
                 : "); start one with baton server, or specify other endpoints with -e or"
-                    + " BATON_ENDPOINTS")
+                    + " BATON_ENDPOINTS; a secured cluster also needs BATON_CREDENTIALS")
             + (last.timedOut() ? "; if this machine or the network is slow, raise --timeout" : ""));
   }
 
