@@ -119,7 +119,7 @@ final class ClusterWideDryRunsIT {
     String signal = "kill -%s " + member.supervisor().pid();
     testbed.shell().run(signal.formatted("STOP"));
     try {
-      testbed.operator().cluster().transferLeadership(successor);
+      Coordinators.makeLeader(testbed, successor);
       assertThatThrownBy(() -> service.access.setEnforced(true))
           .hasMessageContaining("not reconnected");
     } finally {

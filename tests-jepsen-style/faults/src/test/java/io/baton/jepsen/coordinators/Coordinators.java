@@ -8,6 +8,7 @@ import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.jepsen.cluster.ReplicaComparator;
 import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.testbed.Testbed;
+import io.baton.operator.OperatorException;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.grpc.ConnectivityState;
@@ -55,6 +56,15 @@ final class Coordinators {
             .replace("n4:7001", cluster.advertisedHttpAddress(fresh))
             .replace("n4:7002", cluster.raftAddress(fresh)));
     cluster.kill9(old);
+  }
+
+  /** Transfers leadership, and retries, because a slow successor may not win the election. */
+  static void makeLeader(Testbed testbed, String id) {
+    await()
+        .pollInSameThread()
+        .atMost(TIMEOUT)
+        .ignoreExceptionsInstanceOf(OperatorException.class)
+        .until(() -> testbed.operator().cluster().transferLeadership(id).equals(id));
   }
 
   static void awaitRevision(LocalCluster cluster, int index, long revision) {

@@ -142,11 +142,9 @@ final class LostDiskIT {
     assertSameStateWith(testbed, acknowledged);
   }
 
-  private void prepareLeaderN1() throws InterruptedException {
+  private void prepareLeaderN1() {
     createGroups("before");
-    if (cluster.awaitLeader(TIMEOUT) != 0) {
-      testbed.operator().cluster().transferLeadership("n1");
-    }
+    Coordinators.makeLeader(testbed, "n1");
   }
 
   private void wipe(int index) {

@@ -173,7 +173,7 @@ final class MemberCredentialsIT {
     cluster.terminate(follower);
     cluster.start(follower);
     cluster.awaitServing();
-    admin.run("baton coordinator transfer --timeout 1m --to " + cluster.id(third));
+    Coordinators.makeLeader(testbed, cluster.id(third));
     assertThat(problems.labels()).contains("backup-failed " + id);
     assertThat(problems.awaitProblem("backup-failed " + id).sinceMillis()).isEqualTo(since);
     admin.run("rm backups");

@@ -138,6 +138,9 @@ final class RestoreIT {
     killAll(cluster);
     shell.run("cp -a n2 n3 copy");
     IntStream.of(1, 2, 3).forEach(cluster::start);
+    for (int i = 1; i <= 3; i++) {
+      cluster.awaitServing(i, TIMEOUT);
+    }
     IntStream.range(0, 50).forEach(i -> testbed.admin().create("later-" + i, 5_000));
     Coordinators.awaitRevision(cluster, 3, revision());
 

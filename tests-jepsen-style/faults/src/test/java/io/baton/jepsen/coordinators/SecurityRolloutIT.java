@@ -20,6 +20,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Follows the manual to enable TLS and access control on a cluster under load, and then rotates the
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag(Tier.SOAK)
 @Tag(Area.COORDINATORS)
+@Isolated // 200 TLS handshakes with a new leader must fit into one TTL
 @WithTestbed
 final class SecurityRolloutIT {
   private static final String PAGE = "operations/security.md";
