@@ -143,6 +143,7 @@ final class SpecSettingsTest {
           """
           tll           | 5s          | tll: 'tll' is not one of
           ttl           | 5           | ttl: '5' is not a duration
+          ttl           | 1111111111111111 | is not a duration: write 500ms
           ttl           | 5s!         | is not a duration
           ttl           | 0s          | must be greater than 0
           min-active    | -1          | must not be negative

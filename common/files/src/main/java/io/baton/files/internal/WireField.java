@@ -142,7 +142,7 @@ public final class WireField {
   }
 
   private Duration duration(String text, Ambiguity ambiguity) {
-    if (text.matches("[1-9][0-9]*")) {
+    if (text.matches("[1-9][0-9]{0,14}")) {
       // Spring reads a bare number as milliseconds, so its users take this for a duration.
       throw new IllegalArgumentException(
           "'%1$s' is not a duration, because it has no unit: write %1$ss or %1$sms"
