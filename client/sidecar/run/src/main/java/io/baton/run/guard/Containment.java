@@ -7,8 +7,8 @@ import java.util.Locale;
 public enum Containment {
   /** The guard and the supervisor are subreapers, and either of them kills the command. */
   SUBREAPER(
-      "the command cannot outlive its lease, unless both of Baton's processes fail at once; to"
-          + " cover that too, use --containment pid-namespace"),
+      "if one of Baton's two processes fails, the other kills the command; for the case that both"
+          + " fail at once, use --containment pid-namespace"),
 
   /** The guard is PID 1 of a PID namespace. If it exits, the kernel kills the whole namespace. */
   PID_NAMESPACE("the kernel kills the command even if supervisor and guard are dead or frozen");
