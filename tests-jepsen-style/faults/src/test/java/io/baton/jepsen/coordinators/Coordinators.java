@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Steps and assertions that the tests of the coordinators share. */
-final class Coordinators {
+public final class Coordinators {
   static final Duration TIMEOUT = Duration.ofMinutes(2);
   static final String RECOVERY_PAGE = "operations/disaster-recovery.md";
 
@@ -59,7 +59,7 @@ final class Coordinators {
   }
 
   /** Transfers leadership, and retries, because a slow successor may not win the election. */
-  static void makeLeader(Testbed testbed, String id) {
+  public static void makeLeader(Testbed testbed, String id) {
     await()
         .pollInSameThread()
         .atMost(TIMEOUT)

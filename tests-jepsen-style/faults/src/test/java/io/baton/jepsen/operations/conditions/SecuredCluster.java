@@ -1,10 +1,9 @@
 package io.baton.jepsen.operations.conditions;
 
-import static org.awaitility.Awaitility.await;
-
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.jepsen.coordinators.Coordinators;
 import io.baton.jepsen.machine.CommandResult;
 import io.baton.jepsen.machine.Machine;
 import io.baton.jepsen.testbed.Testbed;
@@ -146,17 +145,7 @@ record SecuredCluster(Testbed testbed) {
     for (int i = 0; i < cluster.size(); i++) {
       cluster.awaitServing(i, START_TIMEOUT);
     }
-    await()
-        .pollInSameThread()
-        .atMost(TIMEOUT)
-        .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofSeconds(1))
-        .ignoreExceptions()
-        .until(() -> leader().equals(LEADER) || transferLeadership().equals(LEADER));
-  }
-
-  private String transferLeadership() {
-    return testbed.operator().cluster().transferLeadership(LEADER);
+    Coordinators.makeLeader(testbed, LEADER);
   }
 
   String leader() {
