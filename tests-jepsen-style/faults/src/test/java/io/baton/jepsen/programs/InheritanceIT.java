@@ -122,7 +122,10 @@ class InheritanceIT extends ProgramTestBase {
 
   private List<String> dumpSupervised(List<String> launcher, ContainmentOption level)
       throws Exception {
-    SupervisorProcess member = member("m1", level).launchedBy(launcher).start(dumpCommand());
+    // The launcher replaces the environment, and BATON_ENDPOINTS with it.
+    String endpoints = "--endpoints=" + String.join(",", testbed.cluster().endpoints());
+    SupervisorProcess member =
+        member("m1", level).options(endpoints).launchedBy(launcher).start(dumpCommand());
     await("the command has run").until(() -> Files.exists(file("facts")) || !member.isAlive());
     return takeFacts();
   }
