@@ -41,7 +41,8 @@ public final class EmbeddedGroup implements MemberPair {
     this.distribution = new Distribution(home);
     this.group = group;
     this.stopTime = stopTime;
-    this.register = testbed.closeAfterwards(FencedRegister.open());
+    String host = testbed.machines().network().harnessHost();
+    this.register = testbed.closeAfterwards(FencedRegister.open(host, write -> {}));
     MEMBERS.forEach(member -> processes.put(member, start(member)));
   }
 
