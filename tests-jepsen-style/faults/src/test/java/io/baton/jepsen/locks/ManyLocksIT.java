@@ -17,7 +17,9 @@ import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Mode;
 import io.baton.testing.Area;
+import io.baton.testing.Need;
 import io.baton.testing.Programs;
+import io.baton.testing.Requires;
 import io.baton.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,14 +31,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs 100 clients that acquire 10,000 locks. Each round lasts half a minute, and injects a fault
  * first into a coordinator and then into one client process. The first coordinator and the first
  * client process are never killed, so that a memory leak would show in them.
+ *
+ * <p>The test runs alone, because coordinators that are starved of CPU time lose their leader more
+ * often than the TTL allows for. It runs in the sandbox, because the admin client looks up the
+ * leader's name, which only the hosts files of the other processes contain.
  */
 @Tag(Tier.SOAK)
 @Tag(Area.JOBS)
+@Isolated
+@Requires(Need.NAMESPACES)
 @WithTestbed(proxies = true)
 final class ManyLocksIT {
   private static final String GROUP = "tenants";
