@@ -128,7 +128,8 @@ groups:
             severity!="note",
             code!~"no-active|slots-unfilled|no-standby|flapping|cross-zone-wait|manual-failover|job-.*",
             code!~"no-standby-in-sync|not-following|writes-blocked|replay-stopped|service-warning|log-retained|restart-needed",
-            code!~"coordinator-(down|behind|diverged)|state-mismatch|disk-(full|slow)|backup-overdue|certificate-ending",
+            code!~"no-leader|no-quorum|coordinator-(down|behind|diverged)|state-mismatch",
+            code!~"disk-(full|slow)|backup-overdue|certificate-ending",
             code!~"paused|group-paused|group-setting|.*-drained|drain-queued|handover-pending"})
         for: 5m
         labels: {severity: warning}
