@@ -1,6 +1,12 @@
 package io.baton.testing;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,7 +42,18 @@ public final class SpringExample implements Prerequisite {
   /** Every build of the tree writes the jar for Spring Boot 3 again. */
   @Override
   public boolean isMet() {
-    return jar(4).toFile().lastModified() > jar(3).toFile().lastModified();
+    return writtenAt(jar(4)).isAfter(writtenAt(jar(3)));
+  }
+
+  /** Returns the inode's change time, because a reproducible jar has a fixed modification time. */
+  private static Instant writtenAt(Path jar) {
+    try {
+      return ((FileTime) Files.getAttribute(jar, "unix:ctime")).toInstant();
+    } catch (NoSuchFileException e) {
+      return Instant.MIN;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override
