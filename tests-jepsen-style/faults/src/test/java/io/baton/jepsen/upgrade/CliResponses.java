@@ -83,9 +83,23 @@ final class CliResponses {
     return missing;
   }
 
-  private static List<String> inCurrentWording(JsonArray problems) {
+  /**
+   * A newer version may diagnose more, add details, or make a problem a note, which only the
+   * findings list. It must not lose a problem.
+   */
+  private static boolean keepsProblems(JsonArray before, JsonArray after, JsonObject status) {
+    List<String> remaining = statements(after);
+    if (status.get("findings") instanceof JsonArray findings) {
+      findings.forEach(each -> remaining.add(each.getAsJsonObject().get("text").getAsString()));
+    }
+    return statements(before).stream()
+        .allMatch(old -> remaining.stream().anyMatch(now -> now.startsWith(old)));
+  }
+
+  /** Returns the problems in their current wording, without the advice that follows them. */
+  private static List<String> statements(JsonArray problems) {
     List<String> texts = new ArrayList<>();
-    problems.forEach(problem -> texts.add(problem.getAsString()));
+    problems.forEach(problem -> texts.add(problem.getAsString().replaceFirst("\\. Try: .*", "")));
     REWORDED_PHRASES.forEach((was, now) -> texts.replaceAll(text -> text.replace(was, now)));
     return texts;
   }
@@ -100,8 +114,8 @@ final class CliResponses {
                 if (name.equals("problems")
                     && value instanceof JsonArray before
                     && others.get(name) instanceof JsonArray after
-                    && inCurrentWording(after).containsAll(inCurrentWording(before))) {
-                  return; // A newer version may diagnose more, but must not lose a problem.
+                    && keepsProblems(before, after, others)) {
+                  return;
                 }
                 if (!IGNORED_FIELDS.contains(name) && !BINARY_FIELDS.contains(name)) {
                   compare(path + " " + name, value, others.get(name), missing);

@@ -25,6 +25,20 @@ final class CliResponsesTest {
   }
 
   @Test
+  void aLaterReleaseMayChangeTheAdviceButNotLoseAProblem() {
+    CliResponses before = responses("{'problems': ['orders has no standby. Try: baton members']}");
+    CliResponses detailed =
+        responses("{'problems': ['a is drained', 'orders has no standby (a). Try: start one']}");
+    CliResponses noted =
+        responses("{'problems': [], 'findings': [{'text': 'orders has no standby'}]}");
+    CliResponses lost = responses("{'problems': ['mail has no standby. Try: baton members']}");
+
+    assertThat(before.missingIn(detailed)).isEmpty();
+    assertThat(before.missingIn(noted)).isEmpty();
+    assertThat(before.missingIn(lost)).hasSize(1);
+  }
+
+  @Test
   void reportsMissingAndChangedFields() {
     assertThat(BEFORE.missingIn(responses("{'groups': [{'name': 'orders'}]}")))
         .containsExactly("groups: groups [0] drained was [\"m1\"], but is now null");
