@@ -11,7 +11,7 @@ import org.h2.tools.Server;
 
 /**
  * Runs the example's database in a separate process: an H2 server on the loopback interface, and a
- * client that submits jobs at a steady rate.
+ * client that submits jobs at a steady rate, unless the nodes cannot keep up.
  *
  * <ul>
  *   <li>{@code --port}: the TCP port (default 9092), or 0 for any free port
@@ -22,6 +22,9 @@ import org.h2.tools.Server;
 public final class DatabaseMain {
   private static final Set<String> OPTIONS =
       new TreeSet<>(Set.of("--port", "--dir", "--jobs-per-second"));
+
+  /** On a slow machine, a longer queue would not be empty by the time that the audit gives up. */
+  private static final int MAX_BACKLOG = 100;
 
   private DatabaseMain() {}
 
@@ -63,7 +66,7 @@ public final class DatabaseMain {
       connection.setAutoCommit(true);
       for (long due = System.nanoTime(); ; due += periodNanos) {
         TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
-        JobRepository.submit(connection);
+        JobRepository.submitIfFewerThan(connection, MAX_BACKLOG);
       }
     }
   }

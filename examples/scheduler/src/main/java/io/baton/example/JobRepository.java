@@ -33,6 +33,16 @@ final class JobRepository {
     }
   }
 
+  /** Like {@link #submit}, but does nothing if that many jobs are already waiting. */
+  static void submitIfFewerThan(Connection connection, int waiting) throws SQLException {
+    try (Statement select = connection.createStatement();
+        ResultSet row = select.executeQuery("SELECT COUNT(*) FROM jobs WHERE state = 'READY'")) {
+      if (row.next() && row.getLong(1) < waiting) {
+        submit(connection);
+      }
+    }
+  }
+
   /** Returns the id of the oldest pending job, or empty if there is none. */
   static OptionalLong next(Connection connection) throws SQLException {
     try (Statement select = connection.createStatement();
