@@ -56,8 +56,7 @@ final class LogSetupTest {
 
   @Test
   void jsonFormatWritesOneObjectPerLine() {
-    LogSetup.apply(
-        logback, new LogConfig(LogLevels.NONE, true, LogConfig.DEFAULT_EVENTS_PER_SECOND));
+    LogSetup.apply(logback, new LogConfig(LogLevels.NONE, true));
 
     logback
         .getLogger("baton")
@@ -87,8 +86,7 @@ final class LogSetupTest {
     logback.getLogger(raft + "Bootstrap").addAppender(separate);
     logback.getLogger(raft + "Bootstrap").setAdditive(false);
 
-    LogSetup.apply(
-        logback, new LogConfig(LogLevels.NONE, false, LogConfig.DEFAULT_EVENTS_PER_SECOND));
+    LogSetup.apply(logback, new LogConfig(LogLevels.NONE, false));
     logback.getLogger(raft + "RoundProposer").debug("proposed");
     logback.getLogger(raft + "FastElection").info("elected");
     logback.getLogger(raft + "ClusterBootstrapper").info("bootstrapped");
@@ -99,10 +97,7 @@ final class LogSetupTest {
 
   @Test
   void noLevelDisablesTheAuditLogOrEnablesFrameLogging() {
-    LogSetup.apply(
-        logback,
-        new LogConfig(
-            LogLevels.parse("off,grpc=trace"), false, LogConfig.DEFAULT_EVENTS_PER_SECOND));
+    LogSetup.apply(logback, new LogConfig(LogLevels.parse("off,grpc=trace"), false));
 
     logback.getLogger("baton").error("unwanted");
     logback.getLogger("io.grpc.netty.shaded.io.grpc.netty.NettyServerHandler").debug("a token");
@@ -142,8 +137,7 @@ final class LogSetupTest {
     JoranConfigurator configurator = new JoranConfigurator();
     configurator.setContext(shipped);
     configurator.doConfigure("src/main/resources/logback.xml");
-    LogSetup.apply(
-        shipped, new LogConfig(LogLevels.NONE, json, LogConfig.DEFAULT_EVENTS_PER_SECOND));
+    LogSetup.apply(shipped, new LogConfig(LogLevels.NONE, json));
     String text = "a\u001b[2J\u009b\u202e\nb";
     try {
       for (String name : List.of("ROOT", "audit")) {
