@@ -1,7 +1,6 @@
 package io.baton.jepsen.coordinators;
 
 import static io.baton.jepsen.coordinators.Coordinators.TIMEOUT;
-import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -133,11 +132,8 @@ final class ManyJobsIT {
     printMemory("after the " + step);
   }
 
-  /** Returns the records without the time of the read, which is not part of what is stored. */
   private Set<JobRecord> records() {
-    return testbed.operator().jobs().list("jobs").stream()
-        .map(record -> record.toBuilder().clearAsOfMillis().build())
-        .collect(toSet());
+    return Set.copyOf(testbed.admin().jobs());
   }
 
   private JobTask task() {

@@ -80,7 +80,7 @@ final class PackageUpgradeIT {
         cp -r %s earlier; rm -rf earlier/archive; set_version %s earlier; make_deb earlier .
         """
             .formatted(Checkout.root(), EARLIER.home(), EARLIER.commit()));
-    return directory.resolve("baton_" + EARLIER + "_all.deb");
+    return directory.resolve(shell(directory, "ls baton_*_all.deb"));
   }
 
   private static String versionOf(Path deb) {

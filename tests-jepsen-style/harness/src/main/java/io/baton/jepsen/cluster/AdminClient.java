@@ -118,7 +118,10 @@ public final class AdminClient implements AutoCloseable {
     return events;
   }
 
-  /** Returns the run records of all jobs. Each page is read linearizably. */
+  /**
+   * Returns the run records of all jobs as they are stored, without the time of the read. Each page
+   * is read linearizably.
+   */
   public List<JobRecord> jobs() {
     List<JobRecord> jobs = new ArrayList<>();
     String next = "";
@@ -126,7 +129,7 @@ public final class AdminClient implements AutoCloseable {
       ListJobsRequest request =
           ListJobsRequest.newBuilder().setPage(Page.newBuilder().setToken(next)).build();
       ListJobsResponse page = client.read(false, stub -> stub.listJobs(request));
-      jobs.addAll(page.getJobsList());
+      page.getJobsList().forEach(job -> jobs.add(job.toBuilder().clearAsOfMillis().build()));
       next = page.getNext();
     } while (!next.isEmpty());
     return jobs;
