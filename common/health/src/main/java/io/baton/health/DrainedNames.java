@@ -9,7 +9,8 @@ import java.util.stream.Collectors;
 
 /**
  * The drained names of one kind that are worth showing. Those that have long been absent are in
- * neither list. Coordinators before 0.4.0 report no absence, so all their names count as present.
+ * neither list. A cluster below feature level 4 reports no absence, so all its names count as
+ * present.
  */
 public record DrainedNames(List<String> present, List<String> recentlyAbsent) {
 

@@ -2,6 +2,7 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.rpc.codec.DrainCodec;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.JoinBuilder;
 import io.baton.coordinator.state.StateRestorer;
@@ -105,6 +106,19 @@ final class LifetimesTest {
 
     assertThat(leader.state().requireGroup("g").hasLeases()).isFalse();
     assertThat(Drains.isLongAbsent(leader.state(), Name.host("h"))).isFalse();
+  }
+
+  @Test
+  void aDrainedHostIsReportedAsAbsentOnlyAfterTheLevelIsRaised(@TempDir Path directory)
+      throws IOException {
+    leader.close();
+    leader = new SimulatedLeader(directory, FeatureLevel.THIRD, START_MILLIS);
+    leader.accept(new OperatorCommand.DrainHost("h", true));
+    assertThat(DrainCodec.absent(leader.state(), Name.Type.HOST, "")).isEmpty();
+
+    leader.raiseLevel(FeatureLevel.FOURTH);
+
+    assertThat(DrainCodec.absent(leader.state(), Name.Type.HOST, "")).hasSize(1);
   }
 
   @Test

@@ -15,9 +15,6 @@ import java.util.stream.Collectors;
 /** The problems of drained hosts, zones and members, which cannot take over. */
 final class DrainRules {
 
-  /** The feature level that {@code baton forget --absent} requires. */
-  private static final int FORGET_LEVEL = 4;
-
   private DrainRules() {}
 
   static void checkCluster(ProblemFacts facts, Consumer<Problem> found) {
@@ -39,18 +36,12 @@ final class DrainRules {
               Remedy.command("baton undrain --zone " + ZoneHealth.argument(zone))));
     }
     absent(
-            facts,
             "",
             "host",
             DrainedNames.hosts(status),
             host -> "--host " + Remedy.argument(host, "HOST"))
         .ifPresent(found);
-    absent(
-            facts,
-            "",
-            "zone",
-            DrainedNames.zones(status),
-            zone -> "--zone " + ZoneHealth.argument(zone))
+    absent("", "zone", DrainedNames.zones(status), zone -> "--zone " + ZoneHealth.argument(zone))
         .ifPresent(found);
     status.getGroupsList().stream()
         .flatMap(group -> group.getLeasesList().stream())
@@ -82,11 +73,7 @@ final class DrainRules {
 
   /** An autoscaler drains many names a day, so one note covers all of a kind. */
   private static Optional<Problem> absent(
-      ProblemFacts facts,
-      String group,
-      String kind,
-      DrainedNames drained,
-      UnaryOperator<String> arguments) {
+      String group, String kind, DrainedNames drained, UnaryOperator<String> arguments) {
     List<String> names = drained.recentlyAbsent();
     if (names.isEmpty()) {
       return Optional.empty();
@@ -98,7 +85,7 @@ final class DrainRules {
             : "%d %ss%s are drained and absent: %s"
                 .formatted(names.size(), kind, of, GroupHealth.names(names));
     Remedy remedy =
-        names.size() == 1 || facts.status().getFeatureLevel() < FORGET_LEVEL
+        names.size() == 1
             ? Remedy.command("baton undrain " + arguments.apply(names.get(0)))
             : new Remedy(
                 "nothing, or if none of them returns", ("baton forget --absent " + group).strip());
@@ -108,7 +95,6 @@ final class DrainRules {
 
   static void checkGroup(ProblemFacts facts, GroupFacts group, Consumer<Problem> found) {
     absent(
-            facts,
             group.name(),
             "member",
             DrainedNames.members(group.group()),

@@ -69,7 +69,8 @@ public enum ProblemCode {
   ZONE_DRAINED(Area.GROUPS, Severity.WARNING),
   /**
    * Drained members, hosts or zones are absent, and would still be drained if they returned. After
-   * ten days of absence they are no longer reported.
+   * ten days of absence they are no longer reported. Below feature level 4, their drains are
+   * warnings.
    */
   ABSENT_DRAINED(Area.GROUPS, Severity.NOTE),
   /** Leases on a drained host or zone are waiting for another group's handover. */

@@ -5,6 +5,7 @@ import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.lifetime.Drains;
 import io.baton.coordinator.state.model.Lifetime.Name;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.AbsentName;
 import io.baton.proto.v1.DrainRequest;
 import java.util.List;
@@ -50,8 +51,15 @@ public final class DrainCodec {
         : new OperatorCommand.DrainZone(target.name(), drained, millis, parallel);
   }
 
-  /** Encodes the drained hosts, the drained zones or a group's drained members that are absent. */
+  /**
+   * Encodes the drained hosts, the drained zones or a group's drained members that are absent.
+   * Below level 4 it reports none, so that every drain remains a warning, as in the releases of
+   * those levels.
+   */
   public static List<AbsentName> absent(ClusterState state, Name.Type type, String group) {
+    if (state.cluster().featureLevel() < FeatureLevel.FOURTH) {
+      return List.of();
+    }
     return Drains.absent(state, type, group).stream()
         .map(
             name ->

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,17 +84,15 @@ final class CliResponses {
     return missing;
   }
 
-  /**
-   * A newer version may diagnose more, add details, or make a problem a note, which only the
-   * findings list. It must not lose a problem.
-   */
-  private static boolean keepsProblems(JsonArray before, JsonArray after, JsonObject status) {
+  /** A newer version may diagnose more, or add details. It must not lose a problem. */
+  private static boolean keepsProblems(JsonArray before, JsonArray after) {
     List<String> remaining = statements(after);
-    if (status.get("findings") instanceof JsonArray findings) {
-      findings.forEach(each -> remaining.add(each.getAsJsonObject().get("text").getAsString()));
-    }
     return statements(before).stream()
-        .allMatch(old -> remaining.stream().anyMatch(now -> now.startsWith(old)));
+        .allMatch(old -> remaining.stream().anyMatch(now -> isSameOrMoreDetailed(now, old)));
+  }
+
+  private static boolean isSameOrMoreDetailed(String now, String old) {
+    return now.matches(Pattern.quote(old) + "([ ,;:].*)?");
   }
 
   /** Returns the problems in their current wording, without the advice that follows them. */
@@ -114,7 +113,7 @@ final class CliResponses {
                 if (name.equals("problems")
                     && value instanceof JsonArray before
                     && others.get(name) instanceof JsonArray after
-                    && keepsProblems(before, after, others)) {
+                    && keepsProblems(before, after)) {
                   return;
                 }
                 if (!IGNORED_FIELDS.contains(name) && !BINARY_FIELDS.contains(name)) {

@@ -34,8 +34,16 @@ final class CliResponsesTest {
     CliResponses lost = responses("{'problems': ['mail has no standby. Try: baton members']}");
 
     assertThat(before.missingIn(detailed)).isEmpty();
-    assertThat(before.missingIn(noted)).isEmpty();
+    assertThat(before.missingIn(noted)).hasSize(1);
     assertThat(before.missingIn(lost)).hasSize(1);
+  }
+
+  @Test
+  void aProblemOfAMemberWithALongerNameIsAnotherProblem() {
+    CliResponses before = responses("{'problems': ['orders waits for orders-1']}");
+
+    assertThat(before.missingIn(responses("{'problems': ['orders waits for orders-10']}")))
+        .hasSize(1);
   }
 
   @Test
