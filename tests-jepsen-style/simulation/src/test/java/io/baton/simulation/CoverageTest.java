@@ -62,12 +62,18 @@ final class CoverageTest {
 
   /**
    * No member is in two groups here, and no data directory is rolled back. A stopped replay only
-   * excludes a member while the slot is held, so no grant lists it.
+   * excludes a member while the slot is held, so no grant lists it. {@code MAY_BE_BEHIND} keeps the
+   * slot free, and is too rare for these seeds; the {@code data-first-undecidable-*} scenarios
+   * cover it.
    */
   @Test
   void everyFailoverRuleDecidesAnOutcome() {
     assertThat(COVERAGE.missingRules())
-        .isSubsetOf(FailoverRule.FEWEST_LEASES, FailoverRule.OLD_COPY, FailoverRule.REPLAY_STOPPED);
+        .isSubsetOf(
+            FailoverRule.FEWEST_LEASES,
+            FailoverRule.OLD_COPY,
+            FailoverRule.REPLAY_STOPPED,
+            FailoverRule.MAY_BE_BEHIND);
   }
 
   /**
