@@ -11,6 +11,7 @@ import io.baton.testing.Tier;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -173,20 +175,39 @@ abstract class MutantCatching {
     return classes;
   }
 
-  /** Returns the property that selects a distribution with the mutant's coordinator classes. */
-  private List<String> distributionWith(Path classes) throws IOException {
-    if (!Files.exists(classes.resolve("io/baton/coordinator"))) {
-      return List.of();
-    }
+  /** Returns the property that selects a distribution with those of the classes that it ships. */
+  private List<String> distributionWith(Path classes) throws Exception {
     Path home = classes.resolveSibling("baton");
     Programs.run(ROOT, List.of("cp", "-rH", System.getProperty("baton.home"), home.toString()));
-    try (Stream<Path> jars = Files.list(home.resolve("lib"))) {
-      Path jar =
-          jars.filter(path -> path.toString().contains("/baton-coordinator-")).findAny().get();
-      runTool("jar", List.of("--update", "--file", jar.toString(), "-C", classes.toString(), "."));
+    boolean changed = false;
+    try (DirectoryStream<Path> jars =
+        Files.newDirectoryStream(home.resolve("lib"), "baton-*.jar")) {
+      for (Path jar : jars) {
+        if (containsAny(jar, classes)) {
+          runTool(
+              "jar", List.of("--update", "--file", jar.toString(), "-C", classes.toString(), "."));
+          changed = true;
+        }
+      }
     }
-    Programs.run(ROOT, List.of(home.resolve("bin/baton").toString(), "server", "--prepare"));
+    if (!changed) {
+      return List.of();
+    }
+    // The AppCDS archive only shortens the starts, and its training times out on a busy machine.
+    LoggedCommand.run(
+        new ProcessBuilder(home.resolve("bin/baton").toString(), "server", "--prepare"),
+        directory.resolve("prepare.log"),
+        TIMEOUT);
     return List.of("-Dbaton.home=" + home);
+  }
+
+  private static boolean containsAny(Path jar, Path classes) throws IOException {
+    try (ZipFile entries = new ZipFile(jar.toFile());
+        Stream<Path> files = Files.walk(classes)) {
+      return files
+          .filter(Files::isRegularFile)
+          .anyMatch(file -> entries.getEntry(classes.relativize(file).toString()) != null);
+    }
   }
 
   private static void runTool(String name, List<String> arguments) {
