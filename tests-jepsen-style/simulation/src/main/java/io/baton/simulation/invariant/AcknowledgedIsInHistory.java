@@ -143,16 +143,14 @@ public final class AcknowledgedIsInHistory extends Invariant {
     if (!(response.result() instanceof Outcome.GroupStored stored)) {
       return false;
     }
-    HistoryEvent event = history.event(stored.specRevision());
-    if (isCausedBy(request, event) || !isSpec(event, update.group(), update.spec())) {
-      return false;
-    }
-    for (long later = stored.specRevision() + 1; later <= response.revision(); later++) {
-      if (isSpecOf(history.event(later), update.group())) {
-        return false;
-      }
-    }
-    return true;
+    return history
+        .acrossRestores()
+        .filter(event -> event.revision() <= response.revision() && isSpecOf(event, update.group()))
+        .reduce((earlier, later) -> later)
+        .filter(latest -> latest.revision() == stored.specRevision())
+        .filter(latest -> !isCausedBy(request, latest))
+        .filter(latest -> isSpec(latest, update.group(), update.spec()))
+        .isPresent();
   }
 
   private @Nullable String checkDeleted(

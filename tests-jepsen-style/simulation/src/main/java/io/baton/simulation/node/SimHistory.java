@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,9 @@ public final class SimHistory {
 
   private final List<HistoryEvent> events = new ArrayList<>();
 
+  /** The events of earlier clusters that led to the restored backup. */
+  private final List<HistoryEvent> restoredEvents = new ArrayList<>();
+
   /** The revisions at which a restore has cut off the history. */
   private final TreeSet<Long> cuts = new TreeSet<>(List.of(0L));
 
@@ -31,8 +35,10 @@ public final class SimHistory {
     this.base = initialEvents.size();
   }
 
-  /** Discards the events of the old cluster. The next event may skip revisions. */
+  /** Begins the history of a new cluster. The next event may skip revisions. */
   public void onRestored(long backupRevision) {
+    restoredEvents.addAll(events);
+    restoredEvents.removeIf(event -> event.revision() > backupRevision);
     events.clear();
     base = backupRevision;
     cuts.tailSet(base).clear();
@@ -66,6 +72,11 @@ public final class SimHistory {
       cuts.add(base);
     }
     events.addAll(newEvents);
+  }
+
+  /** Returns all events that led to the current state, including those before a restore. */
+  public Stream<HistoryEvent> acrossRestores() {
+    return Stream.of(initialEvents, restoredEvents, events).flatMap(List::stream);
   }
 
   /** Returns the event at a revision, or null if there is none. */

@@ -57,6 +57,29 @@ final class AcknowledgedIsInHistoryTest {
   }
 
   @Test
+  void updateThatRepeatsARestoredSpecIsAccepted() {
+    restoreFrom(3);
+
+    invariant.onResponse(request("later", UPDATE), stored(1_000, 3));
+
+    assertThat(invariant.violation()).isNull();
+  }
+
+  @Test
+  void responseThatRefersToASpecThatTheBackupLacksIsAViolation() {
+    restoreFrom(2);
+
+    invariant.onResponse(request("later", UPDATE), stored(1_000, 3));
+
+    assertThat(invariant.violation()).contains("later received the response");
+  }
+
+  private void restoreFrom(long backupRevision) {
+    history.onRestored(backupRevision);
+    history.append(List.of(event(1_000, HistoryEvent.Type.CLUSTER_RESTORED, "system", 0)));
+  }
+
+  @Test
   void acknowledgedCreationMissingFromTheHistoryIsAViolation() {
     invariant.onResponse(request("late", CREATE), stored(1, 1));
 
