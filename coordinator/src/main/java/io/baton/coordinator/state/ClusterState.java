@@ -5,6 +5,7 @@ import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClaimRef;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.LeaseReport;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.command.RenewalResult;
@@ -149,8 +150,12 @@ public final class ClusterState {
     applier.settle(followUps);
     List<Outcome> outcomes = new ArrayList<>(round.requests().size());
     for (CommandRequest request : round.requests()) {
+      if (!settlesLater(request.command())) {
+        applier.settleDeferred(followUps);
+      }
       outcomes.add(apply(request, applier));
     }
+    applier.settleDeferred(followUps);
     applier.compact();
     RoundChanges changes = applier.changes();
     return new RoundResult(
@@ -222,7 +227,11 @@ public final class ClusterState {
     for (Event event : accepted.events()) {
       applier.applyEvent(event);
     }
-    applier.settle(followUps);
+    if (settlesLater(request.command())) {
+      applier.deferSettling();
+    } else {
+      applier.settle(followUps);
+    }
     if (request.command() instanceof AgentCommand.Join join) {
       renewByJoin(join);
     }
@@ -231,6 +240,18 @@ public final class ClusterState {
       applier.cacheResponse(id, applied);
     }
     return applied;
+  }
+
+  /**
+   * Returns whether the command's follow-up events wait for the next other command, or the end of
+   * the round. Settling a sharded group visits all of its slots, so settling after each slot's
+   * report would take quadratic time.
+   */
+  private boolean settlesLater(Command command) {
+    Group group = command instanceof LeaseReport report ? groups.get(report.group()) : null;
+    return group != null
+        && group.info().spec().mode().isSharded()
+        && cluster.settlesShardReportsTogether();
   }
 
   /** Renews the session, because a join counts as a renewal (protocol rule 5). */

@@ -29,6 +29,7 @@ final class EventApplier {
   private final JobChanges jobs;
   private final ReplicationChanges replication;
   private final LifetimeChanges lifetimes;
+  private boolean settlingDeferred;
 
   EventApplier(ClusterState state, long atMillis) {
     this.state = state;
@@ -65,6 +66,20 @@ final class EventApplier {
       changes.record(event);
     }
     event.applyTo(this);
+  }
+
+  /** Leaves the current command's follow-up events to {@link #settleDeferred}. */
+  void deferSettling() {
+    settlingDeferred = true;
+  }
+
+  /** Settles the round if a command has deferred that. */
+  void settleDeferred(FollowUpDecisions followUps) {
+    if (settlingDeferred) {
+      settlingDeferred = false;
+      beginCommand(Actor.SYSTEM);
+      settle(followUps);
+    }
   }
 
   /**

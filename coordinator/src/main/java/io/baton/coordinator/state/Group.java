@@ -42,6 +42,10 @@ public final class Group {
     return Collections.unmodifiableSortedMap(slots);
   }
 
+  public Stream<Slot> slotsFromLast() {
+    return slots.descendingMap().values().stream();
+  }
+
   /** Returns the current members by id. */
   public SortedMap<String, Member> members() {
     return Collections.unmodifiableSortedMap(members);

@@ -150,7 +150,8 @@ public sealed interface AgentCommand extends Command {
   }
 
   /** Reports that the holder's {@code onActive} has returned. */
-  record Started(long session, String group, int slot, long epoch) implements AgentCommand {
+  record Started(long session, String group, int slot, long epoch)
+      implements AgentCommand, LeaseReport {
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.started(this);
@@ -162,7 +163,7 @@ public sealed interface AgentCommand extends Command {
    * start. The agent repeats the report until the lease is revoked (protocol rule 14).
    */
   record Lapsed(long session, String group, int slot, long epoch, ChangeCause cause, String detail)
-      implements AgentCommand {
+      implements AgentCommand, LeaseReport {
     @Override
     public int neededLevel() {
       return cause == ChangeCause.SERVICE_FAILED ? FeatureLevel.THIRD : FeatureLevel.FIRST;
@@ -181,7 +182,7 @@ public sealed interface AgentCommand extends Command {
    * @param stop how the work ended, or null if not reported; available from feature level 3
    */
   record Stopped(long session, String group, int slot, long epoch, @Nullable StopRecord stop)
-      implements AgentCommand {
+      implements AgentCommand, LeaseReport {
     /** Creates a report that does not classify the stop as clean or forced. */
     public Stopped(long session, String group, int slot, long epoch) {
       this(session, group, slot, epoch, null);
@@ -232,7 +233,7 @@ public sealed interface AgentCommand extends Command {
    */
   record Releasing(
       long session, String group, int slot, long epoch, ChangeCause cause, String detail)
-      implements AgentCommand {
+      implements AgentCommand, LeaseReport {
     @Override
     public int neededLevel() {
       return FeatureLevel.THIRD;

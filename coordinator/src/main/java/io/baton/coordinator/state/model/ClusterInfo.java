@@ -59,6 +59,11 @@ public record ClusterInfo(
     return featureLevel >= FeatureLevel.FOURTH;
   }
 
+  /** Returns whether consecutive reports about a sharded group's leases share one evaluation. */
+  public boolean settlesShardReportsTogether() {
+    return featureLevel >= FeatureLevel.FOURTH;
+  }
+
   /**
    * Returns whether the data decides before any policy which copy of a replicated group is
    * promoted.

@@ -59,7 +59,8 @@ public final class FailoverCounter {
    */
   public void endFinishedFailovers(Group group) {
     for (long session : group.info().operating().counted().keySet()) {
-      if (group.slots().values().stream().noneMatch(slot -> isFailing(group, slot, session))) {
+      // Agents report their starts in slot order, so an unfinished slot is soon found from the end.
+      if (group.slotsFromLast().noneMatch(slot -> isFailing(group, slot, session))) {
         changes.put(group, group.info().with(group.info().operating().withFailoverEnded(session)));
       }
     }
