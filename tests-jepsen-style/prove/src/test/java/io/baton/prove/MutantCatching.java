@@ -72,8 +72,11 @@ abstract class MutantCatching {
       case "torture" -> {
         Path classes = compile(mutant, FAULTS);
         ModuleJvm jvm = jvm(FAULTS, Set.of(Need.NAMESPACES), distributionWith(classes));
+        // A slow recovery would end the run before the bug shows.
+        List<String> patient = new ArrayList<>(options);
+        patient.addAll(List.of("--bound-seconds", "240"));
         expectViolation(
-            mutant, run(jvm, List.of(classes), "io.baton.jepsen.torture.TortureMain", options));
+            mutant, run(jvm, List.of(classes), "io.baton.jepsen.torture.TortureMain", patient));
       }
       case "test" -> expectCaughtByTest(mutant, words.get(1), words.get(2));
       default -> throw new IllegalArgumentException("unknown catcher " + mutant.catcher());
