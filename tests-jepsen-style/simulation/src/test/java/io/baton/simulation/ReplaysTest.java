@@ -7,6 +7,7 @@ import io.baton.simulation.platform.SimDisk;
 import io.baton.simulation.platform.SimScheduler;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,23 @@ final class ReplaysTest {
   @Tag(Area.SIMULATION)
   void aReplicaThatReconnectsToARestoredPrimaryDoesNotTakeItsEarlierLineage() {
     replay("restored-primary", Scenario.REPLICATED_ZONES.withLevel(3), 1798505579L);
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
+  void aCopyOfAPrimaryThatTheBackupMissedDoesNotGetTheNewLineage() {
+    Set<Feature> features =
+        Set.of(
+            Feature.MODES,
+            Feature.LOCKS,
+            Feature.REPLICATION,
+            Feature.WITNESSES,
+            Feature.DISK_LOSS,
+            Feature.OLD_AGENTS,
+            Feature.UPGRADES,
+            Feature.RESTORES);
+    replay("promotion-after-backup", Scenario.mixed(features).withLevel(4), 1798676438L);
   }
 
   /**
