@@ -75,7 +75,7 @@ final class LineageAttribution {
   /**
    * A replica reconnects by itself to a primary that is promoted again. If no other member was
    * promoted in between, a log that goes beyond that primary's earlier one can only have its new
-   * writes. A restored cluster does not know whether another member was promoted.
+   * writes.
    */
   private ReplicaRecord resumed(ReplicaRecord copy) {
     List<Lineage> all = lineages.all();
@@ -84,7 +84,6 @@ final class LineageAttribution {
     boolean continues =
         copy.lineage() == previous.epoch()
             && latest.parent() == previous.epoch()
-            && !latest.parentUnconfirmed()
             && latest.primary().equals(previous.primary());
     return continues && copy.offset() > latest.forkOffset() ? along(latest.epoch(), copy) : copy;
   }

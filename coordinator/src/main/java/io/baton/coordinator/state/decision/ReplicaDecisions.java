@@ -83,7 +83,9 @@ final class ReplicaDecisions {
     ReplicaRecord after =
         before.withReport(member.joinRevision(), held == null ? report.withoutStandbys() : report);
     boolean sameCopy = dataFirst && report.hasData() && report.dataId().equals(before.dataId());
-    if (sameCopy) {
+    // A copy may have the writes of a lineage that unverified records have missed.
+    boolean attributable = !(dataFirst && data.succession().unverified());
+    if (sameCopy && attributable) {
       // This precedes recording the offset, which would otherwise extend the wrong lineage.
       after = new LineageAttribution(data.lineages()).attribute(before, after);
       after = new UnconfirmedSources(data).attributeRewind(before, after, member);
@@ -108,7 +110,9 @@ final class ReplicaDecisions {
         inSync = inSync.withOnly(after);
       }
     }
-    next = advanceLineages(next, dataFirst);
+    if (attributable) {
+      next = advanceLineages(next, dataFirst);
+    }
     boolean lost = held != null && data.isIntact(held) && !next.isIntact(held);
     if (dataFirst && held != null && !held.isRevoked() && !next.hasBegun(held)) {
       lost = change != DataChange.NONE || lacksConfirmedWrites(next, member);

@@ -110,11 +110,7 @@ public record ReplicatedData(
     ReplicaRecord holder = replica(lease.member());
     FinalPosition last = succession.finalPosition();
     long served = lineages.lastServed().epoch();
-    // Records from a backup may have missed whole lineages.
-    ReplicatedData known =
-        succession.unverified()
-            ? with(holder.with(holder.evidence().withUnconfirmed(lease.epoch())))
-            : this;
+    ReplicatedData known = succession.unverified() ? withCopiesUnknown() : this;
     ReplicatedData next =
         known
             .fork(lease, exact, epoch -> epoch == served || usesLineage(epoch))
@@ -127,6 +123,16 @@ public record ReplicatedData(
       return next;
     }
     return next.with(isInSync(holder) ? inSync.with(holder) : inSync.withOnly(holder));
+  }
+
+  /**
+   * Returns records in which no copy has a lineage. Unverified records may have missed whole
+   * lineages, so they do not show how much of the log any two copies have in common.
+   */
+  private ReplicatedData withCopiesUnknown() {
+    Map<String, ReplicaRecord> next = new TreeMap<>(replicas);
+    next.replaceAll((member, copy) -> copy.withLineage(0));
+    return new ReplicatedData(group, next, lineages, inSync, succession);
   }
 
   /** Returns a copy in which the holder's start ends the search for a successor. */

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * <ul>
  *   <li>has changed since a later primary was chosen, and has not confirmed that source,
  *   <li>continues a primary that was promoted in that state, or without having detached, or
- *   <li>has a record that was restored from a backup of the coordinators.
+ *   <li>has a record from a backup of the coordinators, which level 3 went on to trust.
  * </ul>
  */
 public final class UnseenWrites {
@@ -48,7 +48,7 @@ public final class UnseenWrites {
             Math.min(one, other), lineages.get(Math.max(one, other)).parent(), lineages);
   }
 
-  /** Returns whether the chosen copy has not followed a primary since a restore of the records. */
+  /** Returns whether the chosen copy has not followed a primary since a restore at level 3. */
   public boolean isRestored(DataGrant grant) {
     return restoredEpochs.higher(grant.chosen().lineage()) != null;
   }
@@ -64,10 +64,11 @@ public final class UnseenWrites {
 
   /** Records a grant. Call this after all queries about it. */
   void onGranted(DataGrant grant) {
-    if (hasChanged(grant) || unverified) {
+    boolean trustsBackup = unverified && !grant.putsDataFirst();
+    if (hasChanged(grant) || trustsBackup) {
       uncertainEpochs.add(grant.event().epoch());
     }
-    if (unverified) {
+    if (trustsBackup) {
       restoredEpochs.add(grant.event().epoch());
     }
   }
