@@ -127,12 +127,14 @@ public final class FaultInjector {
   }
 
   private void loseSite(SimAgent first, long nanos) {
-    List<SimAgent> agents = new ArrayList<>(cluster.agents());
+    int members = cluster.setup().agents();
+    List<SimAgent> agents = new ArrayList<>(cluster.agents().subList(0, members));
     Collections.rotate(agents, -agents.indexOf(first));
-    List<SimAgent> site = agents.subList(0, cluster.setup().agents() * 2 / 3);
+    List<SimAgent> site = agents.subList(0, members * 2 / 3);
     cluster.observer().onSiteLost(site, nanos);
     for (SimAgent each : site) {
       if (each.process().alive()) {
+        cluster.network().machineLost(each);
         each.crash();
         scheduler.after(nanos, each::restart);
       }

@@ -14,7 +14,9 @@ import io.baton.simulation.node.SimAgent;
 import io.baton.simulation.node.SimCoordinator;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,7 @@ public final class SimNetwork {
   private final RandomGenerator random;
   private final SimLinks links;
   private final List<Stream> streams = new ArrayList<>();
+  private final Set<SimProcess> onLostMachines = new HashSet<>();
 
   public SimNetwork(SimulatedCluster cluster) {
     this.cluster = cluster;
@@ -105,6 +108,11 @@ public final class SimNetwork {
       streams.stream().filter(s -> s.agent == agent).forEach(Stream::agentDied);
       streams.removeIf(s -> s.agent == agent);
     }
+  }
+
+  /** Discards what an agent has sent and not yet delivered, as nothing will retransmit it. */
+  public void machineLost(SimAgent agent) {
+    onLostMachines.add(agent.process());
   }
 
   /** Sends a leader hint on the idle connection that every agent keeps to every coordinator. */
@@ -224,7 +232,9 @@ public final class SimNetwork {
       scheduler.at(
           upAt,
           () -> {
-            if (!upstreamBroken && coordinatorProcess == coordinator.process()) {
+            if (!upstreamBroken
+                && !onLostMachines.contains(agentProcess)
+                && coordinatorProcess == coordinator.process()) {
               coordinator.runStep(action);
             }
           });
