@@ -94,6 +94,15 @@ final class ReplaysTest {
     replay("promotion-after-backup", Scenario.mixed(features).withLevel(4), 1798676438L);
   }
 
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
+  void aBackupFromBeforeARollbackCausesNoFalseViolation() {
+    Set<Feature> features =
+        Set.of(Feature.REPLICATION, Feature.OLD_AGENTS, Feature.UPGRADES, Feature.RESTORES);
+    replay("rollback-after-backup", Scenario.mixed(features).withLevel(4), 507);
+  }
+
   /**
    * The leader's last responses are older than its last commit. Seed 1795306147549705 showed that
    * the invariant wrongly measured its bound from the responses.

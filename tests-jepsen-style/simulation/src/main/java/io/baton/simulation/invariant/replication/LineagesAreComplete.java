@@ -27,7 +27,9 @@ public final class LineagesAreComplete extends Invariant {
     for (SimDatabase each : ledger.databases()) {
       long lineage = ledger.lineageOf(each);
       checkKept(each, lineage, ledger);
-      if (each.rewoundFor() <= lineage && !each.log().contains(ledger.promotedWith(lineage))) {
+      if (each.rewoundFor() <= lineage
+          && !isRecordedBeforeRollback(each, ledger)
+          && !each.log().contains(ledger.promotedWith(lineage))) {
         recordViolation(
             each
                 + " has lineage "
@@ -36,6 +38,13 @@ public final class LineagesAreComplete extends Invariant {
                 + ledger.promotedWith(lineage));
       }
     }
+  }
+
+  /** A restored record can be older than a rollback that only the lost cluster had noticed. */
+  private static boolean isRecordedBeforeRollback(SimDatabase copy, DataLedger ledger) {
+    return copy.rollbacks() > 0
+        && (ledger.records().succession().unverified()
+            || ledger.records().replica(copy.member()).offset() > copy.log().length());
   }
 
   private void checkKept(SimDatabase copy, long lineage, DataLedger ledger) {
