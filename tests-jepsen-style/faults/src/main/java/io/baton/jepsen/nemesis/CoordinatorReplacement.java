@@ -61,8 +61,6 @@ final class CoordinatorReplacement {
     retry("add " + id(newIndex), this::add, betweenAttempts);
     env.coordinators().add(newIndex);
     retry("catch up " + id(newIndex), this::catchUp, betweenAttempts);
-    // A coordinator that learns of its removal exits, possibly before it is discarded.
-    env.coordinators().allowExit(oldIndex);
     retry("remove " + id(oldIndex), this::remove, betweenAttempts);
     env.discard(oldIndex);
   }
