@@ -1,7 +1,7 @@
 package io.baton.coordinator.raft;
 
 import io.baton.coordinator.raft.durability.DurabilityGuard;
-import io.baton.coordinator.raft.tuning.EagerCommitAppender;
+import io.baton.coordinator.raft.tuning.RestartingAppender;
 import io.baton.tls.Credentials;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -26,9 +26,8 @@ import org.apache.ratis.thirdparty.io.netty.util.internal.ThreadExecutorMap;
 
 /**
  * A variant of Ratis's gRPC transport that wakes fewer threads per log entry. Messages from a peer
- * are handled on the event loop that read them, and entries are sent by {@link
- * EagerCommitAppender}. On two cores, waking a thread costs as much as the work that is handed to
- * it.
+ * are handled on the event loop that read them, and entries are sent by {@link RestartingAppender}.
+ * On two cores, waking a thread costs as much as the work that is handed to it.
  *
  * <p>Ratis instantiates this class by name, so it needs a no-argument constructor.
  */
@@ -86,7 +85,7 @@ final class PeerTransport implements RpcType {
       @Override
       public LogAppender newLogAppender(
           RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-        return new EagerCommitAppender(server, leader, follower);
+        return new RestartingAppender(server, leader, follower);
       }
 
       @Override

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * heartbeat. This appender sends the commit index with the next entries if they follow immediately,
  * and otherwise sends an early heartbeat.
  */
-public final class EagerCommitAppender extends GrpcLogAppender {
+class EagerCommitAppender extends GrpcLogAppender {
   /**
    * The time after the last message for which the appender waits for new entries to carry the
    * commit index. An earlier heartbeat would compete with the response to the client.
@@ -32,8 +32,7 @@ public final class EagerCommitAppender extends GrpcLogAppender {
   /** The highest commit index that has been sent to the follower. */
   private volatile long sentCommitIndex;
 
-  public EagerCommitAppender(
-      RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+  EagerCommitAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
     super(server, leader, follower);
   }
 

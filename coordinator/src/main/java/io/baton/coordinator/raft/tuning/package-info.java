@@ -1,4 +1,4 @@
-/** Replacements for parts of Ratis that wake threads too often or too late. */
+/** Replacements for Ratis's log appender, which sends the leader's entries to one follower. */
 @NullMarked
 package io.baton.coordinator.raft.tuning;
 
