@@ -157,6 +157,9 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     DurabilityGuard guard = new DurabilityGuard(config, directory.marker(), this::division);
     SnapshotFetcher fetcher =
         new SnapshotFetcher(groupName, snapshots, peers, guard, this::division);
+    RemovalDetector removalDetector =
+        new RemovalDetector(
+            config, directory.marker(), peers, this::status, this::division, faults);
     RatisStateMachine machine =
         new RatisStateMachine(
             listener,
@@ -165,7 +168,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             new SnapshotOfferFilter(this::division)::accepts,
             guard,
             core,
-            faults);
+            removalDetector::fatal);
     Parameters parameters =
         RaftPortFilter.parameters(
             self, peers.trust(), maxConnections, this::isFollower, this::onAppendStreamClosed);
@@ -204,9 +207,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             snapshotScheduler,
             listener,
             core,
-            faults);
-    RemovalDetector removalDetector =
-        new RemovalDetector(config, directory.marker(), peers, this::status, faults);
+            removalDetector::fatal);
     FastElection fastElection =
         new FastElection(config, server, division, peers, leaderDownListener);
     running =

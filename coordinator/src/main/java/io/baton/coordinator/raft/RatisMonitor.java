@@ -139,12 +139,7 @@ final class RatisMonitor implements AutoCloseable {
     LifeCycle.State state = division.getInfo().getLifeCycleState();
     boolean dead = state.isClosingOrClosed() || state == LifeCycle.State.EXCEPTION;
     if ((dead || server.getLifeCycleState().isClosingOrClosed()) && !monitorExecutor.isShutdown()) {
-      throw faults.fatal(
-          "raft: Ratis has stopped unexpectedly (state "
-              + state
-              + "). If no error is logged above, this coordinator was removed, or its data"
-              + " directory has been replaced by a newer one",
-          null);
+      throw faults.fatal("raft: Ratis has stopped unexpectedly (state " + state + ")", null);
     }
   }
 

@@ -145,10 +145,7 @@ final class RatisStateMachine extends BaseStateMachine {
   @Override
   public void close() {
     if (!closing) {
-      throw faults.fatal(
-          "raft: Ratis closed its division unexpectedly; this coordinator may have been removed"
-              + " from the cluster",
-          null);
+      throw faults.fatal("raft: Ratis closed its division unexpectedly", null);
     }
     getLifeCycle().checkStateAndClose();
   }
@@ -258,10 +255,7 @@ final class RatisStateMachine extends BaseStateMachine {
   @Override
   public void notifyServerShutdown(RoleInfoProto role, boolean allServer) {
     if (!closing) {
-      throw faults.fatal(
-          "raft: Ratis shut down unexpectedly; this coordinator may have been removed from the"
-              + " cluster, or its data directory has been replaced by a newer one",
-          null);
+      throw faults.fatal("raft: Ratis shut down unexpectedly", null);
     }
   }
 

@@ -8,20 +8,28 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Halts a coordinator that was removed from the cluster, or whose data directory was replaced,
- * while it was down. Its own log does not contain the removal and no peer contacts it, so it would
- * otherwise wait for a leader forever. The detector polls the other coordinators at startup and
- * while no leader is known.
+ * Halts a coordinator that was removed from the cluster, or whose data directory was replaced. Its
+ * own log may not contain the removal and no peer contacts it, so it could otherwise wait for a
+ * leader forever. The detector polls the other coordinators at startup, while no leader is known,
+ * and when Ratis stops as it does after a removal.
  */
 final class RemovalDetector implements AutoCloseable {
   private static final long POLL_INTERVAL_MILLIS = 2_000;
+
+  /** The leader records a removal only after the change of voters, which Ratis may notice first. */
+  private static final long CONFIRMATION_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private static final long CONFIRMATION_POLL_MILLIS = 200;
 
   private final RaftConfig config;
   private final DirectoryMarker marker;
   private final PeerClients peers;
   private final Supplier<LogStatus> status;
+  private final Supplier<RaftServer.Division> division;
   private final FaultHandler faults;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-retired"));
@@ -31,11 +39,13 @@ final class RemovalDetector implements AutoCloseable {
       DirectoryMarker marker,
       PeerClients peers,
       Supplier<LogStatus> status,
+      Supplier<RaftServer.Division> division,
       FaultHandler faults) {
     this.config = config;
     this.marker = marker;
     this.peers = peers;
     this.status = status;
+    this.division = division;
     this.faults = faults;
   }
 
@@ -44,6 +54,46 @@ final class RemovalDetector implements AutoCloseable {
     var unused =
         thread.scheduleWithFixedDelay(
             this::tick, POLL_INTERVAL_MILLIS, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * A {@link FaultHandler} for the components that notice when Ratis stops. Ratis gives no reason,
+   * so if a removal is the likely one, this method first asks the peers for a few seconds (Ratis
+   * pitfall 44).
+   */
+  IllegalStateException fatal(String message, @Nullable Throwable cause) {
+    if (cause != null || !isStoppingAsIfRemoved()) {
+      return faults.fatal(message, cause);
+    }
+    awaitConfirmation();
+    return faults.fatal(
+        message
+            + ". Unless an error is logged above, coordinator %s was removed from the cluster, or"
+                .formatted(config.self())
+            + " its data directory has been replaced by a newer one",
+        null);
+  }
+
+  /**
+   * Ratis stops a candidate that the leader no longer counts as a voter, and a coordinator whose
+   * own log says so. Does not need Ratis's lock, which the stopping thread holds.
+   */
+  private boolean isStoppingAsIfRemoved() {
+    RaftServer.Division ratis = division.get();
+    return ratis.getInfo().getLifeCycleState().isClosingOrClosed()
+        && (ratis.getInfo().isCandidate() || ratis.getRaftConf().getPeer(ratis.getId()) == null);
+  }
+
+  private void awaitConfirmation() {
+    long deadline = System.nanoTime() + CONFIRMATION_TIMEOUT_NANOS;
+    try {
+      while (System.nanoTime() - deadline < 0 && !thread.isShutdown()) {
+        checkWithPeers();
+        TimeUnit.MILLISECONDS.sleep(CONFIRMATION_POLL_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private void tick() {

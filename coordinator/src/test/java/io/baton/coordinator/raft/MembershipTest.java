@@ -75,18 +75,14 @@ class MembershipTest {
         .filteredOn(CoordinatorInfo::retired)
         .extracting(CoordinatorInfo::id)
         .containsExactly(id);
+    String reason =
+        "coordinator "
+            + id
+            + " was removed from the cluster, and its id cannot be reused; add it again with a new id";
+    assertThat(firstFault(removed)).isEqualTo(reason);
     cluster.stop(id);
     cluster.createGroups("more-", 1);
-    TestNode restarted = cluster.start(id);
-    await()
-        .atMost(TestCluster.TIMEOUT)
-        .until(
-            () ->
-                restarted.faults.contains(
-                    "coordinator "
-                        + id
-                        + " was removed from the cluster, and its id cannot be reused; add it again"
-                        + " with a new id"));
+    assertThat(firstFault(cluster.start(id))).isEqualTo(reason);
   }
 
   @Test
@@ -260,6 +256,12 @@ class MembershipTest {
     assertThat(alone.log.status().role()).isEqualTo(LogStatus.RaftRole.UNKNOWN);
     cluster.start(cluster.config("n3", listed));
     cluster.leader();
+  }
+
+  /** Returns the message with which the coordinator's process would have exited. */
+  private static String firstFault(TestNode node) {
+    await().atMost(TestCluster.TIMEOUT).until(() -> !node.faults.isEmpty());
+    return node.faults.get(0);
   }
 
   private TestNode startJoiner(String id) throws Exception {

@@ -133,6 +133,11 @@ public final class CoordinatorSet {
     exits.allowExit(cluster.id(index));
   }
 
+  /** Announces that a coordinator is about to be removed, after which it exits on its own. */
+  public void onRemovalRequested(int index) {
+    exits.onRemovalRequested(cluster.id(index));
+  }
+
   /** Kills the coordinator with SIGKILL if it is running. */
   public synchronized void kill9(int index) {
     if (cluster.isRunning(index)) {

@@ -61,6 +61,7 @@ final class CoordinatorReplacement {
     retry("add " + id(newIndex), this::add, betweenAttempts);
     env.coordinators().add(newIndex);
     retry("catch up " + id(newIndex), this::catchUp, betweenAttempts);
+    env.coordinators().onRemovalRequested(oldIndex);
     retry("remove " + id(oldIndex), this::remove, betweenAttempts);
     env.discard(oldIndex);
   }

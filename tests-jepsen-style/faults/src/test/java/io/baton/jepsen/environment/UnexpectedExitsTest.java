@@ -46,6 +46,29 @@ final class UnexpectedExitsTest {
   }
 
   @Test
+  void aRemovedCoordinatorMustLogItsRemovalAndExitWithOne() throws IOException {
+    exits.onRemovalRequested("n1");
+    exits.onCoordinatorExit("n1", 1, log);
+    assertThat(exits.drain()).hasSize(1);
+
+    Files.writeString(log, "baton: fatal: coordinator n1 was removed from the cluster\n");
+    exits.onCoordinatorExit("n1", 134, log);
+    assertThat(exits.drain()).hasSize(1);
+
+    exits.onCoordinatorExit("n1", 1, log);
+    assertThat(exits.drain()).isEmpty();
+  }
+
+  @Test
+  void aCoordinatorMustNotClaimARemovalThatNobodyRequested() throws IOException {
+    Files.writeString(log, "baton: fatal: coordinator n1 was removed from the cluster\n");
+
+    exits.onCoordinatorExit("n1", 1, log);
+
+    assertThat(exits.drain()).hasSize(1);
+  }
+
+  @Test
   void anAgentMayExitNormallyOrHaltItself() {
     exits.onMemberExit("m1", 0, log);
     exits.onMemberExit("m1", 75, log);
