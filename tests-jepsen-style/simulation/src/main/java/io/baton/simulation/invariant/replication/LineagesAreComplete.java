@@ -5,7 +5,9 @@ import io.baton.simulation.replication.DataLedger;
 import io.baton.simulation.replication.SimDatabase;
 import io.baton.simulation.tracking.Vacancy;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Checks that a copy with a lineage has everything with which that epoch's holder was promoted. A
@@ -19,6 +21,9 @@ public final class LineagesAreComplete extends Invariant {
   /** The state of each copy when it last had a lineage. */
   private final Map<String, Vacancy.Copy> known = new HashMap<>();
 
+  /** The members whose restored record may still describe their copy before a rollback. */
+  private final Set<String> outdated = new HashSet<>();
+
   public void onForgotten(String member) {
     known.remove(member);
   }
@@ -27,8 +32,9 @@ public final class LineagesAreComplete extends Invariant {
     for (SimDatabase each : ledger.databases()) {
       long lineage = ledger.lineageOf(each);
       checkKept(each, lineage, ledger);
+      trackOutdatedRecord(each, ledger);
       if (each.rewoundFor() <= lineage
-          && !isRecordedBeforeRollback(each, ledger)
+          && !outdated.contains(each.member())
           && !each.log().contains(ledger.promotedWith(lineage))) {
         recordViolation(
             each
@@ -40,11 +46,16 @@ public final class LineagesAreComplete extends Invariant {
     }
   }
 
-  /** A restored record can be older than a rollback that only the lost cluster had noticed. */
-  private static boolean isRecordedBeforeRollback(SimDatabase copy, DataLedger ledger) {
-    return copy.rollbacks() > 0
-        && (ledger.records().succession().unverified()
-            || ledger.records().replica(copy.member()).offset() > copy.log().length());
+  /**
+   * A restored record can be older than a rollback that only the lost cluster had noticed. That
+   * ends when an operator has chosen a primary, and the record claims no more than the copy has.
+   */
+  private void trackOutdatedRecord(SimDatabase copy, DataLedger ledger) {
+    if (ledger.records().succession().unverified() && copy.rollbacks() > 0) {
+      outdated.add(copy.member());
+    } else if (ledger.records().replica(copy.member()).offset() <= copy.log().length()) {
+      outdated.remove(copy.member());
+    }
   }
 
   private void checkKept(SimDatabase copy, long lineage, DataLedger ledger) {
