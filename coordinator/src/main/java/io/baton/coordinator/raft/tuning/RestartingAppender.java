@@ -15,8 +15,6 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Delegates to an {@link EagerCommitAppender}, and replaces it if it fails. The leader keeps what
@@ -28,8 +26,6 @@ import org.slf4j.LoggerFactory;
  * hold buffered entries and a request that was never sent.
  */
 public final class RestartingAppender implements LogAppender {
-  private static final Logger LOG = LoggerFactory.getLogger(RestartingAppender.class);
-
   /** The shortest time between two starts, so that a lasting failure does not occupy a core. */
   private static final long MIN_LIFETIME_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
