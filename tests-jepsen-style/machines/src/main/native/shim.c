@@ -450,8 +450,9 @@ static int is_uptime(int fd) {
   return maybe_uptime[fd] = !strcmp(name, UPTIME);
 }
 
+/* Only this spelling of the path is faked, so that test code can read the real uptime at /proc/./uptime. */
 static int opened(int fd, const char *path) {
-  if (control && fd >= 0 && fd < FILES && !strcmp(path, UPTIME)) maybe_uptime[fd] = 1;
+  if (control && fd >= 0 && fd < FILES) maybe_uptime[fd] = !strcmp(path, UPTIME);
   return fd;
 }
 

@@ -16,7 +16,9 @@ import java.util.function.LongConsumer;
  * own thread.
  */
 final class SimulatedReplica implements Runnable {
-  private static final Path UPTIME = Path.of("/proc/uptime");
+  /** The shim does not fake this spelling of the path. */
+  private static final Path UPTIME = Path.of("/proc/./uptime");
+
   private static final long INTERVAL_MILLIS = 200;
   private static final int MAX_NORMAL_LAG = 300;
   private static final int STALL_ONE_IN = 120;
@@ -53,8 +55,8 @@ final class SimulatedReplica implements Runnable {
   }
 
   /**
-   * Returns the machine's uptime. Monotonic time is unsuitable, because it stops while a member is
-   * suspended and would leave that member permanently behind.
+   * Returns the machine's real uptime. The member's own clocks are unsuitable, because a suspension
+   * or a slow clock would leave that member permanently behind.
    */
   private static long bootMillis() throws IOException {
     String uptime = Files.readString(UPTIME);

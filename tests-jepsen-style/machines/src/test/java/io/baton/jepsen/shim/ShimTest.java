@@ -163,6 +163,14 @@ final class ShimTest {
   }
 
   @Test
+  void theRealUptimeRemainsReadableWithAReusedDescriptor() {
+    control.addSuspendedTime(Duration.ofHours(1));
+    double faked = Double.parseDouble(process.request("read /proc/uptime"));
+    double real = Double.parseDouble(process.request("read /proc/./uptime"));
+    assertThat(faked - real).isBetween(3_500.0, 3_601.0);
+  }
+
+  @Test
   void aLeapAdvancesBootTimeAndMonotonicTime() {
     ShimmedProcess.Clocks first = process.clocks();
     control.stepForward(Duration.ofMinutes(1));

@@ -41,6 +41,7 @@ final class ShimmedMain {
   private String execute(String[] words) throws Exception {
     return switch (words[0]) {
       case "clocks" -> clocks();
+      case "read" -> Files.readString(Path.of(words[1])).split(" ", -1)[0];
       case "wait" -> await(words[1], Long.parseLong(words[2]));
       case "watch" -> watch();
       case "backwards" -> stopWatching();
