@@ -29,18 +29,18 @@ public final class RestartingAppender implements LogAppender {
   /** The shortest time between two starts, so that a lasting failure does not occupy a core. */
   private static final long MIN_LIFETIME_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  private volatile Attempt current;
+  private volatile Appender current;
 
   /** Guarded by {@code this}. */
   private boolean stopped;
 
   public RestartingAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-    current = new Attempt(server, leader, follower);
+    current = new Appender(server, leader, follower);
   }
 
   /** An appender that starts its successor when it fails. */
-  private final class Attempt extends EagerCommitAppender {
-    Attempt(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+  private final class Appender extends EagerCommitAppender {
+    Appender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
       super(server, leader, follower);
     }
 
@@ -69,10 +69,10 @@ public final class RestartingAppender implements LogAppender {
     }
   }
 
-  private synchronized void replace(Attempt failed) {
+  private synchronized void replace(Appender failed) {
     if (!stopped) {
       var unused = failed.stopAsync();
-      current = new Attempt(failed.getServer(), failed.getLeaderState(), failed.getFollower());
+      current = new Appender(failed.getServer(), failed.getLeaderState(), failed.getFollower());
       current.start();
     }
   }
