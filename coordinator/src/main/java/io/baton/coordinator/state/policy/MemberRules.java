@@ -30,6 +30,7 @@ public final class MemberRules {
   private final @Nullable ReplicaRules replicas;
   private final long highestPosition;
   private final ZoneLimit zoneLimit;
+  private final MemberRules allZones;
   private final DrainScope drainingScope;
   private @Nullable Set<DrainScope> drainingScopes;
   private @Nullable List<Member> promotable;
@@ -47,6 +48,7 @@ public final class MemberRules {
     this.replicas = ReplicaRules.of(state, group, this::isAllowedByAgreement);
     this.highestPosition = spec.preference().maxLag() == Preference.ANY_LAG ? 0 : highestPosition();
     this.zoneLimit = ZoneLimit.NONE;
+    this.allZones = this;
   }
 
   /** Creates a copy that also excludes the members outside the limit. */
@@ -59,18 +61,33 @@ public final class MemberRules {
     this.replicas = all.replicas;
     this.highestPosition = all.highestPosition;
     this.zoneLimit = zoneLimit;
+    this.allZones = all.allZones;
   }
 
   /**
    * Returns the rule that excludes the member from the candidates, or null if it is a candidate.
    */
   public @Nullable FailoverRule exclusionRule(Member member) {
+    if (competesWithAllZones(member)) {
+      return allZones.exclusionRule(member);
+    }
     FailoverRule rule = ownExclusionRule(member);
     if (rule != null || replicas == null) {
       return rule;
     }
     FailoverRule comparison = replicas.comparisonRule(member, promotable());
     return comparison == null && mayBeBehind(member) ? FailoverRule.MAY_BE_BEHIND : comparison;
+  }
+
+  /**
+   * Returns whether the member is a target in another zone, and may lack acknowledged writes. The
+   * operator has approved that member, but not the loss of writes that other copies have.
+   */
+  private boolean competesWithAllZones(Member member) {
+    return replicas != null
+        && !replicas.synchronous
+        && state.cluster().putsDataFirst()
+        && zoneLimit.isCrossedBy(member);
   }
 
   /** Returns whether a copy that only the floor excludes may be better than this one. */
@@ -131,6 +148,9 @@ public final class MemberRules {
   public @Nullable FailoverRule dataRuleForNamed(Member member) {
     if (replicas == null) {
       return null;
+    }
+    if (competesWithAllZones(member)) {
+      return allZones.dataRuleForNamed(member);
     }
     FailoverRule rule = replicas.exclusionRule(member);
     if (rule != null || replicas.needsNoComparison(member, true)) {

@@ -52,6 +52,11 @@ record ZoneLimit(@Nullable HomeZone home, String target) {
     return handover != null && (handover.approved() || handover.cause() == ChangeCause.SWITCHOVER);
   }
 
+  /** Returns whether the member is the target, and is outside the home zone. */
+  boolean isCrossedBy(Member member) {
+    return home != null && member.id().equals(target) && !home.contains(member);
+  }
+
   boolean allows(Member member) {
     return home == null
         || member.id().equals(target)

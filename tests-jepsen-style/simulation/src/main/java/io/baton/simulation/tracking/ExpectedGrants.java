@@ -38,8 +38,29 @@ public final class ExpectedGrants {
       return false;
     }
     return group.members().values().stream()
-        .anyMatch(
-            m -> isCandidate(state, group, m) && isInReach(state, group.info().spec(), slot, m));
+        .filter(m -> isCandidate(state, group, m) && isInReach(state, group.info().spec(), slot, m))
+        .anyMatch(m -> !isBehindWaitingTarget(state, group, slot, m));
+  }
+
+  /**
+   * Returns whether a target in another zone has more than the member, but less than a third copy.
+   * From level 4 on, the manual lets an asynchronous group wait for an operator then.
+   */
+  private static boolean isBehindWaitingTarget(
+      ClusterState state, Group group, Slot slot, Member member) {
+    GroupSpec spec = group.info().spec();
+    ReplicatedData data = group.replication();
+    Member target = group.member(slot.target());
+    if (data == null
+        || target == null
+        || state.cluster().featureLevel() < FeatureLevel.FOURTH
+        || ReplicationMode.of(spec) == ReplicationMode.SYNCHRONOUS
+        || isInReach(state, spec, slot, target)) {
+      return false;
+    }
+    long offset = data.replica(target.id()).offset();
+    return data.replica(member.id()).offset() < offset
+        && group.members().keySet().stream().anyMatch(id -> data.replica(id).offset() > offset);
   }
 
   /** Returns whether the slot may go to the member's zone without a further operator command. */
