@@ -103,6 +103,11 @@ final class ReplaysTest {
     replay("rollback-after-backup", Scenario.mixed(features).withLevel(4), 507);
   }
 
+  @Test
+  void theOperatorRestoresAgainIfADiskIsLostBeforeTheBootstrap() {
+    replay("wipe-during-restore", Scenario.mixed(Set.of(Feature.DISK_LOSS, Feature.RESTORES)), 1);
+  }
+
   /**
    * The leader's last responses are older than its last commit. Seed 1795306147549705 showed that
    * the invariant wrongly measured its bound from the responses.

@@ -93,7 +93,17 @@ public final class Restores {
     vouched = mayVouch(saved, lost);
     lostRevision = cluster.history().newest();
     stopMembersThatOutliveTheWait(saved, lost, downNanos);
-    ClusterState seed = StateRestorer.seed(saved, cluster.wallClocks().millis(0));
+    finishWhenSafe(install(StateRestorer.seed(saved, cluster.wallClocks().millis(0)), downNanos));
+  }
+
+  /**
+   * The disks of one attempt to restore.
+   *
+   * @param revision the newest revision of the history, until the new cluster has bootstrapped
+   */
+  private record Installation(ClusterState seed, List<SimDirectory> disks, long revision) {}
+
+  private Installation install(ClusterState seed, long downNanos) {
     List<Entity> entities = seed.entities().toList();
     for (SimCoordinator each : cluster.coordinators()) {
       SimDirectory directory =
@@ -104,7 +114,11 @@ public final class Restores {
       cluster.scheduler().after(downNanos, each::restart);
     }
     cluster.onRestored(seed, vouched);
-    finishWhenSafe();
+    return new Installation(seed, mountedDisks(), cluster.history().newest());
+  }
+
+  private List<SimDirectory> mountedDisks() {
+    return cluster.coordinators().stream().map(SimCoordinator::directory).toList();
   }
 
   /** Returns whether the lost changes are known to have left every group's spec alone. */
@@ -140,10 +154,16 @@ public final class Restores {
             != FailoverPolicy.CoordinatorLoss.STOP;
   }
 
-  /** Resumes the groups once the new cluster responds and all old holders have stopped. */
-  private void finishWhenSafe() {
-    if (hasOldHolder() || !cluster.operator().hasSeenRestoredCluster()) {
-      cluster.scheduler().after(POLL_INTERVAL_NANOS, this::finishWhenSafe);
+  /**
+   * Resumes the groups once the new cluster responds and all old holders have stopped. If a disk is
+   * lost before the bootstrap, docs/operations/coordinators.md says to start again.
+   */
+  private void finishWhenSafe(Installation installed) {
+    if (cluster.history().newest() == installed.revision()
+        && !mountedDisks().equals(installed.disks())) {
+      finishWhenSafe(install(installed.seed(), POLL_INTERVAL_NANOS));
+    } else if (hasOldHolder() || !cluster.operator().hasSeenRestoredCluster()) {
+      cluster.scheduler().after(POLL_INTERVAL_NANOS, () -> finishWhenSafe(installed));
     } else {
       inProgress = false;
       cluster.administrator().undoDrainsAndPauses();
