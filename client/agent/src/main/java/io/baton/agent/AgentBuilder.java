@@ -22,7 +22,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -269,6 +271,19 @@ public final class AgentBuilder {
    */
   public AgentBuilder checksWhileActive(boolean enabled) {
     group().checksWhileActive = enabled;
+    return this;
+  }
+
+  /**
+   * Sets a condition without which the member {@linkplain GroupHandle#owns owns} no slot. It
+   * applies to {@link GroupHandle#leases} and the methods that take a slot, which otherwise admit
+   * work as soon as {@code onActive} begins. Use it if {@code onActive} first waits for another
+   * permission, such as an older leader election. It affects neither the role nor running work.
+   *
+   * @param condition is evaluated by each such call, so it must be thread-safe and must not block
+   */
+  public AgentBuilder ownsSlotsOnlyIf(BooleanSupplier condition) {
+    group().ownershipCondition = Objects.requireNonNull(condition, "condition");
     return this;
   }
 

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ final class GroupDefinition {
   int weight = 1;
   AsyncShardListener listener = ListenerAdapter.NO_OP;
   boolean batched;
+  BooleanSupplier ownershipCondition = () -> true;
   @Nullable Readiness readiness;
   final List<HealthSettings.NamedCheck> checks = new ArrayList<>();
   final Map<String, Duration> loopMaxAges = new LinkedHashMap<>();
@@ -53,6 +55,7 @@ final class GroupDefinition {
         member,
         listener,
         batched,
+        ownershipCondition,
         address,
         metadata,
         new ReportedLocation(host, zone, weight, peerAddress),

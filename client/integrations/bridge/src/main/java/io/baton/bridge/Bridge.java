@@ -26,10 +26,6 @@ import org.jspecify.annotations.Nullable;
  * therefore excludes new and old instances from each other, just as it does old ones among
  * themselves. Baton's lease excludes bridged instances from those of the next release, which have
  * no bridge.
- *
- * <p>{@link io.baton.agent.GroupHandle#leases()} and the methods that take a slot consider only
- * Baton's lease, so they report the member as active while an old instance still leads. Use the
- * methods without a slot.
  */
 public final class Bridge {
   private static final long POLL_MILLIS = 20;
@@ -49,14 +45,15 @@ public final class Bridge {
   /**
    * Starts a bridged agent. Call this instead of {@link AgentBuilder#start}.
    *
-   * @param builder a builder for one active-passive group, with no listener set
+   * @param builder a builder for one active-passive group, with no listener and no {@linkplain
+   *     AgentBuilder#ownsSlotsOnlyIf ownership condition} set
    * @param listener the service's listener; the lease that it receives is valid only while this
    *     member also leads the old election
    * @return the started agent, which the caller must close
    */
   public Agent start(AgentBuilder builder, RoleListener listener) {
     BridgeListener bridged = new BridgeListener(listener);
-    Agent agent = builder.listener(bridged).start();
+    Agent agent = builder.listener(bridged).ownsSlotsOnlyIf(bridged::leads).start();
     bridged.agent.complete(agent);
     return agent;
   }
@@ -86,11 +83,17 @@ public final class Bridge {
     private final CompletableFuture<Agent> agent = new CompletableFuture<>();
     private final RoleListener service;
     private @Nullable Candidacy candidacy;
-    private @Nullable BridgedLease activeLease;
+    private volatile @Nullable BridgedLease activeLease;
     private @Nullable Thread lossWatcher;
 
     BridgeListener(RoleListener service) {
       this.service = service;
+    }
+
+    /** Returns whether this member has won the old election, and still leads it. Thread-safe. */
+    boolean leads() {
+      BridgedLease lease = activeLease;
+      return lease != null && lease.isLeader();
     }
 
     @Override

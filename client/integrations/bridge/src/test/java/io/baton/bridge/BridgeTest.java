@@ -2,11 +2,14 @@ package io.baton.bridge;
 
 import static io.baton.bridge.Work.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
 import io.baton.agent.Cause;
+import io.baton.agent.GroupHandle;
 import io.baton.agent.Lease;
+import io.baton.agent.NotActiveException;
 import io.baton.agent.Role;
 import io.baton.agent.RoleListener;
 import io.baton.testkit.BatonExtension;
@@ -50,6 +53,27 @@ final class BridgeTest implements OldElection.Candidacy, RoleListener {
     assertThat(grantedLease.get().isValid()).isFalse();
     await().atMost(TIMEOUT).until(() -> steps.contains("withdraws"));
     assertThat(steps).startsWith("enters", "active", "passive", "withdraws");
+  }
+
+  @Test
+  void ownsItsSlotOnlyWhileItAlsoLeadsTheOldElection(TestCluster cluster) {
+    GroupHandle group = startAndAwaitCandidacy(cluster).group();
+    assertOwnsNoSlot(group);
+
+    leads = true;
+    cluster.awaitActive("reports", "a");
+    assertThat(group.runIfActive(0, Lease::assertValid)).isTrue();
+    assertThat(group.leases()).containsExactly(group.assertOwns(0));
+
+    leads = false;
+    assertOwnsNoSlot(group);
+  }
+
+  private static void assertOwnsNoSlot(GroupHandle group) {
+    assertThat(group.runIfActive(0, lease -> {})).as("ran beside the old leader").isFalse();
+    assertThat(group.owns(0)).isFalse();
+    assertThat(group.leases()).isEmpty();
+    assertThatThrownBy(() -> group.assertOwns(0)).isInstanceOf(NotActiveException.class);
   }
 
   @Test

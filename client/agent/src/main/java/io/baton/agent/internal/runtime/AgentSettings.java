@@ -89,6 +89,7 @@ public record AgentSettings(
             "m",
             listener,
             batched,
+            () -> true,
             "",
             Map.of(),
             new ReportedLocation("", "", 1, ""),

@@ -6,12 +6,14 @@ import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.protocol.ReportedLocation;
 import io.baton.agent.replication.ReplicatedService;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The validated settings of one of an agent's groups, as collected by the builder.
  *
  * @param batched whether the listener takes several leases in one call
+ * @param ownershipCondition must be true for the member to own the slots of its leases
  * @param managed whether the program set SYNCING explicitly, and so manages readiness itself
  * @param replicatedService the service whose data the members replicate, or null
  * @param createGroup the settings with which to create the group if it is missing, or null
@@ -21,6 +23,7 @@ public record GroupSettings(
     String member,
     AsyncShardListener listener,
     boolean batched,
+    BooleanSupplier ownershipCondition,
     String address,
     Map<String, String> metadata,
     ReportedLocation site,

@@ -56,22 +56,30 @@ final class RunningGroup implements GroupHandle {
 
   @Override
   public List<Lease> leases() {
-    return List.copyOf(runtime.heldLeases());
+    return mayOwnSlots() ? List.copyOf(runtime.heldLeases()) : List.of();
   }
 
   @Override
   public Optional<Lease> lease(int slot) {
-    return runtime.heldLeases(slot).map(lease -> lease);
+    return ownedLease(slot).map(lease -> lease);
   }
 
   @Override
   public Lease assertOwns(int slot) {
     HeldLease lease = runtime.leaseOf(slot);
-    if (lease == null) {
+    if (lease == null || !mayOwnSlots()) {
       throw new NotActiveException(name, slot, 0);
     }
     lease.assertValid();
     return lease;
+  }
+
+  private Optional<HeldLease> ownedLease(int slot) {
+    return mayOwnSlots() ? runtime.heldLeases(slot) : Optional.empty();
+  }
+
+  private boolean mayOwnSlots() {
+    return runtime.settings().ownershipCondition().getAsBoolean();
   }
 
   @Override
@@ -102,7 +110,7 @@ final class RunningGroup implements GroupHandle {
 
   @Override
   public <E extends Exception> boolean runIfActive(int slot, LeaseTask<E> task) throws E {
-    return runtime.runUnder(runtime.heldLeases(slot).orElse(null), task);
+    return runtime.runUnder(ownedLease(slot).orElse(null), task);
   }
 
   @Override

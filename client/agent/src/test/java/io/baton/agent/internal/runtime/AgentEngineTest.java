@@ -78,6 +78,7 @@ class AgentEngineTest {
             "m",
             ListenerAdapter.NO_OP,
             false,
+            () -> true,
             "",
             Map.of(),
             ReportedLocation.UNKNOWN,

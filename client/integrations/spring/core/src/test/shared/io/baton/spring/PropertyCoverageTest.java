@@ -33,6 +33,7 @@ final class PropertyCoverageTest {
           "forOneCommand",
           "listener",
           "onResync",
+          "ownsSlotsOnlyIf",
           "readiness",
           "replicatedService",
           "runtime",
