@@ -147,5 +147,8 @@ final class StartupDiagnosticsTest {
           .contains("coordinator");
     }
     assertThat(output).doesNotContain("daemon", "ready()");
+    assertThat(output)
+        .as("advice that would make every instance active during an outage")
+        .doesNotContain("baton.local", "--dev");
   }
 }

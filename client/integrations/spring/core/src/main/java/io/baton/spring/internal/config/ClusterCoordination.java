@@ -85,7 +85,9 @@ public final class ClusterCoordination implements Coordination {
 
   /**
    * Logs a delayed warning if the agent still cannot connect. The agent logs the connection error
-   * itself, but its message does not name the Spring properties to correct.
+   * itself, but its message does not name the Spring properties to correct. The warning also
+   * appears in a production outage, so it must not suggest local mode, which activates every
+   * instance.
    */
   @Override
   public void afterReady(Agent agent) {
@@ -95,8 +97,8 @@ public final class ClusterCoordination implements Coordination {
               if (!agent.isConnected() && agent.problem().isPresent()) {
                 LOG.warn(
                     "Not connected to a coordinator at baton.endpoints={}, so this instance stays"
-                        + " passive and keeps trying. Correct the property, start the coordinators"
-                        + " (baton server --dev on a laptop), or set baton.local=true",
+                        + " passive, runs no @RunOnce jobs, and keeps trying. If this lasts, check"
+                        + " the coordinators, the property, and BATON_ENDPOINTS, which overrides it",
                     String.join(",", properties.endpoints()));
               }
             });
