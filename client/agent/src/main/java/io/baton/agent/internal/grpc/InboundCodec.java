@@ -270,8 +270,8 @@ public final class InboundCodec {
   }
 
   private static InboundMessage sessionGone(SessionGone gone) {
-    return new InboundMessage.SessionGone(
-        gone.getSession(), gone.getRevision(), gone.getCause().name());
+    String cause = gone.getCause().name().replace("CAUSE_", "");
+    return new InboundMessage.SessionGone(gone.getSession(), gone.getRevision(), cause);
   }
 
   /** Determines why a stream was closed, from its status and the error detail in its trailers. */

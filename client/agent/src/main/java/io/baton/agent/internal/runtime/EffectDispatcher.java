@@ -284,6 +284,12 @@ final class EffectDispatcher implements CoreEffects {
     counters.forGroup(lifecycle.group()).recordPhaseChange(lifecycle);
     if (lifecycle.phase() == LeaseLifecycle.Phase.STOPPED && lifecycle.forcedReason() != null) {
       log.warn(lifecycle + ": forced stop: " + lifecycle.forcedReason());
+    } else if (lifecycle.phase() == LeaseLifecycle.Phase.STOPPING
+        && lifecycle.cause() == Cause.DEADLINE) {
+      log.warn(
+          lifecycle
+              + ": the lease was not renewed in time; check the coordinators, the network and"
+              + " this machine's load, or raise the group's TTL");
     } else {
       log.info(lifecycle.toString());
     }
@@ -311,6 +317,7 @@ final class EffectDispatcher implements CoreEffects {
 
   @Override
   public void groupJoined(String group) {
+    log.info("joined group " + group);
     inputs.groupJoined(group);
   }
 

@@ -56,11 +56,12 @@ final class ProblemReporter {
     if (group != null) {
       set(rejections, group, problem);
     } else if (!Objects.equals(problem, agentProblem)) {
+      AgentProblem before = agentProblem;
       agentProblem = problem;
-      if (problem == null) {
-        log.info("the previously reported problem is resolved");
-      } else {
+      if (problem != null) {
         log.warn(problem.message());
+      } else if (before != null) {
+        log.info("the previously reported problem is resolved: " + before.code());
       }
     }
   }
