@@ -176,7 +176,9 @@ final class CommandRoleListener implements Workload {
   }
 
   static String label(Cause cause) {
-    return cause.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    return cause == Cause.DEADLINE
+        ? "deadline passed without a renewal of the lease"
+        : cause.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   private void warnIfStopGraceIsCutShort(Lease granted) {

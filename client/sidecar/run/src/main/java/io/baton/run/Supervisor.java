@@ -2,6 +2,7 @@ package io.baton.run;
 
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
+import io.baton.agent.GroupHandle;
 import io.baton.agent.health.Check;
 import io.baton.agent.internal.runtime.AgentMeters;
 import io.baton.agent.internal.runtime.CrashLoops;
@@ -63,6 +64,9 @@ public final class Supervisor implements AutoCloseable {
   private final ProblemLog problems;
   private final String group;
   private boolean closed;
+
+  /** Used only by the periodic liveness report. */
+  private boolean roleIsLogged;
 
   private Supervisor(
       RunSettings settings,
@@ -326,6 +330,18 @@ public final class Supervisor implements AutoCloseable {
   private void reportLiveness() {
     systemd.keepAlive();
     problems.sample(agent.problems());
+    logStandbyOnce();
+  }
+
+  /** Confirms the start of a member that begins as a standby, and so has no role change to log. */
+  private void logStandbyOnce() {
+    GroupHandle member = agent.group(group);
+    if (!member.leases().isEmpty()) {
+      roleIsLogged = true;
+    } else if (!roleIsLogged && agent.problems().isEmpty() && member.activeMember().isPresent()) {
+      roleIsLogged = true;
+      log.accept("joined group " + group + " as a standby");
+    }
   }
 
   private void logStatus(String line) {

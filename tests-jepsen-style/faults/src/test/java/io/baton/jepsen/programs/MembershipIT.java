@@ -26,6 +26,15 @@ import org.junit.jupiter.api.Test;
 class MembershipIT extends ProgramTestBase {
 
   @Test
+  void aMemberThatStartsAsAStandbyLogsItsRole() throws Exception {
+    member("m1").startActive(IDLE);
+    member("m2").startReady(IDLE);
+
+    await("the standby logs its role").until(() -> log("m2").contains("as a standby"));
+    assertThat(log("m1")).doesNotContain("as a standby");
+  }
+
+  @Test
   void holdIfFencedKeepsTheCommandRunningWithoutCoordinators() throws Exception {
     spec.getFailoverBuilder().setOnCoordinatorLoss(CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED);
     String http = host.address() + ":" + FreePorts.one();

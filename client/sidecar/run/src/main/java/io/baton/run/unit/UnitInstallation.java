@@ -72,7 +72,7 @@ public final class UnitInstallation {
               .formatted(service, e.getMessage(), log),
           e);
     }
-    return "%s is enabled, and runs %s while this member is active."
+    return "%s is enabled, and runs %s only while this member is active."
         .formatted(service, String.join(", ", units.all()));
   }
 
