@@ -277,8 +277,13 @@ def _attempt(slot: int | None, heartbeat: float) -> Iterator[Grant]:
     try:
         with suppress(Lost):
             yield grant
-    except Exception:
-        if not _exiting:
+    except Exception as error:
+        if _exiting:
+            return
+        unavailable = isinstance(error, Error) and error.code == "unavailable"
+        if unavailable and not hasattr(grant, "epoch"):  # For example during a shutdown.
+            logging.getLogger(__name__).warning("Cannot request the active role: %s", error)
+        else:
             logging.getLogger(__name__).exception("Active work failed; retrying")
 
 

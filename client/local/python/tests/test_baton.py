@@ -123,6 +123,17 @@ class BlockingTest(unittest.TestCase):
             result = python("import baton; baton.while_active(print)")
         self.assertIn("keep the main thread running", result.stderr)
 
+    def test_an_unavailable_api_is_not_logged_as_failed_work(self) -> None:
+        command = [sys.executable, "-m", "guide_work"]
+        with (
+            mock.patch.dict(os.environ, BATON_SOCKET="no-such-socket"),
+            subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as program,
+        ):
+            assert program.stderr
+            line = program.stderr.readline()
+            program.terminate()
+        self.assertIn("Cannot request the active role: no-such-socket", line)
+
     def test_local_mode_is_explicit(self) -> None:
         with mock.patch.dict(os.environ, BATON_SOCKET=""):
             with self.assertRaisesRegex(baton.Error, "BATON_LOCAL=1"):
