@@ -174,7 +174,7 @@ public final class EventText {
               + " is confirmed to be passive"
               + causeClause(event.cause())
               + ".";
-      case JOB_MISSED -> jobRun(event, "was missed");
+      case JOB_MISSED -> jobRun(event, "was missed") + " Later runs may be missing too.";
       case JOB_FAILED -> jobRun(event, "failed on " + member + attemptClause(event));
       case JOB_INTERRUPTED ->
           jobRun(

@@ -38,6 +38,12 @@ final class EventTextTest {
   }
 
   @Test
+  void aMissedRunMayStandForSeveral() {
+    assertThat(text(HistoryEvent.Type.JOB_MISSED, Map.of("reason", "superseded")))
+        .endsWith("was missed (superseded). Later runs may be missing too.");
+  }
+
+  @Test
   void aRevokedLockLeavesItToClientsToNameTheOperator() {
     assertThat(text(HistoryEvent.Type.LOCK_REVOKED, Map.of("lock", "x")))
         .isEqualTo("Lock x of group g was forcibly released.");
