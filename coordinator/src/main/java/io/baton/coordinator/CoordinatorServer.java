@@ -269,14 +269,14 @@ final class CoordinatorServer {
       api.reportAlive();
     }
     if (config.node().statusPage()) {
-      ops.route(
-          "/ui",
+      StatusPage page =
           resources.add(
               new StatusPage(
                   api.inProcess(),
                   peers::channel,
                   trust,
-                  List.of(own.http().advertise().host(), own.http().bind().host()))));
+                  List.of(own.http().advertise().host(), own.http().bind().host())));
+      StatusPage.PATHS.forEach(path -> ops.route(path, page));
     }
 
     disk.startMonitoring(faults);

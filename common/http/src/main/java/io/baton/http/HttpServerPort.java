@@ -115,7 +115,7 @@ public final class HttpServerPort implements AutoCloseable {
   /**
    * Registers a route that handles a path and everything below it, in place of the default handler.
    *
-   * @param path a single path segment, such as {@code /metrics}
+   * @param path a single path segment, such as {@code /metrics}, or {@code /} for the root alone
    */
   public void route(String path, Route route) {
     routes.add(path, route);

@@ -10,7 +10,7 @@ final class Routes {
   private final Map<String, Route> byPath = new ConcurrentHashMap<>();
 
   void add(String path, Route route) {
-    if (!path.matches("/[^/]+") || byPath.putIfAbsent(path, route) != null) {
+    if (!path.matches("/[^/]*") || byPath.putIfAbsent(path, route) != null) {
       throw new IllegalArgumentException(
           path + " is not a single path segment, or already has a route");
     }

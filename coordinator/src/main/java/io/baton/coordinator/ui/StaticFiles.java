@@ -28,7 +28,7 @@ final class StaticFiles {
     if (!method.equals("GET") && !method.equals("HEAD")) {
       return HttpErrors.methodNotAllowed("GET, HEAD");
     }
-    if (path.equals("/ui")) {
+    if (StatusPage.PATHS.contains(path)) {
       // The redirect is relative, like all of the page's links, because a proxy may serve the page
       // under a path prefix.
       return RouteResponse.of(302, "text/plain", new byte[0]).withHeader("location", "ui/");

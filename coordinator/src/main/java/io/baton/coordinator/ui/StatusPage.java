@@ -25,6 +25,9 @@ import java.util.function.Supplier;
  * exist only while the page is in use. Thread-safe.
  */
 public final class StatusPage implements Route, AutoCloseable {
+  /** The paths to route to the page. The root only redirects to it. */
+  public static final List<String> PATHS = List.of("/", "/ui");
+
   private static final String API = "/ui/api/";
   private static final int THREADS = 4;
   private static final int QUEUE_CAPACITY = 128;

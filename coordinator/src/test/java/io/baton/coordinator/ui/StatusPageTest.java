@@ -86,6 +86,7 @@ final class StatusPageTest {
 
   @Test
   void servesStaticFilesToAnyoneButNoOtherJarResources() throws IOException {
+    assertThat(get(PLAIN, "/")).contains(" 302 ", "location: ui/");
     assertThat(get(PLAIN, "/ui")).contains(" 302 ", "location: ui/");
     assertThat(get(PLAIN, "/ui/")).contains(" 200 ", "text/html", "default-src 'none'", "main.js");
     assertThat(get(PLAIN, "/ui/main.js")).contains(" 200 ", "text/javascript");
@@ -271,11 +272,11 @@ final class StatusPageTest {
                 new PageAuthorizer(
                     pageTrust.credentials(), (name, page) -> true, new Audit(line -> {})),
                 (method, uri) -> new HttpServerPort.JsonResponse(404, "")));
-    http.route(
-        "/ui",
+    StatusPage page =
         closeLater(
             new StatusPage(
-                coordinator.server.inProcess(), (id, at) -> toLeader, pageTrust, List.of())));
+                coordinator.server.inProcess(), (id, at) -> toLeader, pageTrust, List.of()));
+    StatusPage.PATHS.forEach(path -> http.route(path, page));
     port = http.portNumber();
   }
 
