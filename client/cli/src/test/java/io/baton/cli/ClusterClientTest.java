@@ -72,7 +72,9 @@ class ClusterClientTest {
       CommandRun run =
           CommandRun.of("groups", "-e", "127.0.0.1:" + silent.getLocalPort(), "--timeout", "1s");
 
-      assertThat(run.err()).contains("no coordinator is reachable", "raise --timeout");
+      assertThat(run.err())
+          .contains("no coordinator is reachable", "raise --timeout")
+          .doesNotContain("baton server");
     }
   }
 
@@ -132,6 +134,7 @@ class ClusterClientTest {
     List<RequestId> ids =
         first.requests(CreateGroupRequest.class).stream().map(CreateGroupRequest::getId).toList();
     assertThat(run.code()).isZero();
+    assertThat(run.out()).containsOnlyOnce("Created group scheduler");
     assertThat(ids).hasSize(3).containsOnly(ids.get(0));
     assertThat(ids.get(0).getClient()).hasSize(36);
     assertThat(ids.get(0).getSequence()).isEqualTo(1);

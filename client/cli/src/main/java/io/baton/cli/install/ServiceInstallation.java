@@ -80,8 +80,11 @@ public final class ServiceInstallation {
       return "%s The variables for an embedded agent are in %s."
           .formatted(report, ServiceSetup.environmentFile(target, group));
     }
-    if (!target.starts() || !(workload.isGiven() || restarts)) {
+    if (!workload.isGiven() && !restarts) {
       return report;
+    }
+    if (!target.starts()) {
+      return "%s To start the service: systemctl enable --now %s".formatted(report, service);
     }
     start(before.hasWorkload() ? before : connected, restarts);
     return "%s %s is enabled and running%s."

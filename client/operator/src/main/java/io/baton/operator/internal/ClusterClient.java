@@ -385,15 +385,18 @@ public final class ClusterClient implements AutoCloseable {
         selector.known().stream().map(HostPort::toString).collect(Collectors.joining(", "));
     return new CommandFailure(
         ExitCode.UNREACHABLE,
-        "no coordinator is reachable at "
-            + all
-            + " ("
-            + last.message()
-            + (last.isCertificateRejected()
-                ? "); use a host name that is in the certificate, and check the CA in BATON_CREDENTIALS"
-                : "); start one with baton server, or specify other endpoints with -e or"
-                    + " BATON_ENDPOINTS; a secured cluster also needs BATON_CREDENTIALS")
-            + (last.timedOut() ? "; if this machine or the network is slow, raise --timeout" : ""));
+        "no coordinator is reachable at %s (%s); %s".formatted(all, last.message(), remedy(last)));
+  }
+
+  private static String remedy(CallFailure failure) {
+    if (failure.isCertificateRejected()) {
+      return "use a host name that is in the certificate, and check the CA in BATON_CREDENTIALS";
+    }
+    return failure.timedOut()
+        ? "if this machine or the network is slow, raise --timeout; otherwise check the"
+            + " coordinators, and their addresses in -e, BATON_ENDPOINTS or BATON_CREDENTIALS"
+        : "specify the cluster with -e or BATON_ENDPOINTS, or set BATON_CREDENTIALS to the admin"
+            + " directory of baton bundle; if there is no cluster yet, start one with baton server";
   }
 
   public static CommandFailure interrupted() {

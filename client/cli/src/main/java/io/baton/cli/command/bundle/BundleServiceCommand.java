@@ -116,7 +116,7 @@ public final class BundleServiceCommand extends ClusterSubcommand {
 
     context.printText("Wrote the bundle. For each of the service's machines, run:");
     context.print("  " + InstallCommand.overSsh("HOST", CaOptions.shorten(file)));
-    context.printText("The first time, add what to run: -- COMMAND, or --unit UNIT.");
+    context.printText("The first time, add what to run: --user USER -- COMMAND, or --unit UNIT.");
   }
 
   private static void store(CaDirectory directory, Issuance issuance, String secret) {

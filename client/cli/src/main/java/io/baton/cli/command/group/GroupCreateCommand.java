@@ -45,7 +45,10 @@ public final class GroupCreateCommand extends ClusterSubcommand {
             .build();
     CreateGroupResponse response = context.operator(cluster).groups().create(request);
     context.print(
-        response, () -> GroupText.describe(response.getGroup(), cluster.electionMaxMillis()));
+        response,
+        () ->
+            GroupText.describe(response.getGroup(), cluster.electionMaxMillis()).stripTrailing()
+                + "\n\nCreated group %s with the settings above.".formatted(name));
     context.printWarnings(response.getGroup());
     return ExitCode.OK;
   }
