@@ -41,7 +41,7 @@ spec:
                   matchLabels: {app: jobs-address}
       containers:
         - name: baton
-          image: example.org/baton:0.4.0
+          image: example.org/baton:0.5.0
           args: [lb, kubernetes, jobs, --service=jobs, "--http=:8081"]
           env:
             - name: BATON_ENDPOINTS
