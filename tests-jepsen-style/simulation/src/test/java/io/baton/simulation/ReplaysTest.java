@@ -105,7 +105,10 @@ final class ReplaysTest {
 
   @Test
   void theOperatorRestoresAgainIfADiskIsLostBeforeTheBootstrap() {
-    replay("wipe-during-restore", Scenario.mixed(Set.of(Feature.DISK_LOSS, Feature.RESTORES)), 1);
+    replay(
+        "wipe-during-restore",
+        Scenario.mixed(Set.of(Feature.DISK_LOSS, Feature.RESTORES)).withLevel(4),
+        1);
   }
 
   /**
@@ -190,7 +193,7 @@ final class ReplaysTest {
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
   void acknowledgementOnAClosedStreamDoesNotConfirmALease() {
-    replay("closed-stream", Scenario.EVERY_MODE, 1_798_342_304L);
+    replay("closed-stream", Scenario.EVERY_MODE.withLevel(4), 1_798_342_304L);
   }
 
   /**

@@ -20,13 +20,16 @@ public final class FeatureLevel {
    */
   public static final int THIRD = 3;
 
-  /** The level of version 0.4.0. The decisions of all earlier levels are frozen. */
+  /** The level of version 0.4.0. */
   public static final int FOURTH = 4;
 
-  /** The highest level that this version supports. */
-  public static final int LATEST = FOURTH;
+  /** The level of version 0.5.0. The decisions of all earlier levels are frozen. */
+  public static final int FIFTH = 5;
 
-  private static final List<String> VERSIONS = List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0");
+  /** The highest level that this version supports. */
+  public static final int LATEST = FIFTH;
+
+  private static final List<String> VERSIONS = List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0");
 
   private FeatureLevel() {}
 

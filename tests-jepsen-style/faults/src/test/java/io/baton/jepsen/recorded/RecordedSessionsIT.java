@@ -41,14 +41,15 @@ final class RecordedSessionsIT {
   }
 
   @ParameterizedTest(name = "at feature level {0}")
-  @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.THIRD, FeatureLevel.LATEST})
+  @ValueSource(
+      ints = {FeatureLevel.SECOND, FeatureLevel.THIRD, FeatureLevel.FOURTH, FeatureLevel.LATEST})
   void agentsOfTheSecondReleaseGetTheRecordedResponses(int level)
       throws IOException, InterruptedException {
     replay("sessions-2.txt", level);
   }
 
   @ParameterizedTest(name = "at feature level {0}")
-  @ValueSource(ints = {FeatureLevel.THIRD, FeatureLevel.LATEST})
+  @ValueSource(ints = {FeatureLevel.THIRD, FeatureLevel.FOURTH, FeatureLevel.LATEST})
   void agentsOfTheThirdReleaseGetTheRecordedResponses(int level)
       throws IOException, InterruptedException {
     replay("sessions-3.txt", level);
