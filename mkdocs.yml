@@ -21,5 +21,9 @@ plugins:
   - search: {separator: '[\s\-@]+'}
 
 markdown_extensions:
-  - pymdownx.superfences
+  - pymdownx.superfences:
+      custom_fences:
+        - name: mermaid
+          class: mermaid
+          format: !!python/name:pymdownx.superfences.fence_code_format
   - toc: {permalink: true}
