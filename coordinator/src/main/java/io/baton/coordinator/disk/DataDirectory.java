@@ -222,10 +222,15 @@ public final class DataDirectory implements Closeable {
     return marker;
   }
 
-  /** Returns instructions for replacing a coordinator whose directory can no longer be trusted. */
+  /**
+   * Returns instructions for replacing a directory that can no longer be trusted. They destroy
+   * nothing, because a coordinator that cannot start does not know whether a better copy exists.
+   */
   public static String rejoinAdvice() {
-    return "To rejoin, empty the whole data directory (node.data-dir), start the server again, and run"
-        + " 'baton coordinator rejoin' while the other coordinators are running.";
+    return "Do not delete the data. To rejoin other coordinators that have a quorum without this"
+        + " one, move the contents of the data directory (node.data-dir) elsewhere, start the server"
+        + " again, and run 'baton coordinator rejoin'. If they cannot form one, or this is the only"
+        + " coordinator, run 'baton recover --dry-run' to see what can be saved.";
   }
 
   /** Returns the directory's path. */

@@ -5,7 +5,6 @@ import io.baton.coordinator.disk.FileErrors;
 import io.baton.coordinator.raft.segment.SegmentRecords;
 import io.baton.coordinator.state.command.Round;
 import io.baton.files.InputLimit;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,9 +83,7 @@ public final class OfflineLogReader {
       if (start < 0) {
         throw new IOException("the last record, at byte " + offset + ", is incomplete or corrupt");
       }
-      replayEntry(
-          LogEntryProto.parseDelimitedFrom(
-              new ByteArrayInputStream(bytes, start, bytes.length - start)));
+      replayEntry(records.entry(start));
       offset = (int) records.end(start);
     }
   }

@@ -48,7 +48,7 @@ import java.util.zip.CRC32C;
 public final class PeerService extends PeerGrpc.PeerImplBase {
   /** The error for adding a coordinator that has already bootstrapped or joined another cluster. */
   static final String ANOTHER_CLUSTER =
-      "belongs to another cluster; empty its data directory first";
+      "belongs to another cluster; move the contents of its data directory elsewhere first";
 
   private static final int SENDERS = 2;
   private static final int MAX_QUEUED_SENDS = 4;

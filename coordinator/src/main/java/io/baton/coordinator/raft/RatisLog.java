@@ -4,6 +4,7 @@ import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.raft.durability.CommitIndexFile;
 import io.baton.coordinator.raft.durability.DurabilityGuard;
 import io.baton.coordinator.raft.durability.RaftDirectory;
+import io.baton.coordinator.raft.durability.StoredBoundKeeper;
 import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.service.LogListener;
 import io.baton.coordinator.service.LogStatus;
@@ -91,6 +92,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
       RaftServer.Division division,
       AdaptiveTimeouts timeouts,
       RatisStateMachine machine,
+      StoredBoundKeeper boundKeeper,
       SnapshotFetcher fetcher,
       RoundProposer proposer,
       RatisMonitor monitor,
@@ -153,7 +155,15 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     String groupName = directory.marker().group();
     RaftGroupId group = RaftGroupId.valueOf(UUID.fromString(groupName));
     RaftPeerId self = RaftPeerId.valueOf(VoterId.of(directory.marker()).toString());
-    RatisTimers.onSync(self, group, syncListener);
+    CommitIndexFile commitIndexFile = CommitIndexFile.open(config, group.getUuid());
+    StoredBoundKeeper boundKeeper =
+        new StoredBoundKeeper(
+            commitIndexFile,
+            config.groupDirectory(groupName).resolve("current"),
+            () -> division().getRaftLog().getFlushIndex(),
+            () -> division().getRaftLog().getLastCommittedIndex(),
+            failure -> running().machine().notifyLogFailed(failure, null));
+    RatisTimers.observe(self, group, boundKeeper, syncListener);
     DurabilityGuard guard = new DurabilityGuard(config, directory.marker(), this::division);
     SnapshotFetcher fetcher =
         new SnapshotFetcher(groupName, snapshots, peers, guard, this::division);
@@ -195,7 +205,6 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             machine::appliedBytes,
             snapshots,
             new SnapshotTaker(snapshots, state, core));
-    CommitIndexFile commitIndexFile = CommitIndexFile.open(config, group.getUuid());
     RatisMonitor monitor =
         new RatisMonitor(
             this,
@@ -217,6 +226,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             division,
             timeouts,
             machine,
+            boundKeeper,
             fetcher,
             proposer,
             monitor,
@@ -428,6 +438,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
       started.proposer().close();
       started.server().close();
       started.fetcher().close();
+      started.boundKeeper().close();
     }
     transfers.shutdownNow();
   }

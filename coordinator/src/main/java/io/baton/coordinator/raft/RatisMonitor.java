@@ -43,6 +43,7 @@ final class RatisMonitor implements AutoCloseable {
   private final CoreThreadWatchdog coreWatchdog;
   private final CommitIndexFile commitIndexFile;
   private final ChangeDrivenTask commitIndexWrite;
+  private final ChangeDrivenTask commitIndexSync;
   private final ChangeDrivenTask snapshotCheck;
   private final PeerReconnector reconnector;
   private final AdaptiveTimeouts timeouts;
@@ -86,6 +87,7 @@ final class RatisMonitor implements AutoCloseable {
     this.commitIndexWrite =
         new ChangeDrivenTask(
             fileExecutor, haltOnFailure(() -> commitIndexFile.write(division.getRaftLog())));
+    this.commitIndexSync = new ChangeDrivenTask(fileExecutor, haltOnFailure(commitIndexFile::sync));
     this.snapshotCheck =
         new ChangeDrivenTask(snapshotExecutor, haltOnFailure(snapshotScheduler::tick));
   }
@@ -126,6 +128,8 @@ final class RatisMonitor implements AutoCloseable {
     coreWatchdog.tick();
     requireStoredTerm();
     commitIndexWrite.tick(division.getRaftLog().getLastCommittedIndex());
+    // With a constant input, the task runs once per second.
+    commitIndexSync.tick(0);
     snapshotCheck.tick(division.getInfo().getLastAppliedIndex());
   }
 
@@ -203,6 +207,5 @@ final class RatisMonitor implements AutoCloseable {
     snapshotExecutor.shutdown();
     reconnector.close();
     commitIndexFile.write(division.getRaftLog());
-    commitIndexFile.close();
   }
 }

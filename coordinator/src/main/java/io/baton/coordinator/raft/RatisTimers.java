@@ -1,5 +1,11 @@
 package io.baton.coordinator.raft;
 
+import static org.apache.ratis.server.metrics.RaftLogMetricsBase.RATIS_LOG_WORKER_METRICS;
+import static org.apache.ratis.server.metrics.SegmentedRaftLogMetrics.RAFT_LOG_SYNC_TIME;
+import static org.apache.ratis.server.metrics.SegmentedRaftLogMetrics.RAFT_LOG_TASK_EXECUTION_TIME;
+
+import io.baton.coordinator.raft.durability.LogWriterObserver;
+import io.baton.coordinator.raft.durability.LogWriterObserver.Step;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,55 +24,74 @@ import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.util.TimeDuration;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A minimal replacement for Ratis's metrics library. It forwards the duration of log fsyncs, which
- * only Ratis can measure. All other timers, of which there are dozens per entry, do nothing and
- * never read the clock.
+ * A minimal replacement for Ratis's metrics library. It forwards the duration of log fsyncs, and
+ * the steps of the log writer, which Ratis reveals only through its timers. All other timers, of
+ * which there are dozens per entry, do nothing and never read the clock.
  *
  * <p>Ratis loads one instance per process through {@code META-INF/services}, so the listeners are
  * kept in a static map. Thread-safe.
  */
 public final class RatisTimers extends MetricRegistries {
-  private static final Map<String, LongConsumer> SYNC_LISTENERS = new ConcurrentHashMap<>();
+  private static final Map<String, Listeners> LISTENERS = new ConcurrentHashMap<>();
+  private static final Map<String, Step> STEPS =
+      Map.of(
+          RAFT_LOG_TASK_EXECUTION_TIME.formatted("startlogsegment"),
+          Step.START_SEGMENT,
+          RAFT_LOG_TASK_EXECUTION_TIME.formatted("writelog"),
+          Step.WRITE_ENTRY,
+          RAFT_LOG_TASK_EXECUTION_TIME.formatted("truncatelog"),
+          Step.TRUNCATE,
+          RAFT_LOG_SYNC_TIME,
+          Step.SYNC);
   private static final Timekeeper.Context UNTIMED = () -> 0;
 
   /** Creates the registries. Called by Ratis's service loader. */
   public RatisTimers() {}
 
   /**
-   * Registers a listener for the fsync durations, in nanoseconds, of the next log that the given
-   * server opens.
+   * Registers the listeners of the next log that the given server opens.
+   *
+   * @param syncNanos receives the duration of each fsync
    */
-  static void onSync(RaftPeerId server, RaftGroupId group, LongConsumer listener) {
-    SYNC_LISTENERS.put(RaftGroupMemberId.valueOf(server, group).toString(), listener);
+  static void observe(
+      RaftPeerId server, RaftGroupId group, LogWriterObserver steps, LongConsumer syncNanos) {
+    LISTENERS.put(
+        RaftGroupMemberId.valueOf(server, group).toString(), new Listeners(steps, syncNanos));
+  }
+
+  private record Listeners(LogWriterObserver steps, LongConsumer syncNanos) {
+    Timekeeper.Context begin(Step step) {
+      steps.before(step);
+      long startNanos = System.nanoTime();
+      return () -> {
+        steps.after(step);
+        long elapsedNanos = System.nanoTime() - startNanos;
+        if (step == Step.SYNC) {
+          syncNanos.accept(elapsedNanos);
+        }
+        return elapsedNanos;
+      };
+    }
   }
 
   @Override
   public RatisMetricRegistry create(MetricRegistryInfo info) {
-    return new ComponentRegistry(info);
+    boolean ofLog = info.getMetricsComponentName().equals(RATIS_LOG_WORKER_METRICS);
+    return new ComponentRegistry(info, ofLog ? LISTENERS.remove(info.getPrefix()) : null);
   }
 
   /** The metrics registry for one component of a Ratis server. */
-  private record ComponentRegistry(MetricRegistryInfo info) implements RatisMetricRegistry {
+  private record ComponentRegistry(MetricRegistryInfo info, @Nullable Listeners listeners)
+      implements RatisMetricRegistry {
     @Override
     public Timekeeper timer(String name) {
-      LongConsumer listener =
-          name.equals(SegmentedRaftLogMetrics.RAFT_LOG_SYNC_TIME)
-              ? SYNC_LISTENERS.remove(info.getPrefix())
-              : null;
-      return listener == null ? () -> UNTIMED : () -> startTimer(listener);
-    }
-
-    private static Timekeeper.Context startTimer(LongConsumer listener) {
-      long startNanos = System.nanoTime();
-      return () -> {
-        long elapsedNanos = System.nanoTime() - startNanos;
-        listener.accept(elapsedNanos);
-        return elapsedNanos;
-      };
+      Step step = STEPS.get(name);
+      Listeners target = listeners;
+      return step == null || target == null ? () -> UNTIMED : () -> target.begin(step);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.baton.coordinator.storage;
 import io.baton.coordinator.codec.CorruptDataException;
 import io.baton.coordinator.codec.EntityCodec;
 import io.baton.coordinator.codec.NewerDataException;
+import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DiskSpaceGuard;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.service.EventStore;
@@ -241,8 +242,8 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
   private String unreadableMessage(Position position) {
     return "cannot read snapshot "
         + snapshots.path(position)
-        + ". Unless the cause is a lack of file descriptors or disk space, empty the data"
-        + " directory, start the server again, and run 'baton coordinator rejoin'";
+        + ". First rule out a lack of file descriptors or disk space. "
+        + DataDirectory.rejoinAdvice();
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -158,6 +159,39 @@ class DurabilityGuardTest {
     startFollower();
 
     assertThat(division.getRaftLog().getLastCommittedIndex()).isLessThan(1);
+  }
+
+  @Test
+  void doesNotStartWithoutAnEntryThatItAcknowledgedButNeverSawCommitted() throws Exception {
+    send(entries(1, 0, 4));
+    Path segment =
+        division
+            .getRaftStorage()
+            .getStorageDir()
+            .getCurrentDir()
+            .toPath()
+            .resolve("log_inprogress_0");
+    cluster.stop("n1");
+    byte[] bytes = Files.readAllBytes(segment);
+    Files.write(segment, Arrays.copyOf(bytes, bytes.length - 2));
+
+    TestNode damaged = cluster.startWithoutElectionTimeout("n1");
+
+    await()
+        .atMost(TestCluster.TIMEOUT)
+        .until(() -> damaged.isStarted() || damaged.startupFailure() != null);
+    assertThat(damaged.startupFailure()).hasMessageContaining("up to entry 4");
+  }
+
+  @Test
+  void startsAfterATruncationThatNoWriteHasFollowed() throws Exception {
+    send(entries(1, 0, 6));
+    division.getRaftLog().truncate(5).join();
+    cluster.stop("n1");
+
+    startFollower();
+
+    assertThat(division.getRaftLog().getNextIndex()).isEqualTo(5);
   }
 
   /** Blocks Ratis's log writer, by running on its thread when a write completes. */

@@ -143,7 +143,8 @@ class MembershipTest {
     await().atMost(TestCluster.TIMEOUT).until(founder::isReadyLeader);
 
     assertThatThrownBy(() -> add(leader, "n4", founder.config))
-        .hasMessageContaining("belongs to another cluster; empty its data directory first");
+        .hasMessageContaining(
+            "belongs to another cluster; move the contents of its data directory elsewhere first");
     assertThatThrownBy(
             () ->
                 founder

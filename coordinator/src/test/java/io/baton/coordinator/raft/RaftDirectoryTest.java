@@ -102,6 +102,7 @@ class RaftDirectoryTest {
 
   @Test
   void truncatesATornRecord() throws IOException {
+    setCommitted(lastSegment().lastIndex() - 1);
     byte[] bytes = Files.readAllBytes(openSegment());
     int last = lastRecord(bytes);
     Arrays.fill(bytes, last + 9, bytes.length, (byte) 0);
@@ -115,6 +116,7 @@ class RaftDirectoryTest {
 
   @Test
   void truncatesAnIncompleteLastRecord() throws IOException {
+    setCommitted(lastSegment().lastIndex() - 1);
     byte[] bytes = Files.readAllBytes(openSegment());
     int last = lastRecord(bytes);
     Files.write(openSegment(), Arrays.copyOf(bytes, last + 9));
@@ -122,6 +124,63 @@ class RaftDirectoryTest {
     prepare();
 
     assertThat(Files.size(openSegment())).isEqualTo(last);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 9})
+  void rejectsALogThatWasShortenedAndLeavesItUnchanged(int bytesOfRecord) throws IOException {
+    byte[] bytes = Files.readAllBytes(openSegment());
+    byte[] shortened = Arrays.copyOf(bytes, lastRecord(bytes) + bytesOfRecord);
+    Files.write(openSegment(), shortened);
+
+    assertRejected(current);
+    assertRejected(current);
+    assertThat(openSegment()).hasBinaryContent(shortened);
+  }
+
+  @Test
+  void rejectsALogWhoseLastSegmentIsGone() throws IOException {
+    Files.delete(openSegment());
+
+    assertRejected(current);
+  }
+
+  @Test
+  void dropsAnInterruptedWriteOfWhichOnlyTheSecondPageArrived() throws IOException {
+    byte[] synced = Files.readAllBytes(openSegment());
+    int nextPage = (synced.length / 4096 + 1) * 4096;
+    byte[] torn = Arrays.copyOf(synced, nextPage + 4096);
+    Arrays.fill(torn, nextPage, nextPage + 900, (byte) 'x');
+    Files.write(openSegment(), torn);
+
+    prepare();
+
+    assertThat(openSegment()).hasBinaryContent(synced);
+  }
+
+  @Test
+  void neverAdvisesTheOnlyCoordinatorToEmptyItsDirectory() throws IOException {
+    flip(openSegment(), HEADER_BYTES + 20);
+
+    assertThatThrownBy(this::prepare)
+        .hasMessageContaining("baton recover")
+        .hasMessageNotContaining("empty");
+  }
+
+  /** Release 0.4.0 overwrites only the first record, and may truncate the log. */
+  @Test
+  void acceptsALogThatAnEarlierReleaseHasTruncatedAfterADowngrade() throws IOException {
+    long last = lastSegment().lastIndex();
+    byte[] bytes = Files.readAllBytes(openSegment());
+    Files.write(openSegment(), Arrays.copyOf(bytes, lastRecord(bytes)));
+    Files.write(
+        config.directory().resolve("committed"),
+        CommitIndexFile.encode(UUID.fromString(marker.group()), TermIndex.valueOf(1, last - 1)),
+        StandardOpenOption.WRITE);
+
+    prepare();
+
+    assertThat(lastSegment().lastIndex()).isEqualTo(last - 1);
   }
 
   @Test
@@ -150,7 +209,7 @@ class RaftDirectoryTest {
         byte[] bad = good.clone();
         bad[record + bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
         Files.write(openSegment(), bad);
-        assertThatThrownBy(() -> SegmentCheck.run(current, -1))
+        assertThatThrownBy(this::prepare)
             .as("bit %d of the record at byte %d", bit, record)
             .isInstanceOf(UnusableDirectoryException.class);
       }
@@ -328,12 +387,12 @@ class RaftDirectoryTest {
 
   @Test
   void deletesASegmentThatAFailedPurgeHasLeftBehind() throws IOException {
-    List<Segment> all = SegmentCheck.run(current, -1);
+    List<Segment> all = SegmentCheck.read(current);
     Files.delete(all.get(1).file());
 
     prepare(Optional.of(new Position(lastSegment().term(), lastSegment().lastIndex())));
 
-    assertThat(SegmentCheck.run(current, -1)).isNotEmpty().isEqualTo(all.subList(2, all.size()));
+    assertThat(SegmentCheck.read(current)).isNotEmpty().isEqualTo(all.subList(2, all.size()));
   }
 
   @Test
@@ -344,7 +403,7 @@ class RaftDirectoryTest {
   }
 
   private Segment lastSegment() throws IOException {
-    List<Segment> all = SegmentCheck.run(current, -1);
+    List<Segment> all = SegmentCheck.read(current);
     return all.get(all.size() - 1);
   }
 

@@ -5,9 +5,10 @@ import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.disk.UnusableDirectoryException;
 import io.baton.coordinator.raft.RaftConfig;
-import io.baton.coordinator.raft.segment.LogAlignment;
 import io.baton.coordinator.raft.segment.Segment;
 import io.baton.coordinator.raft.segment.SegmentCheck;
+import io.baton.coordinator.raft.segment.StoredBound;
+import io.baton.coordinator.raft.segment.UsableLog;
 import io.baton.coordinator.service.SnapshotStore.Position;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.server.storage.StorageImplUtils;
 
@@ -63,16 +63,25 @@ public final class RaftDirectory {
   private static void check(
       RaftConfig config, DirectoryMarker marker, Path current, Position snapshot)
       throws IOException {
-    long committedIndex =
-        CommitIndexFile.read(config, UUID.fromString(marker.group()))
-            .map(TermIndex::getIndex)
-            .filter(index -> index > snapshot.index())
-            .orElse(-1L);
-    List<Segment> log =
-        LogAlignment.run(current, SegmentCheck.run(current, committedIndex), snapshot);
+    List<Segment> log = checkLog(config, marker, current, snapshot).segments();
     new VoteFile(config, marker).check(log.stream().mapToLong(Segment::term).max().orElse(0));
     new VotersFile(config, marker)
         .check(snapshot.equals(NO_SNAPSHOT) || log.stream().anyMatch(Segment::beginsWithVoters));
+  }
+
+  private static UsableLog checkLog(
+      RaftConfig config, DirectoryMarker marker, Path current, Position snapshot)
+      throws IOException {
+    try (CommitIndexFile file = CommitIndexFile.open(config, UUID.fromString(marker.group()))) {
+      List<Segment> all = SegmentCheck.read(current);
+      UsableLog log = UsableLog.of(current, all, snapshot, file.bound());
+      SegmentCheck.sync(current, log);
+      // As before any truncation, the bound first stops counting what will be removed.
+      file.write(new StoredBound(log.lastIndex(), true));
+      file.sync();
+      SegmentCheck.repair(current, all, log);
+      return log;
+    }
   }
 
   private static void format(RaftConfig config, String group, RaftProperties properties)

@@ -1,14 +1,17 @@
 package io.baton.coordinator.raft.segment;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
  * Parses the records of a Ratis log segment. Each record consists of a varint length, a log entry
  * of that length, and a CRC32C of both. Does no I/O.
  */
 public final class SegmentRecords {
-  public static final int CHECKSUM_BYTES = 4;
+  private static final int CHECKSUM_BYTES = 4;
 
   /**
    * The first protobuf tag of a log entry. Fields 1 and 2 are the term and the index, both varints.
@@ -51,26 +54,10 @@ public final class SegmentRecords {
     return end <= bytes.length && checksumMatches(start, (int) end);
   }
 
-  /** Returns whether flipping one bit of its length field would make the record valid. */
-  public boolean hasFlippedLengthBit(int start) {
-    byte[] copy = bytes.clone();
-    SegmentRecords flipped = new SegmentRecords(copy);
-    int last = Math.min(start + MAX_LENGTH_BYTES, copy.length);
-    for (int i = start; i < last; i++) {
-      for (int bit = 0; bit < Byte.SIZE; bit++) {
-        copy[i] ^= (byte) (1 << bit);
-        if (flipped.isValid(start)) {
-          return true;
-        }
-        copy[i] ^= (byte) (1 << bit);
-      }
-    }
-    return false;
-  }
-
-  /** Returns whether a valid record with a log entry begins anywhere after {@code start}. */
-  public boolean hasValidRecordAfter(int start) {
-    return findNextValid(start) >= 0;
+  /** Returns the log entry of the valid record at {@code start}. */
+  public LogEntryProto entry(int start) throws IOException {
+    return LogEntryProto.parseDelimitedFrom(
+        new ByteArrayInputStream(bytes, start, bytes.length - start));
   }
 
   /** Returns the offset of the first valid record after {@code start}, or -1 if there is none. */

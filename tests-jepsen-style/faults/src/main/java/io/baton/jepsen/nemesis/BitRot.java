@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * A bit to flip on the disk of a stopped coordinator. It is in an open or closed log segment, or in
- * a snapshot. RocksDB's OPTIONS files are excluded, because they are never read.
+ * a snapshot. RocksDB's OPTIONS files are excluded, because they are never read. So is the last
+ * record, whose write the kill may have interrupted.
  *
  * @param mustBeDetected whether the next start must detect the corruption; false for snapshots
  *     other than the newest
@@ -35,7 +36,8 @@ record BitRot(Path file, int position, int bit, boolean mustBeDetected) {
   static Optional<BitRot> pick(Path dataDirectory, RandomGenerator random) {
     List<Range> ranges = new ArrayList<>();
     OpenSegment.find(dataDirectory)
-        .ifPresent(open -> ranges.add(new Range(open.file(), open.begin(), open.end(), true)));
+        .ifPresent(
+            open -> ranges.add(new Range(open.file(), open.begin(), open.lastRecord(), true)));
     List<Path> files = files(dataDirectory);
     long newest = files.stream().mapToLong(BitRot::snapshotIndex).max().orElse(NONE);
     for (Path file : files) {

@@ -75,6 +75,15 @@ final class OpenSegment {
     return position;
   }
 
+  /** Returns the offset of the last complete record. */
+  int lastRecord() {
+    int position = HEADER_BYTES;
+    for (int end = end(); recordEnd(position) < end; ) {
+      position = recordEnd(position);
+    }
+    return position;
+  }
+
   private int recordEnd(int start) {
     long length = 0;
     for (int i = 0; i < 5 && start + i < bytes.length; i++) {

@@ -5,13 +5,13 @@ import io.baton.coordinator.disk.DiskSpaceGuard;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.raft.durability.CommitIndexFile;
 import io.baton.coordinator.raft.durability.VoteFile;
-import io.baton.coordinator.raft.segment.SegmentCheck;
-import io.baton.coordinator.raft.segment.SegmentRecords;
+import io.baton.coordinator.raft.segment.Segment;
 import io.baton.coordinator.storage.RocksStore;
 import io.baton.internal.v1.SnapshotChunk;
 import io.baton.jepsen.fuzz.FuzzTarget;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -25,7 +25,7 @@ public final class RaftTargets {
   private RaftTargets() {}
 
   public static List<FuzzTarget> all() {
-    ByteBuffer segment = ByteBuffer.allocate(40);
+    ByteBuffer segment = ByteBuffer.allocate(48).put("RaftLog1".getBytes(StandardCharsets.UTF_8));
     for (byte index = 1; index <= 3; index++) {
       byte[] lengthAndEntry = {4, 1 << 3, 1, 2 << 3, index};
       CRC32C sum = new CRC32C();
@@ -46,7 +46,10 @@ public final class RaftTargets {
                 "received snapshot", SnapshotChunk.getDefaultInstance(), RaftTargets::receive)
             .rejectingWith(IOException.class)
             .withWeight(1),
-        FuzzTarget.of("SegmentRecords", m -> m.bytes(segment.array()), RaftTargets::isCleanOrTorn));
+        FuzzTarget.of(
+            "SegmentRecords",
+            m -> m.bytes(segment.array()),
+            bytes -> Segment.parse(Path.of("log_inprogress_1"), bytes).intact()));
   }
 
   /**
@@ -77,16 +80,5 @@ public final class RaftTargets {
         .setData(data)
         .setLastOfFile(true)
         .setCrc32C((int) sum.getValue());
-  }
-
-  /** Makes the same calls as {@link SegmentCheck}, on bytes instead of a file. */
-  private static boolean isCleanOrTorn(byte[] bytes) {
-    SegmentRecords records = new SegmentRecords(bytes);
-    int offset = 0;
-    while (offset < bytes.length && records.isValid(offset)) {
-      offset = (int) records.end(offset);
-    }
-    return records.isAllZeros(offset, bytes.length)
-        || !(records.hasFlippedLengthBit(offset) || records.hasValidRecordAfter(offset));
   }
 }
