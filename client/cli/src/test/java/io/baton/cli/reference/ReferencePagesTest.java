@@ -62,6 +62,17 @@ final class ReferencePagesTest {
     verify("metrics.md", MetricsPage.render(Repository.read(PAGES.resolve("metrics.md"))));
   }
 
+  @Test
+  void alertsPageIsCurrent() throws IOException {
+    verify("alerts.md", AlertsPage.render(Repository.read(PAGES.resolve("alerts.md"))));
+  }
+
+  @Test
+  void failoverRulesPageIsCurrent() throws IOException {
+    String name = "failover-rules.md";
+    verify(name, FailoverRulesPage.render(Repository.read(PAGES.resolve(name))));
+  }
+
   private static void verify(String name, String generated) throws IOException {
     Path page = PAGES.resolve(name);
     if (Boolean.getBoolean("baton.reference.update")) {
