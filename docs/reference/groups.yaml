@@ -20,11 +20,10 @@ keepalive: 0s               # The renewal interval, from 100ms to a third of ttl
                             # fifth of ttl, and standbys every third.
 promote-deadline: 30s       # How long onActive may take before the slot goes to the next candidate.
 demote-deadline: 10s        # How long a planned handover waits for the holder to finish its work and stop. At most 24h,
-                            # and independent of ttl. Below feature level 3, or with an agent older than 0.3.0, the
-                            # holder has at most one ttl.
+                            # and independent of ttl.
 on-demote-deadline: force   # The action to take when demote-deadline passes.
                             #   force: revoke the lease and interrupt the work.
-                            #   abort: fail the handover, so that the holder keeps its role. Requires feature level 3.
+                            #   abort: fail the handover, so that the holder keeps its role.
 
 # Failover.
 failover: automatic         # The reaction to a failure of the active member.
@@ -49,12 +48,12 @@ on-coordinator-loss: stop   # The behavior of an active member whose lease no co
                             #   hold-if-fenced: it stays active. Use this only if the resource rejects older epochs.
                             #   hold-if-peers-agree: it stays active while all its peers promise not to become active.
                             #     Every member needs a peer port.
-cross-zone-failover: automatic # Who moves a slot to another zone. Not for all-active groups. Requires feature level 3.
+cross-zone-failover: automatic # Who moves a slot to another zone. Not for all-active groups.
                             #   automatic: zones do not restrict where a slot moves.
                             #   manual: a slot stays in the zone of its last holder, or at first in the first of `zones`.
                             #     Only `baton failover`, `baton switchover` and `baton drain --zone` move it out.
 
-# Replicated data. Only for active-passive groups. Requires feature level 3. The durations range from 100ms to 24h.
+# Replicated data. Only for active-passive groups. The durations range from 100ms to 24h.
 replication: none           # How the members replicate their data.
                             #   none: the coordinators do not track the members' copies.
                             #   asynchronous: a failover can lose writes, but a planned handover does not.
@@ -63,7 +62,7 @@ position-wait: 2s           # How long a free slot waits for the members to repo
 catch-up-deadline: 3s       # How long a planned handover waits for its target to reach the holder's final position.
 sync-timeout: 2s            # How long a standby may hold up writes before it is removed from the in-sync set.
 
-# Copies of replicated data. Requires feature level 4. The counts include the primary.
+# Copies of replicated data. The counts include the primary.
 min-in-sync: 1              # Synchronous only: writes wait while fewer copies are in sync.
 max-in-sync: 64             # The largest in-sync set, from 2 to 64. A write waits for the whole set.
 retain-absent: 30m          # How long the primary retains its log for a member that has left, from 1s to 30d.
