@@ -103,7 +103,7 @@
     <spotless.check.skip>true</spotless.check.skip>
 
     <!-- The newest release; scripts/record-release sets it. -->
-    <released.version>0.3.0</released.version>
+    <released.version>0.4.0</released.version>
     <!-- The jar that is compared with that release. -->
     <released.compared>${project.build.directory}/${project.build.finalName}.jar</released.compared>
 
