@@ -19,6 +19,7 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"os/exec"
 	"strconv"
 	"strings"
 	"time"
@@ -45,6 +46,9 @@ type Grant struct {
 
 // Work holds a grant until it returns, so it must wait for its goroutines and subprocesses. Its
 // context is done with the caller's, with Lost, and for the role with Ending.
+//
+// exec.CommandContext kills only the process that it has started. After a cancellation, the grant
+// is therefore kept until the children of that process, which get SIGTERM, have exited too.
 type Work func(ctx context.Context, grant Grant) error
 
 // Status is the member's role, "active" or "passive", and the group's members.
@@ -192,6 +196,7 @@ func hold(ctx context.Context, path string, work Work, options []Option) (err er
 		defer beat(granted.ID, heartbeat/4)()
 		err = errors.New("panic") // Stays if the work does not return.
 		defer func() { err = release(granted, err) }()
+		work = withDrain(granted.ID, work)
 	}
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
@@ -205,6 +210,31 @@ func hold(ctx context.Context, path string, work Work, options []Option) (err er
 		return err
 	}
 	return ErrLost // Work that was told to stop may be incomplete.
+}
+
+// withDrain extends the work until the processes that its cancellation has orphaned are gone.
+func withDrain(id string, work Work) Work {
+	return func(ctx context.Context, grant Grant) (err error) {
+		began, cancelled := time.Now(), make(chan time.Duration, 2)
+		note := func() { cancelled <- time.Since(began) }
+		defer context.AfterFunc(ctx, note)()
+		defer func() {
+			if ctx.Err() != nil || isCancellation(err) {
+				note()
+				query := url.Values{"after": {millis(<-cancelled)}}
+				// This fails if the grant has ended, or if the supervisor is older than 0.5.0.
+				_ = call(context.Background(), "POST", "/v1/grants/"+id+"/drain", query)
+			}
+		}()
+		return work(ctx, grant)
+	}
+}
+
+// isCancellation recognizes the end of a context that the work has derived from its own.
+func isCancellation(err error) bool {
+	var exit *exec.ExitError
+	return errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) ||
+		errors.As(err, &exit) && !exit.Exited()
 }
 
 // beat sends heartbeats until stop is called.

@@ -6,14 +6,18 @@
  * Copy this file into your project. Durations are in milliseconds. With BATON_LOCAL=1 and no
  * BATON_SOCKET, every request is granted immediately, which is for development only.
  */
+import { AsyncLocalStorage } from "node:async_hooks";
+import { subscribe } from "node:diagnostics_channel";
 import http from "node:http";
 import { addAbortSignal } from "node:stream";
 import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 
 /**
- * The active role, a lock or a job run. It is held until the work's promise settles, so the work
- * must await the subprocesses that it starts. Baton kills a holder that stops too late.
+ * The active role, a lock or a job run. It is held until the work's promise settles. An abort
+ * ends only the work's wait, so the grant is then kept until the work's worker threads and its
+ * subprocesses, which get SIGTERM, have exited. `unref()` exempts one that the program shares.
+ * Baton kills a holder that stops too late.
  *
  * @typedef {object} Grant
  * @property {number} epoch the fencing token
@@ -146,15 +150,16 @@ async function hold(path, query, work, { signal, wait, heartbeat = 10_000 }) {
   signal?.addEventListener("abort", forward);
   try {
     const limits = { wait: duration(wait), heartbeat: duration(heartbeat) };
-    const { granted, release } = socketPath()
+    const { granted, drain, release } = socketPath()
       ? await open(path, { ...query, ...limits }, heartbeat, end, abort.signal)
-      : { granted: localGrant(path, query), release: async () => true };
+      : { granted: localGrant(path, query), drain: async () => {}, release: async () => true };
     const { epoch, slot, due, attempt } = granted;
     const signals = { ending: ending.signal, lost: lost.signal, signal: abort.signal };
     let value;
     try {
       abort.signal.throwIfAborted();
-      value = await work({ epoch, slot, due: due && new Date(due), attempt, ...signals });
+      const grant = { epoch, slot, due: due && new Date(due), attempt, ...signals };
+      value = await runToEnd(work, grant, drain);
       lost.signal.throwIfAborted(); // Work that was told to stop may be incomplete.
     } catch (error) {
       await release({ result: "failed", message: String(error).slice(0, 200) });
@@ -164,6 +169,96 @@ async function hold(path, query, work, { signal, wait, heartbeat = 10_000 }) {
     throw new Lost("lost", `${path} had ended before its release`);
   } finally {
     signal?.removeEventListener("abort", forward);
+  }
+}
+
+/**
+ * What one call of a work function has started, and has neither exited nor been exempted.
+ *
+ * @typedef {import("node:child_process").ChildProcess} Child
+ * @typedef {Child | import("node:worker_threads").Worker} Helper
+ * @typedef {{ helpers: Set<Helper>, open: boolean, hadChildren: boolean }} Started
+ */
+
+/** @type {AsyncLocalStorage<Started[]>} */
+const enclosingWork = new AsyncLocalStorage();
+const openWork = () => enclosingWork.getStore()?.filter((started) => started.open) ?? [];
+
+subscribe("child_process", (/** @type {any} */ message) => track(message.process));
+subscribe("worker_threads", (/** @type {any} */ message) => track(message.worker));
+
+/** @param {Helper} helper */
+function track(helper) {
+  for (const started of openWork()) {
+    const { ref, unref } = helper;
+    let exited = false;
+    const forget = () => {
+      exited = true;
+      started.helpers.delete(helper);
+    };
+    started.helpers.add(helper);
+    started.hadChildren ||= "kill" in helper;
+    helper.once("exit", forget);
+    helper.once("close", forget); // A subprocess that could not start emits no "exit".
+    helper.ref = () => {
+      if (!exited && openWork().includes(started)) started.helpers.add(helper);
+      return ref.call(helper);
+    };
+    helper.unref = () => {
+      started.helpers.delete(helper);
+      return unref.call(helper);
+    };
+  }
+}
+
+/**
+ * Runs the work, and then waits for what the work has stopped waiting for.
+ *
+ * @template T @param {Work<T>} work @param {Grant} grant
+ * @param {(after: number) => Promise<unknown>} drain ends the processes that have been orphaned
+ */
+async function runToEnd(work, grant, drain) {
+  /** @type {Started} */
+  const started = { helpers: new Set(), open: true, hadChildren: false };
+  const grantedAt = performance.now();
+  /** @type {number | undefined} */
+  let cancelledAt;
+  const noteCancellation = () => {
+    cancelledAt ??= performance.now();
+  };
+  grant.signal.addEventListener("abort", noteCancellation);
+  try {
+    return await enclosingWork.run([...openWork(), started], work, grant);
+  } catch (error) {
+    const { name, killed } = Object(error);
+    if (killed || ["AbortError", "TimeoutError"].includes(name)) noteCancellation();
+    throw error;
+  } finally {
+    const cancelled = cancelledAt !== undefined;
+    const left = () => [...started.helpers].filter((helper) => isLeftOver(helper, cancelled));
+    while (left().length > 0) {
+      noteCancellation();
+      for (const helper of left()) stop(helper, grant.lost.aborted);
+      await sleep(20);
+    }
+    started.open = false;
+    if (started.hadChildren && cancelledAt !== undefined) await drain(cancelledAt - grantedAt);
+  }
+}
+
+/** @param {Helper} helper @param {boolean} cancelled whether all of the work was cancelled */
+function isLeftOver(helper, cancelled) {
+  if (!("kill" in helper)) return cancelled && helper.threadId !== -1;
+  const running = helper.pid !== undefined && helper.exitCode === null && !helper.signalCode;
+  return running && (cancelled || helper.killed);
+}
+
+/** A thread has no graceful stop, so it may finish. @param {Helper} helper @param {boolean} lost */
+function stop(helper, lost) {
+  if (!("kill" in helper)) {
+    if (lost) helper.terminate();
+  } else if (lost || !helper.killed) {
+    helper.kill(lost ? "SIGKILL" : "SIGTERM");
   }
 }
 
@@ -198,7 +293,9 @@ async function open(path, query, heartbeat, end, signal) {
     stream.destroy(); // Baton kills a holder that closes before it releases.
     return counted;
   };
-  return { granted, release };
+  // This fails if the grant has ended, or if the supervisor is older than 0.5.0.
+  const drain = (/** @type {number} */ after) => post("drain", { after: duration(after) });
+  return { granted, drain, release };
 }
 
 /** @param {string} path @param {Query} query */

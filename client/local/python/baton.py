@@ -9,19 +9,24 @@ BATON_SOCKET, every request is granted immediately, which is for development onl
 
 import asyncio
 import atexit
+import functools
 import json
 import logging
 import os
+import signal
 import socket
+import subprocess
 import threading
 import time
 from collections.abc import Awaitable, Callable, Generator, Iterator
-from concurrent.futures import Future, InvalidStateError
+from concurrent.futures import Future, InvalidStateError, ProcessPoolExecutor, ThreadPoolExecutor
 from contextlib import contextmanager, suppress
+from contextvars import ContextVar
 from datetime import UTC, datetime
 from http.client import HTTPException, HTTPResponse
 from typing import Any, Self
 from urllib.parse import quote, urlencode
+from weakref import WeakSet
 
 HEARTBEAT = 10.0
 """Baton kills a holder whose heartbeat thread, or whose event loop, cannot run for this long."""
@@ -29,6 +34,7 @@ HEARTBEAT = 10.0
 _EXIT_TIMEOUT = 10.0
 _sockets: set[socket.socket] = set()
 _grants: set["Grant"] = set()
+_open_blocks: ContextVar[tuple["_Started", ...]] = ContextVar("baton", default=())
 _exiting = False
 _while_active_called_at: float | None = None
 _work_began = False
@@ -53,12 +59,25 @@ class Lost(Error):
     """The grant ended before the block did. The result of a run did not count."""
 
 
+_CANCELLATIONS = (
+    asyncio.CancelledError,
+    BaseExceptionGroup,  # A task group has cancelled its other tasks.
+    KeyboardInterrupt,
+    Lost,
+    TimeoutError,
+    subprocess.TimeoutExpired,
+)
+
+
 class Grant:
     """The active role, a lock or a job run, held for one `with` or `async with` block.
 
     The event `ending` asks the block to finish, and `lost` to stop immediately. Baton kills a
     holder that stops too late. An `async with` block is also cancelled, and raises Lost: for the
-    role at `ending`, otherwise at `lost`. The block must wait for the subprocesses that it starts.
+    role at `ending`, otherwise at `lost`.
+
+    A cancellation ends only the block's wait. The grant is therefore kept until the block's calls
+    in executors have returned, and its subprocesses, which then get SIGTERM, have exited.
     """
 
     epoch: int
@@ -76,13 +95,23 @@ class Grant:
         self._released = threading.Event()
         self._loop: asyncio.AbstractEventLoop | None = None
         self._reports_failure = False
+        self._started = _Started()
+        self._granted_at = 0.0
+        self._interrupted_at: float | None = None
 
     def __enter__(self) -> Self:
         with self._waiting():
             self._granted.result()
+        self._started.begin()
         return self
 
     def __exit__(self, kind: object, error: BaseException | None, trace: object) -> None:
+        self._started.end(cancelled=isinstance(error, _CANCELLATIONS))
+        self._finish(error)
+
+    def _finish(self, error: BaseException | None) -> None:
+        if self._url and self._pid == os.getpid():
+            self._drain()
         lost = Lost("lost", f"{self._path} ended before its work did")
         # A block that was told to stop may have left its work incomplete.
         failure = lost if error is None and self.lost.is_set() else error
@@ -100,6 +129,7 @@ class Grant:
                 self._scope.reschedule(loop.time())
 
         asyncio.wrap_future(self._interrupted).add_done_callback(cancel)
+        self._started.begin()
         return self
 
     async def __aexit__(self, kind: Any, error: BaseException | None, trace: Any) -> None:
@@ -108,9 +138,27 @@ class Grant:
         except TimeoutError:
             raise Lost("lost", f"{self._path} has ended") from None
         finally:
-            # Unlike a task, this future is not cancelled when the event loop shuts down.
-            loop = asyncio.get_running_loop()
-            await asyncio.shield(loop.run_in_executor(None, self.__exit__, kind, error, trace))
+            self._started.end(cancelled=self._scope.expired() or isinstance(error, _CANCELLATIONS))
+            # The caller may stop the remaining work only when the exception has reached it.
+            in_background = error is not None and self._started.is_running()
+            self._loop = None
+            # This thread outlasts the event loop, and does not queue behind the program's calls.
+            thread = ThreadPoolExecutor(1, "baton")
+            finished = thread.submit(self._finish, error)
+            thread.shutdown(wait=False)
+            if not in_background:
+                await asyncio.shield(asyncio.wrap_future(finished))
+
+    def _drain(self) -> None:
+        """Waits for the work that the block has stopped waiting for."""
+        started, cancelled_at = self._started, self._interrupted_at or time.monotonic()
+        if started.is_running():
+            self.ending.set()
+            started.stop(self.lost)
+        if started.had_children and (started.cancelled or self._interrupted_at):
+            after = _duration(max(0, cancelled_at - self._granted_at))
+            with suppress(Error):  # The grant has ended, or the supervisor is older than 0.5.0.
+                _call("POST", f"{self._url}/drain", after=after)
 
     @contextmanager
     def _waiting(self) -> Iterator[None]:
@@ -161,22 +209,25 @@ class Grant:
         self.epoch, self.slot = granted["epoch"], granted.get("slot")
         self.due = datetime.fromtimestamp(granted["due"] / 1000, UTC) if "due" in granted else None
         self.attempt = granted.get("attempt")
+        self._granted_at = time.monotonic()
         self._granted.set_result(None)
 
     def _beat(self) -> None:
         while not self._released.wait(self._heartbeat / 4):
             with suppress(Error, RuntimeError):  # The event loop may be closed.
                 responded = threading.Event()
-                if self._loop:
-                    self._loop.call_soon_threadsafe(responded.set)
-                if not self._loop or responded.wait(self._heartbeat):
+                if loop := self._loop:
+                    loop.call_soon_threadsafe(responded.set)
+                if not loop or responded.wait(self._heartbeat):
                     _call("POST", f"{self._url}/heartbeat")
 
     def _end(self, *, lost: bool) -> None:
+        if interrupts := lost or self._path == "/v1/active":
+            self._interrupted_at = self._interrupted_at or time.monotonic()
         if lost:
             self.lost.set()
         self.ending.set()
-        if lost or self._path == "/v1/active":
+        if interrupts:
             with suppress(InvalidStateError):
                 self._interrupted.set_result(None)
 
@@ -184,7 +235,7 @@ class Grant:
         """Returns whether the grant was still open. A forked child releases nothing."""
         failure = {"result": "failed", "message": repr(error)[:200]}
         result = {"result": "succeeded"} if error is None else failure
-        failed = self._reports_failure and isinstance(error, Exception) and not self.ending.is_set()
+        failed = self._reports_failure and isinstance(error, Exception) and not self._interrupted_at
         query = result if failed or self._path.startswith("/v1/jobs/") else {}
         try:
             if self._url and self._pid == os.getpid():
@@ -195,6 +246,90 @@ class Grant:
         finally:
             _grants.discard(self)
             self._released.set()
+
+
+class _Started:
+    """The executor calls and subprocesses that one block, or a task that it created, has started.
+
+    Plain threads and tasks are left out, because libraries start theirs on first use.
+    """
+
+    def __init__(self) -> None:
+        self.open = True
+        self.cancelled = self.had_children = False
+        self.cancelled_calls: WeakSet[Future[Any]] = WeakSet()
+        self._calls: set[Future[Any]] = set()
+        self._children: dict[int, Any] = {}
+
+    def begin(self) -> None:
+        if _socket_path():
+            _observe_starts()
+            _open_blocks.set((*(each for each in _open_blocks.get() if each.open), self))
+
+    def end(self, *, cancelled: bool) -> None:
+        self.open, self.cancelled = False, cancelled
+        _open_blocks.set(tuple(each for each in _open_blocks.get() if each.open))
+
+    def add_call(self, call: Future[Any]) -> None:
+        self._calls.add(call)
+        call.add_done_callback(self._calls.discard)
+
+    def add_child(self, child: Any) -> None:
+        self._forget_exited()
+        self._children[child.pid], self.had_children = child, True
+
+    def is_running(self) -> bool:
+        return self._has_calls() or bool(self._left_children())
+
+    def stop(self, lost: threading.Event) -> None:
+        """Lets the calls finish first, because they may still need their subprocesses."""
+        terminated: set[int] = set()
+        while self.is_running():
+            for pid in self._left_children():
+                if lost.is_set() or not (pid in terminated or self._has_calls()):
+                    terminated.add(pid)
+                    with suppress(OSError):
+                        os.kill(pid, signal.SIGKILL if lost.is_set() else signal.SIGTERM)
+            time.sleep(0.02)
+
+    def _has_calls(self) -> bool:
+        return any(self.cancelled or call in self.cancelled_calls for call in self._calls.copy())
+
+    def _left_children(self) -> list[int]:
+        self._forget_exited()
+        return list(self._children) if self.cancelled else []
+
+    def _forget_exited(self) -> None:
+        """Needs no event loop, and leaves the exit status to the program."""
+        for pid, child in self._children.copy().items():
+            with suppress(ChildProcessError):
+                flags = os.WEXITED | os.WNOHANG | os.WNOWAIT
+                if child.returncode is None and not os.waitid(os.P_PID, pid, flags):
+                    continue
+            self._children.pop(pid, None)
+
+
+@functools.cache
+def _observe_starts() -> None:
+    """Wraps public methods, without changing what they do, because Python has no such hooks."""
+
+    def after(owner: type, name: str, note: Callable[[_Started, Any, Any], None]) -> None:
+        method = getattr(owner, name)
+
+        @functools.wraps(method)
+        def wrapper(self: Any, /, *arguments: Any, **keywords: Any) -> Any:
+            result = method(self, *arguments, **keywords)
+            for block in _open_blocks.get():
+                note(block, self, result)
+            return result
+
+        setattr(owner, name, wrapper)
+
+    after(Future, "cancel", lambda block, call, _: block.cancelled_calls.add(call))
+    for executor in (ThreadPoolExecutor, ProcessPoolExecutor):
+        after(executor, "submit", lambda block, _, call: block.add_call(call))
+    for process in (subprocess.Popen, asyncio.subprocess.Process):  # uvloop does without Popen.
+        after(process, "__init__", lambda block, child, _: block.add_child(child))
 
 
 def active(

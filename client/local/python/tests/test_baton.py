@@ -8,6 +8,7 @@ import sys
 import threading
 import time
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
 from datetime import UTC, datetime
 from unittest import mock
@@ -159,12 +160,45 @@ class AsyncTest(unittest.IsolatedAsyncioTestCase):
         task.cancel()
         await asyncio.wait([task])
 
-    async def test_a_lost_grant_cancels_its_block(self) -> None:
-        with self.assertRaises(baton.Lost):
-            async with baton.lock("py-async-revoked"):
-                revoke("py-async-revoked")
-                await asyncio.sleep(TIMEOUT)
-                self.fail("not cancelled")
+    async def test_the_caller_can_stop_a_thread_after_the_cancelled_block(self) -> None:
+        stop, loop = threading.Event(), asyncio.get_running_loop()
+
+        def batch() -> None:
+            loop.call_soon_threadsafe(timeout.reschedule, 0)
+            stop.wait(TIMEOUT)
+
+        with self.assertRaises(TimeoutError):
+            async with asyncio.timeout(None) as timeout, baton.lock("py-thread"):
+                await asyncio.to_thread(batch)
+        with self.assertRaises(baton.Refused), baton.lock("py-thread", wait=0):
+            stop.set()
+        stop.set()
+        async with baton.lock("py-thread", wait=TIMEOUT):
+            pass
+
+    async def test_a_block_that_returns_keeps_its_grant_for_a_call_that_timed_out(self) -> None:
+        loop, results = asyncio.get_running_loop(), list[str]()
+
+        def batch() -> None:
+            loop.call_soon_threadsafe(timeout.reschedule, 0)
+            grant.ending.wait(TIMEOUT)
+            results.append("lost" if grant.lost.is_set() else "held")
+
+        async with baton.lock("py-timed-out") as grant:
+            with suppress(TimeoutError):
+                async with asyncio.timeout(None) as timeout:
+                    await asyncio.to_thread(batch)
+        self.assertEqual(results, ["held"])
+
+    async def test_a_block_that_returns_leaves_what_it_has_started_alone(self) -> None:
+        stop, loop = threading.Event(), asyncio.get_running_loop()
+        loop.set_default_executor(ThreadPoolExecutor(1))
+        async with baton.lock("py-background"):
+            call = loop.run_in_executor(None, stop.wait, TIMEOUT)
+            child = await asyncio.create_subprocess_exec("sleep", "600")
+        stop.set()
+        child.kill()
+        self.assertEqual((await call, await child.wait()), (True, -signal.SIGKILL))
 
     async def test_a_timeout_inside_the_block_is_not_taken_for_a_loss(self) -> None:
         with self.assertRaises(TimeoutError):

@@ -7,6 +7,7 @@ import io.baton.run.api.http.Exchange;
 import io.baton.run.api.http.Json;
 import io.baton.run.api.http.Refusal;
 import io.baton.run.guard.GuardClient;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -27,7 +28,7 @@ final class GrantKeeper {
   private static final long STEP_MILLIS = 50;
 
   /** A grant that a process holds. The first ending counts. */
-  private record OpenGrant(CompletableFuture<Ending> ending, AtomicLong heartbeats) {}
+  private record OpenGrant(CompletableFuture<Ending> ending, AtomicLong heartbeats, OrphanDrain drain) {}
 
   private final String group;
   private final GuardClient guard;
@@ -76,7 +77,8 @@ final class GrantKeeper {
    */
   Ending hold(GrantRequest request, Grant grant, Json details) throws InterruptedException {
     String id = UUID.randomUUID().toString().replace("-", "");
-    OpenGrant open = new OpenGrant(new CompletableFuture<>(), new AtomicLong());
+    OrphanDrain drain = new OrphanDrain(request.holder().orphans());
+    OpenGrant open = new OpenGrant(new CompletableFuture<>(), new AtomicLong(), drain);
     try (GuardDeadline.Entry entry = deadline.add(grant)) {
       Json granted = event("granted").put("id", id).put("group", group).put("epoch", grant.epoch());
       granted.putAll(details);
@@ -93,6 +95,7 @@ final class GrantKeeper {
       return conclude(request, grant, open.ending().join());
     } finally {
       openGrants.remove(id);
+      drain.close();
     }
   }
 
@@ -130,6 +133,8 @@ final class GrantKeeper {
       } else if (!request.holder().observe()) {
         // A child that has inherited the connection keeps it open.
         open.ending().complete(new Ending.Abandoned("exited without a release"));
+      } else {
+        open.drain().step(terms.mustStop(grant));
       }
     }
   }
@@ -178,6 +183,11 @@ final class GrantKeeper {
 
   void heartbeat(String id) throws Refusal {
     find(id).heartbeats().incrementAndGet();
+  }
+
+  /** Ends what cancelled work has left behind. The grant's thread answers the request. */
+  void drain(String id, Exchange call, Duration cancelledAfter) throws Refusal {
+    find(id).drain().begin(call, cancelledAfter);
   }
 
   /** Ends a grant. The grant's thread answers the request. */

@@ -82,6 +82,12 @@ final class GrantRoutes {
     exchange.respondNoContent();
   }
 
+  void drain(Exchange exchange, String id) throws Refusal {
+    Parameters parameters = new Parameters(exchange.request(), "POST", "after");
+    Duration cancelledAfter = parameters.duration("after", Duration.ZERO).orElse(Duration.ZERO);
+    context.keeper().drain(id, exchange, cancelledAfter);
+  }
+
   void release(Exchange exchange, String id) throws Refusal {
     Parameters parameters = new Parameters(exchange.request(), "POST", "result", "message");
     String result = parameters.text("result").orElse("");

@@ -46,6 +46,7 @@ final class Holder {
   private long observedAtNanos = System.nanoTime() - OBSERVE_NANOS;
   private boolean hasHiddenProcess;
   private final boolean marked;
+  private final Orphans orphans;
 
   /** Creates a holder from a process and its ancestors, of which the guard is the last. */
   Holder(ProcessInfo process, List<ProcessInfo> ancestors) {
@@ -53,6 +54,19 @@ final class Holder {
     this.ancestors = List.copyOf(ancestors);
     known.put(process.identity(), process);
     this.marked = mark();
+    this.orphans = new Orphans(this.ancestors, this::isDescendant);
+  }
+
+  Orphans orphans() {
+    return orphans;
+  }
+
+  /** Leaves out a daemon, which has moved to a session of its own before it could be recorded. */
+  private synchronized boolean isDescendant(ProcessInfo other) {
+    return other.pid() != process.pid()
+        && (known.containsKey(other.identity())
+            || (other.session() == process.session()
+                && ProcessMark.of(other.pid()).equals(OptionalInt.of(process.pid()))));
   }
 
   /** Returns whether all processes that the holder starts from now on have a holder's mark. */
@@ -88,7 +102,7 @@ final class Holder {
   }
 
   /** A process that {@code /proc} has begun to hide is not gone. */
-  private static boolean isGone(ProcessInfo process) {
+  static boolean isGone(ProcessInfo process) {
     return ProcessInfo.of(process.pid())
         .map(current -> current.exited() || current.startTicks() != process.startTicks())
         .orElseGet(() -> !ProcessInfo.exists(process.pid()));
