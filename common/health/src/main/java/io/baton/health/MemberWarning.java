@@ -42,7 +42,13 @@ public enum MemberWarning {
       ReadinessCode.COMMAND_CRASHING,
       ProblemCode.CRASH_LOOP,
       "running a command that keeps failing",
-      "fix the cause that its log names");
+      "fix the cause that its log names"),
+  UNIT_NOT_STOPPED(
+      ReadinessCode.UNIT_NOT_STOPPED,
+      ProblemCode.UNIT_NOT_STOPPED,
+      "standing by with a unit that may not have stopped completely",
+      "run the stop commands of the unit that its log names, and delete the unit's file in"
+          + " /run/baton-units/GROUP/pending-stops; or reboot that machine");
 
   private final ReadinessCode code;
   private final ProblemCode problem;

@@ -26,7 +26,9 @@ public enum ReadinessCode {
   /** The supervised command keeps failing, and is restarted each time. */
   COMMAND_CRASHING("command-crashing"),
   /** The supervised command failed at once each time the member last started it. */
-  COMMAND_BROKEN("command-broken");
+  COMMAND_BROKEN("command-broken"),
+  /** A unit runs on a standby, or its stop commands have not completed. */
+  UNIT_NOT_STOPPED("unit-not-stopped");
 
   private final String value;
 

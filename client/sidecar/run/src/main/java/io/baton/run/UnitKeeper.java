@@ -6,6 +6,7 @@ import io.baton.run.unit.UnitDeadline;
 import io.baton.run.unit.UnitWatch.Condition;
 import io.baton.run.unit.UnitWatch.Finding;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
+import io.baton.health.MemberWarning;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -19,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks after systemd units between two role changes. On a standby it keeps them adopted. On the
+ * Looks after systemd units between two role changes. On a standby it keeps them adopted and stopped. On the
  * active member it restarts them, and gives up if they fail too often or someone else stops them.
  *
  * <p>This runs on a background thread. A role change first calls {@link #pause}, so only one thread
@@ -50,6 +51,7 @@ final class UnitKeeper {
   private MonotonicDeadline retryAt = MonotonicDeadline.after(Duration.ZERO);
   private boolean accepted;
   private boolean adopted;
+  private String warning = "";
 
   UnitKeeper(RunSettings settings, ManagedUnits units, AgentStatus status, CommandMetrics metrics) {
     this.settings = settings;
@@ -139,23 +141,72 @@ final class UnitKeeper {
       Thread.sleep(retryAt.remaining().toMillis());
       try {
         adoptIfNeeded();
+        reportPendingStops();
         status.ready();
-        while (units.areAdopted()) {
-          Thread.sleep(POLL.toMillis());
-        }
+        keepStopped();
       } catch (IOException e) {
         giveUp("cannot adopt the units: " + e.getMessage());
       }
     }
   }
 
+  /** Returns when a drop-in has changed. Another drop-in can override it without that. */
+  private void keepStopped() throws InterruptedException {
+    MonotonicDeadline checkAt = MonotonicDeadline.after(IDLE_CHECK);
+    while (units.areAdopted()) {
+      try {
+        if (checkAt.hasPassed() || units.hasProcesses()) {
+          stopIfRunning();
+          checkAt = MonotonicDeadline.after(IDLE_CHECK);
+        }
+        reportPendingStops();
+      } catch (IOException e) {
+        warn("cannot confirm that the units are stopped: " + e.getMessage());
+      }
+      Thread.sleep(POLL.toMillis());
+    }
+  }
+
+  private void stopIfRunning() throws IOException, InterruptedException {
+    if (units.isAnyRunning()) {
+      warn("stopping a unit that runs without a lease; check the drop-ins of " + units.names());
+      units.stopWithoutLease(MonotonicDeadline.after(grace())::remaining, status::log);
+    }
+  }
+
+  private void reportPendingStops() {
+    warn(
+        units.pendingStops().stream()
+            .findFirst()
+            .map(
+                file ->
+                    "the stop of %s may be incomplete; clean up, and delete %s"
+                        .formatted(file.getFileName(), file))
+            .orElse(""));
+  }
+
+  /** Replaces the standby's warning. An empty explanation clears it. */
+  private void warn(String explanation) {
+    if (!explanation.equals(warning)) {
+      warning = explanation;
+      status.clearWarning(MemberWarning.UNIT_NOT_STOPPED);
+      if (!explanation.isEmpty()) {
+        status.warn(MemberWarning.UNIT_NOT_STOPPED, explanation);
+      }
+    }
+  }
+
+  private Duration grace() {
+    return Objects.requireNonNullElse(
+        settings.stop().grace(),
+        status.groupTimes().map(GroupTimes::demoteDeadline).orElse(Duration.ZERO));
+  }
+
   private void adoptIfNeeded() throws IOException, InterruptedException {
     if (!adopted || !units.areAdopted()) {
       adopted = false;
       status.syncing("adopting " + units.names());
-      Duration demoteDeadline =
-          status.groupTimes().map(GroupTimes::demoteDeadline).orElse(Duration.ZERO);
-      units.adopt(Objects.requireNonNullElse(settings.stop().grace(), demoteDeadline), status::log);
+      units.adopt(grace(), status::log);
       adopted = true;
       status.log("adopted " + units.names() + ", which can now start only under a lease");
     }
@@ -163,6 +214,7 @@ final class UnitKeeper {
 
   private void watchActive() throws IOException, InterruptedException {
     retryAt = MonotonicDeadline.after(Duration.ZERO);
+    warn("");
     status.ready();
     Set<Long> pids = Set.of();
     MonotonicDeadline checkAt = MonotonicDeadline.after(Duration.ZERO);

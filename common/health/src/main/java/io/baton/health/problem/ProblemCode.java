@@ -91,6 +91,8 @@ public enum ProblemCode {
   ROLE_UNCERTAIN(Area.GROUPS, Severity.WARNING),
   /** A member of {@code baton run --api} is active, but no process has asked for the role. */
   ROLE_UNUSED(Area.GROUPS, Severity.WARNING),
+  /** On a standby of {@code baton run --unit}, a unit is running, or its stop was cut short. */
+  UNIT_NOT_STOPPED(Area.GROUPS, Severity.WARNING),
 
   // Replicated data
 

@@ -24,7 +24,9 @@ import java.util.function.Supplier;
 public final class ManagedUnits implements Closeable {
   private final UnitLayout layout;
   private final Systemctl systemctl;
+  private final Systemctl.Runner runner;
   private final UnitSet units;
+  private final PendingStops pendingStops;
   private final DropIns dropIns;
   private final String sliceCgroup;
   private final int mark;
@@ -32,6 +34,7 @@ public final class ManagedUnits implements Closeable {
   private final Closeable lock;
   private volatile UnitProcesses processes;
   private UnitWatch watch;
+  private boolean leased;
 
   /**
    * Examines the units, and kills those that a dead supervisor has left under its lease. Units that
@@ -44,7 +47,9 @@ public final class ManagedUnits implements Closeable {
       throws IOException, InterruptedException {
     layout = UnitLayout.of(group);
     systemctl = new Systemctl(runner);
+    this.runner = runner;
     units = examine(layout, names, systemctl);
+    pendingStops = new PendingStops(layout.runtimeFile("pending-stops"), units.withCleanup());
     sliceCgroup = SystemdHost.sliceCgroup(layout, systemctl);
     dropIns = new DropIns(layout);
     mark = dropIns.mark();
@@ -126,6 +131,7 @@ public final class ManagedUnits implements Closeable {
   public void begin(Lease lease, Map<String, String> variables)
       throws IOException, InterruptedException {
     leaseService.begin(lease);
+    leased = true;
     leaseService.openGate(sliceCgroup, variables);
   }
 
@@ -133,6 +139,7 @@ public final class ManagedUnits implements Closeable {
   public void start() throws IOException, InterruptedException {
     Set<String> starting = new TreeSet<>(units.started());
     starting.addAll(UnitWatch.namesIn(resetFailures(), "failed"));
+    pendingStops.beforeStart();
     systemctl.call("start", starting, Systemctl.NO_TIMEOUT);
     watch = new UnitWatch(units.named());
     UnitWatch.Finding finding = check();
@@ -186,9 +193,33 @@ public final class ManagedUnits implements Closeable {
     }
   }
 
+  /** Asks systemd whether any unit is running, or has left a process in its cgroup. */
+  public boolean isAnyRunning() throws IOException, InterruptedException {
+    return !sample().stream().allMatch(UnitProperties::hasEnded) || hasProcesses();
+  }
+
+  /** Stops units that run on a standby, and kills them if that fails or exceeds the grace. */
+  public void stopWithoutLease(Supplier<Duration> remaining, Consumer<String> log)
+      throws IOException, InterruptedException {
+    try {
+      stop(remaining);
+    } catch (IOException e) {
+      log.accept("killing the units: " + e.getMessage());
+      killNow();
+      var unused = runner.run(killCommand(), Systemctl.NO_TIMEOUT);
+      end();
+    }
+  }
+
+  /** Returns a file for each unit whose stop commands have not completed since its last start. */
+  public List<Path> pendingStops() {
+    return pendingStops.files();
+  }
+
   /** Keeps the units from starting, and kills their processes. Does not wait. */
   public void killNow() {
     leaseService.closeGate();
+    pendingStops.onKill();
     processes.killOnce();
   }
 
@@ -207,6 +238,7 @@ public final class ManagedUnits implements Closeable {
         }
       }
     } finally {
+      leased = false;
       processes.kill();
     }
   }
@@ -220,6 +252,10 @@ public final class ManagedUnits implements Closeable {
         .filter(cgroup -> !cgroup.isEmpty() && !cgroup.startsWith(sliceCgroup + "/"))
         .forEach(cgroup -> cgroups.add(layout.cgroupDirectory(cgroup)));
     processes = new UnitProcesses(cgroups, mark);
+    if (leased && hasExpired()) {
+      pendingStops.onKill();
+    }
+    pendingStops.update(sample);
     return sample;
   }
 

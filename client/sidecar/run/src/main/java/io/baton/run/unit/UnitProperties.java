@@ -36,6 +36,10 @@ record UnitProperties(Map<String, List<String>> values) {
     return get(property).equals(value);
   }
 
+  boolean hasEnded() {
+    return is("ActiveState", "inactive") || is("ActiveState", "failed");
+  }
+
   /** Returns the unit's main name, even if it was requested by an alias. */
   String name() {
     return get("Id");

@@ -2,6 +2,8 @@ package io.baton.run.unit;
 
 import io.baton.run.DelegatedWork;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -16,16 +18,21 @@ import java.util.TreeSet;
  *
  * @param named the main names of the units that the user has named
  * @param started the units to start: the named ones, and the enabled triggers
+ * @param withCleanup the units that a kill does not stop completely
  */
-record UnitSet(Set<String> named, Set<String> started, Set<String> all) {
+record UnitSet(Set<String> named, Set<String> started, Set<String> all, Set<String> withCleanup) {
   static final String PROPERTIES =
       "Id,LoadState,UnitFileState,ConsistsOf,Triggers,TriggeredBy,Wants,Requires,BindsTo,Type,"
           + "RemainAfterExit,Accept,RefuseManualStart,RefuseManualStop,"
-          + "ExecStartPre,ExecStart,ExecStartPost";
+          + "ExecStartPre,ExecStart,ExecStartPost,ExecStop,ExecStopPost,"
+ + "RootDirectory,RootImage,RootDirectoryStartOnly,BindPaths,BindReadOnlyPaths";
 
   private static final String TRIGGER = ".+\\.(socket|timer|path)";
   private static final String WORKING = ".+\\.(service|socket|timer|path)";
   private static final String CONTAINER_DAEMON = "(\\S*/)?(dockerd|containerd|crio)( .*)?";
+
+  /** An init script passes a request on to systemd, unless systemd itself has executed it. */
+  private static final String INIT_SCRIPT = "/etc/init\\.d/(?!docker |lxc |lxd )\\S+ start";
 
   /** Reads the {@link #PROPERTIES} of a unit. */
   interface Lookup {
@@ -62,13 +69,17 @@ record UnitSet(Set<String> named, Set<String> started, Set<String> all) {
       }
     }
     Set<String> started = new TreeSet<>(named);
+    Set<String> withCleanup = new TreeSet<>();
     for (UnitProperties unit : found.values()) {
       requireOwnsItsWork(unit, found.keySet());
+      if (PendingStops.needsStopCommands(unit)) {
+        withCleanup.add(unit.name());
+      }
       if (unit.name().matches(TRIGGER) && unit.get("UnitFileState").startsWith("enabled")) {
         started.add(unit.name());
       }
     }
-    return new UnitSet(named, started, new TreeSet<>(found.keySet()));
+    return new UnitSet(named, started, new TreeSet<>(found.keySet()), withCleanup);
   }
 
   private static void requireSafe(UnitProperties unit) {
@@ -90,16 +101,33 @@ record UnitSet(Set<String> named, Set<String> started, Set<String> all) {
         !unit.is("Accept", "yes"),
         name,
         "starts a service for each connection (Accept=yes), which is not supported");
+    require(
+        seesGate(unit),
+        name,
+        "has RootDirectory= or RootImage=, in which Baton's ExecCondition= cannot see the lease;"
+            + " set RootDirectoryStartOnly=yes, which runs all commands but ExecStart= outside of"
+            + " that root");
     for (String line : unit.commandLines("ExecStartPre", "ExecStart", "ExecStartPost")) {
       String script = line.replaceFirst("^\\S*sh -[a-z]*c ", "");
       require(
           !line.matches(CONTAINER_DAEMON)
-              && DelegatedWork.find(List.of("sh", "-c", script)).isEmpty(),
+              && (line.matches(INIT_SCRIPT) || DelegatedWork.find(List.of("sh", "-c", script)).isEmpty()),
           name,
           "hands its work to a daemon or to containers, which killing the unit would not stop"
               + " (%s); name the unit that does the work, or use baton run inside the container"
                   .formatted(line));
     }
+  }
+
+  /** The prefix "+" does not leave a unit's root directory, so that must have the host's /run. */
+  private static boolean seesGate(UnitProperties unit) {
+    String root = unit.get("RootDirectory");
+    String mounts = unit.get("BindPaths") + " " + unit.get("BindReadOnlyPaths");
+    return unit.is("RootDirectoryStartOnly", "yes")
+        || mounts.matches("(.* )?-?/run(/baton-units[^: ]*)?/?([: ].*)?")
+        || (root.isEmpty()
+            ? unit.get("RootImage").isEmpty()
+            : Files.isDirectory(Path.of(root, "run/systemd/system")));
   }
 
   /** A target has no processes, so anything else that it starts would run without the lease. */

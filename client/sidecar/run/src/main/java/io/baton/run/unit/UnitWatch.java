@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 /** Decides from successive samples whether the units of one lease work. It does no I/O. */
 public final class UnitWatch {
   static final String PROPERTIES =
-      "Id,ActiveState,Job,Result,NRestarts,TriggeredBy,ControlGroup,Slice";
+      "Id,ActiveState,Job,Result,NRestarts,TriggeredBy,ControlGroup,Slice,"
+ + "SubState,SourcePath,RemainAfterExit";
 
   /** The conditions of the units, from the best to the worst. */
   public enum Condition {
@@ -33,6 +34,7 @@ public final class UnitWatch {
 
   private final Set<String> expected;
   private final Map<String, Long> restarts = new HashMap<>();
+  private final Set<String> scriptsWithDaemon = new HashSet<>();
   private Set<String> inactive;
 
   /** Expects these units to stay active, and also the others once they have been active. */
@@ -76,6 +78,12 @@ public final class UnitWatch {
       return inactive.contains(name)
           ? new Finding(Condition.STOPPED, name + " is inactive, and Baton has not stopped it")
           : new Finding(Condition.CHANGING, "");
+    }
+    // The unit that systemd generates for an init script stays active when its daemon dies.
+    if (unit.is("SubState", "running") && unit.get("SourcePath").startsWith("/etc/init.d/")) {
+      scriptsWithDaemon.add(name);
+    } else if (unit.is("SubState", "exited") && scriptsWithDaemon.contains(name)) {
+      return new Finding(Condition.STOPPED, "the daemon of " + name + " has exited");
     }
     return FINE;
   }

@@ -67,6 +67,8 @@ final class UnitSetTest {
     "job.service, Type=oneshot, name the timer",
     "idle.target, Wants=network.target, has no service",
     "shell.socket, Accept=yes, for each connection",
+    "jailed.service, RootDirectory=/srv/jail, set RootDirectoryStartOnly=yes",
+    "image.service, RootImage=/srv/web.raw, set RootDirectoryStartOnly=yes",
     "audit.service, RefuseManualStop=yes, on request",
     "baton-run@web.service, Type=notify, part of the supervisor",
     "nginx*.service, Type=simple, not the name of a unit"
@@ -75,6 +77,19 @@ final class UnitSetTest {
     units.put(name, property);
 
     assertThatIllegalArgumentException().isThrownBy(() -> of(name)).withMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ExecStart={ path=x ; argv[]=/etc/init.d/web start ; ignore_errors=no ; }",
+        "RootDirectory=/srv/jail\nRootDirectoryStartOnly=yes",
+        "RootDirectory=/srv/jail\nBindReadOnlyPaths=/usr:/usr:rbind /run:/run:rbind"
+      })
+  void anInitScriptAndARootThatDoesNotHideTheLeaseAreAccepted(String properties) throws Exception {
+    units.put("web.service", properties);
+
+    assertThat(of("web").all()).containsExactly("web.service");
   }
 
   @Test
@@ -89,6 +104,7 @@ final class UnitSetTest {
       strings = {
         "/usr/bin/docker compose up",
         "/bin/sh -c cd /srv && exec docker run web",
+        "/etc/init.d/docker start",
         "/usr/bin/podman start web",
         "/usr/sbin/dockerd -H fd://"
       })

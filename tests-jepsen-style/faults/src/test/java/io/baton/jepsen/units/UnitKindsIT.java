@@ -1,0 +1,169 @@
+package io.baton.jepsen.units;
+
+import io.baton.jepsen.guest.Guest;
+import io.baton.jepsen.machine.CommandResult;
+import io.baton.jepsen.net.FaultRepair;
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.jepsen.testbed.WithTestbed;
+import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
+import io.baton.testing.Tier;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import static io.baton.jepsen.units.UnitGroup.SERVICE;
+import static io.baton.jepsen.units.UnitGroup.await;
+import static io.baton.jepsen.units.UnitGroup.freezeBaton;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * Runs a service that only adds an address, a service with its own root directory, and an init
+ * script. The tests share one guest, and each begins where the previous one has ended.
+ */
+@Tag(Tier.SOAK)
+@Tag(Area.PROGRAMS)
+@Requires({Need.ROOT, Need.NAMESPACES, Need.SYSTEMD})
+@WithTestbed
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class UnitKindsIT {
+  private static final String UNITS = "/etc/systemd/system/";
+  private static final String ADDRESS = "10.77.9.8/32";
+  private static final String WARNING = "may not have stopped completely";
+
+  private static UnitGroup web;
+  private static Guest guest;
+
+  @BeforeAll
+  static void adoptTheUnits(Testbed testbed) throws Exception {
+    web = new UnitGroup(testbed, "--ttl 45s --demote-deadline 3m");
+    guest = web.boot("a");
+    guest.write(
+        UNITS + "address.service",
+        """
+        [Service]
+        Type=oneshot
+        RemainAfterExit=yes
+        ExecStart=ip address replace %1$s dev lo
+        ExecStop=sh -c 'while test -e /root/slow; do sleep 1; done; ip address del %1$s dev lo'
+        TimeoutStopSec=infinity
+        """
+            .formatted(ADDRESS));
+    String jailed =
+        "[Service]\nRootDirectory=/srv/jail\nBindReadOnlyPaths=/usr\nExecStart=/usr/bin/sleep 1d\n";
+    guest.write(UNITS + "blind.service", jailed);
+    guest.write(UNITS + "jailed.service", jailed + "RootDirectoryStartOnly=yes\n");
+    guest.write("/root/work", web.stubbornWork("legacy", "a"));
+    guest.write(
+        "/etc/init.d/legacy",
+        """
+        #!/bin/sh
+        . /lib/lsb/init-functions
+        case $1 in
+          start) start-stop-daemon -S -b -m -p /run/legacy.pid -a /bin/bash -- /root/work ;;
+          stop) start-stop-daemon -K -o -s KILL -p /run/legacy.pid ;;
+        esac
+        """);
+    guest.run(
+        """
+        mkdir -p /srv/jail/usr; ln -s usr/lib usr/lib64 /srv/jail
+        rm /etc/systemd/system-generators/systemd-sysv-generator
+        chmod +x /etc/init.d/legacy; systemctl daemon-reload
+        """);
+    guest.run(web.install("--unit address --unit jailed --unit legacy"));
+    awaitActive();
+    web.startPlainMember();
+  }
+
+  @Test
+  @Order(1)
+  void aStopThatWasCutShortIsReportedUntilTheOperatorHasCleanedUp() throws Exception {
+    guest.run("touch /root/slow");
+    FaultRepair partition = guest.machine().isolate();
+    web.assertWorkOn("plain", "command");
+    partition.repair();
+    await("a to stand by", () -> web.group.isReady("a"));
+
+    assertThat(hasAddress()).isTrue();
+    awaitWarning(true);
+    assertThat(web.baton("status")).contains(WARNING);
+
+    guest.run("ip address del " + ADDRESS + " dev lo; rm /run/baton-units/web/pending-stops/*");
+    awaitWarning(false);
+  }
+
+  @Test
+  @Order(2)
+  void aUnitThatRunsOnAStandbyIsReportedAndStopped() throws Exception {
+    guest.write(
+        UNITS + "address.service.d/zzz.conf",
+        "[Unit]\nConditionPathExists=\n[Service]\nExecCondition=\n");
+    guest.run("systemctl daemon-reload; systemctl start address");
+    assertThat(hasAddress()).isTrue();
+
+    awaitWarning(true);
+    guest.run("rm /root/slow");
+
+    awaitWarning(false);
+    assertThat(hasAddress()).isFalse();
+  }
+
+  @Test
+  @Order(3)
+  void theDeathOfAnInitScriptsDaemonFailsOverAndACleanStopIsNotReported() throws Exception {
+    web.group.switchoverTo("a");
+    awaitActive();
+
+    guest.run("systemctl is-active jailed; kill -KILL $(cat /run/legacy.pid)");
+
+    web.assertWorkOn("plain", "command");
+    await("a to stand by", () -> web.group.isReady("a"));
+    assertThat(web.baton("history web -o wide")).contains("daemon of legacy.service has exited");
+    assertThat(web.baton("status")).doesNotContain(WARNING);
+    assertThat(hasAddress()).isFalse();
+  }
+
+  @Test
+  @Order(4)
+  void aRootDirectoryThatHidesTheLeaseIsRefusedBeforeTheAdoption() {
+    guest.run("systemctl start blind");
+
+    CommandResult refusal = guest.tryRun(web.install("--unit blind"));
+
+    assertThat(refusal.exitCode()).isEqualTo(2);
+    assertThat(refusal.output()).contains("blind.service", "RootDirectoryStartOnly=yes");
+    assertThat(guest.run("systemctl is-active blind")).isEqualTo("active");
+  }
+
+  private static void awaitActive() throws InterruptedException {
+    await("a to be active", () -> web.group.actives().contains("a"));
+    web.assertWorkOn("a", "legacy");
+  }
+
+  private static boolean hasAddress() {
+    return guest.run("ip -br address").contains(ADDRESS);
+  }
+
+  private static void awaitWarning(boolean present) throws InterruptedException {
+    await(
+        "the warning to " + (present ? "appear" : "end"),
+        () ->
+            web.group
+                .member("a")
+                .filter(a -> a.getReadinessDetail().startsWith("unit-not-stopped") == present)
+                .isPresent());
+  }
+}
