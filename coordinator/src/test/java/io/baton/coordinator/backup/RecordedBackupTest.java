@@ -43,7 +43,7 @@ final class RecordedBackupTest {
   }
 
   @ParameterizedTest(name = "level {0}")
-  @CsvSource({"2, 1798291818326, 28", "3, 1798524960767, 33"})
+  @CsvSource({"2, 1798291818326, 28", "3, 1798524960767, 33", "4, 1798727641653, 44"})
   void theBackupIsReadCompletely(int level, long revision, int events) throws IOException {
     Backup backup = read(level);
 
@@ -59,7 +59,7 @@ final class RecordedBackupTest {
   }
 
   @ParameterizedTest(name = "level {0}")
-  @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.THIRD})
+  @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.THIRD, FeatureLevel.FOURTH})
   void aRestoredClusterKeepsItsSettingsAndHistoryAndContinuesAtAHigherRevision(
       int level, @TempDir Path data) throws IOException {
     Backup backup = read(level);
@@ -110,6 +110,13 @@ final class RecordedBackupTest {
           .isEqualTo(3);
       assertThat(state.entities().filter(JobState.class::isInstance)).hasSize(1);
     }
+    if (level >= FeatureLevel.FOURTH) {
+      GroupSpec db = spec(state, "db");
+      assertThat(db.setting(GroupSetting.MIN_IN_SYNC)).isEqualTo(2);
+      assertThat(db.setting(GroupSetting.MAX_IN_SYNC)).isEqualTo(3);
+      assertThat(db.setting(GroupSetting.RETAIN_ABSENT)).isEqualTo(3_600_000);
+      assertThat(shards.setting(GroupSetting.LOCK_DELAY_SCOPE)).as("all").isEqualTo(2);
+    }
   }
 
   private static GroupSpec spec(ClusterState state, String group) {
@@ -117,7 +124,7 @@ final class RecordedBackupTest {
   }
 
   @ParameterizedTest(name = "level {0}")
-  @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.THIRD})
+  @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.THIRD, FeatureLevel.FOURTH})
   void aDirectoryWithMinimumHoldTimesDiffersFromOneThatAReleaseRestored(
       int level, @TempDir Path data) throws IOException {
     Backup recorded = read(level);

@@ -12,6 +12,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.UUID;
 
@@ -33,6 +34,10 @@ public final class RecordedLog {
 
   private final ClusterState state = ClusterState.empty();
   private final MessageDigest digest = sha256();
+
+  /** The text of each entity, because a round leaves most of them unchanged. */
+  private final IdentityHashMap<Record, String> texts = new IdentityHashMap<>();
+
   private long rounds;
 
   /** Parses the rounds of a recorded log. */
@@ -81,7 +86,7 @@ public final class RecordedLog {
     result.renewals().forEach(r -> add(RecordText.write(r)));
     result.outcomes().forEach(o -> add(digestText(o)));
     result.events().forEach(e -> add(RecordText.write(e)));
-    state.entities().forEach(e -> add(RecordText.write((Record) e)));
+    state.entities().forEach(e -> add(texts.computeIfAbsent((Record) e, RecordText::write)));
     return HexFormat.of().formatHex(digestSoFar(), 0, 8);
   }
 

@@ -47,9 +47,15 @@ final class RecordedLogTest {
       MissJob ProposeInSync ReleaseOverdue Releasing ReportCrash ReportReplica RequestJob
       RevokeLock
       """;
+  private static final String COMMANDS_ADDED_BY_LEVEL_4 =
+      """
+      ChangeToken ExpireTokens ForgetAbsent ForgetReplica ReviewJob RunJob StartReplicaTask
+      SuspendJob Sweep
+      """;
 
   @ParameterizedTest(name = "level {0}")
-  @ValueSource(ints = {FeatureLevel.FIRST, FeatureLevel.SECOND, FeatureLevel.THIRD})
+  @ValueSource(
+      ints = {FeatureLevel.FIRST, FeatureLevel.SECOND, FeatureLevel.THIRD, FeatureLevel.FOURTH})
   void aRecordedLogReplaysToTheSameDigests(int level) throws IOException {
     long rounds = 0;
     for (Map.Entry<String, List<String>> cluster : clusters(level).entrySet()) {
@@ -70,7 +76,8 @@ final class RecordedLogTest {
   }
 
   @ParameterizedTest(name = "level {0}")
-  @ValueSource(ints = {FeatureLevel.FIRST, FeatureLevel.SECOND, FeatureLevel.THIRD})
+  @ValueSource(
+      ints = {FeatureLevel.FIRST, FeatureLevel.SECOND, FeatureLevel.THIRD, FeatureLevel.FOURTH})
   void aRecordedLogCoversEveryCommandOfItsLevelAndTheCommonRejections(int level)
       throws IOException {
     Set<String> accepted = new TreeSet<>();
@@ -101,7 +108,11 @@ final class RecordedLogTest {
   }
 
   private static List<String> commandsOf(int level) {
-    return Stream.of(COMMANDS_OF_LEVEL_1, COMMANDS_ADDED_BY_LEVEL_2, COMMANDS_ADDED_BY_LEVEL_3)
+    return Stream.of(
+            COMMANDS_OF_LEVEL_1,
+            COMMANDS_ADDED_BY_LEVEL_2,
+            COMMANDS_ADDED_BY_LEVEL_3,
+            COMMANDS_ADDED_BY_LEVEL_4)
         .limit(level)
         .flatMap(names -> Stream.of(names.strip().split("\\s+")))
         .toList();

@@ -17,7 +17,9 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +65,11 @@ public final class RecordText {
           OperatingState.class, OperatingState.NORMAL,
           WithheldFailovers.class, WithheldFailovers.NONE);
 
+  /** Caches reflection, which would otherwise dominate a replay. */
+  private static final Map<Class<?>, RecordComponent[]> COMPONENTS = new ConcurrentHashMap<>();
+
+  private static final Map<Class<?>, List<Class<?>>> SUBTYPES = new ConcurrentHashMap<>();
+
   private final String text;
   private int offset;
 
@@ -74,7 +81,8 @@ public final class RecordText {
 
   public static String write(Record record) {
     StringBuilder components = new StringBuilder();
-    for (RecordComponent component : record.getClass().getRecordComponents()) {
+    for (RecordComponent component :
+        COMPONENTS.computeIfAbsent(record.getClass(), Class::getRecordComponents)) {
       Object value = valueOf(record, component);
       if (value != null && !isDefault(value)) {
         components
@@ -166,7 +174,7 @@ public final class RecordText {
   }
 
   private static Class<?> findRecordType(Class<?> declared, String name) {
-    return SealedRecords.of(declared).stream()
+    return SUBTYPES.computeIfAbsent(declared, type -> List.copyOf(SealedRecords.of(type))).stream()
         .filter(c -> recordedName(c.getSimpleName()).equals(name))
         .findFirst()
         .orElseThrow(
@@ -209,6 +217,10 @@ public final class RecordText {
   private static Object scalar(Class<?> type, String token) {
     if (type == long.class || type == Long.class) {
       return Long.valueOf(token);
+    }
+    if (type == OptionalLong.class) {
+      String number = token.replaceAll("[^-0-9]", "");
+      return number.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(number));
     }
     if (type == int.class) {
       return Integer.valueOf(token);

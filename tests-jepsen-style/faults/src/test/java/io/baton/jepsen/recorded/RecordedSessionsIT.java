@@ -55,6 +55,13 @@ final class RecordedSessionsIT {
     replay("sessions-3.txt", level);
   }
 
+  @ParameterizedTest(name = "at feature level {0}")
+  @ValueSource(ints = {FeatureLevel.FOURTH, FeatureLevel.LATEST})
+  void agentsOfTheFourthReleaseGetTheRecordedResponses(int level)
+      throws IOException, InterruptedException {
+    replay("sessions-4.txt", level);
+  }
+
   private void replay(String file, int level) throws IOException, InterruptedException {
     try (FrozenClockCoordinator coordinator = new FrozenClockCoordinator(level)) {
       List<CompletableFuture<CommandLine>> commands = new ArrayList<>();

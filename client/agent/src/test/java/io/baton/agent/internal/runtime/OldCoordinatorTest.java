@@ -33,6 +33,11 @@ final class OldCoordinatorTest {
     replay("sessions-3.txt", 1_798_524_960_727L, 1_798_524_960_742L);
   }
 
+  @Test
+  void worksWithACoordinatorOfTheFourthRelease() throws Exception {
+    replay("sessions-4.txt", 1_798_727_641_613L, 1_798_727_641_627L);
+  }
+
   /**
    * Replays the session of member a, which becomes active, is switched over, becomes active again,
    * and closes.
