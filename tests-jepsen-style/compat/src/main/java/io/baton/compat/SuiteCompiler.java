@@ -31,7 +31,10 @@ final class SuiteCompiler {
     this.modules = released;
     libraries =
         current.stream()
-            .filter(module -> Set.of("client/agent", "coordinator").contains(module.name()))
+            .filter(
+                module ->
+                    Set.of("client/agent", "coordinator", "tests-jepsen-style/machines")
+                        .contains(module.name()))
             .map(MavenModule::classPath)
             .collect(Collectors.joining(File.pathSeparator));
   }

@@ -80,13 +80,23 @@ public final class SuiteMain implements TestExecutionListener, PostDiscoveryFilt
   @Override
   public FilterResult apply(TestDescriptor test) {
     boolean needsServers =
-        test.getTags().contains(TestTag.create("brokers"))
+        declaresNeeds(test)
+            || test.getTags().contains(TestTag.create("brokers"))
             || testClass.matches("io\\.baton\\.fence\\..*IT");
     if (needsServers != withServers && test.getSource().orElse(null) instanceof MethodSource) {
       record(nameOf(test.getSource()), Status.NOT_SELECTED, "");
       return FilterResult.includedIf(false);
     }
     return FilterResult.includedIf(true);
+  }
+
+  /** Since 0.4.0, a test that starts a server is annotated with {@code Requires}. */
+  private static boolean declaresNeeds(TestDescriptor test) {
+    return test.getSource().orElse(null) instanceof MethodSource method
+        && Stream.concat(
+                Stream.of(method.getJavaClass().getAnnotations()),
+                Stream.of(method.getJavaMethod().getAnnotations()))
+            .anyMatch(each -> each.annotationType().getName().equals("io.baton.testing.Requires"));
   }
 
   @Override

@@ -75,7 +75,7 @@ final class ReleasedTestsIT {
     return start(Map.of());
   }
 
-  /** The fence's released tests start their own database servers. */
+  /** The fence's released tests, and all tests since 0.4.0, start their own servers. */
   @TestFactory
   @Requires({
     Need.KAFKA,
@@ -84,7 +84,11 @@ final class ReleasedTestsIT {
     Need.POSTGRES,
     Need.PGBOUNCER,
     Need.MARIADB,
-    Need.GALERA
+    Need.GALERA,
+    Need.MYSQL_5_7,
+    Need.H2_2_1,
+    Need.JAVA_21,
+    Need.KUBERNETES
   })
   List<DynamicTest> testsWithServersPass() throws IOException, InterruptedException {
     Kafka kafka = new Kafka(machines.machine("kafka"));
