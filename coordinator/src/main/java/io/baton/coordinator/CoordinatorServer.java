@@ -32,6 +32,7 @@ import io.baton.coordinator.raft.RatisLog;
 import io.baton.coordinator.raft.RatisVoterChanges;
 import io.baton.coordinator.raft.digest.Quarantine;
 import io.baton.coordinator.raft.digest.StateComparison;
+import io.baton.coordinator.rpc.ApiOptions;
 import io.baton.coordinator.rpc.ApiServer;
 import io.baton.coordinator.rpc.CoordinatorIdentity;
 import io.baton.coordinator.rpc.DoctorEndpoint;
@@ -234,7 +235,8 @@ final class CoordinatorServer {
             version,
             settings.safeTtlMillis(),
             settings.electionMillisMax(),
-            mode.isTemporary());
+            mode.isTemporary(),
+            new ApiOptions(config.node().forceAccessChanges(), config.node().staleCopyWarnings()));
 
     DoctorEndpoint doctor =
         new DoctorEndpoint(
@@ -276,7 +278,9 @@ final class CoordinatorServer {
                   peers::channel,
                   trust,
                   List.of(own.http().advertise().host(), own.http().bind().host())));
-      StatusPage.PATHS.forEach(path -> ops.route(path, page));
+      StatusPage.PATHS.stream()
+          .filter(path -> config.node().rootRedirect() || !path.equals("/"))
+          .forEach(path -> ops.route(path, page));
     }
 
     disk.startMonitoring(faults);

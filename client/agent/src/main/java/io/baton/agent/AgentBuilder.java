@@ -144,7 +144,9 @@ public final class AgentBuilder {
    * @param settings the keys and values of a group file, or an empty map for the defaults. Nested
    *     keys are joined with dots, as in {@code checks.web.http}. The items of a list are separated
    *     by commas, or numbered, as in {@code zones.0}
-   * @throws InvalidSettingException if a key is unknown, or a value cannot be parsed
+   * @throws InvalidSettingException if a key is unknown, or a value cannot be parsed. An ambiguous
+   *     value, such as {@code history=90M}, is only a warning with the system property {@code
+   *     baton.strict-create-group=false}, or {@code BATON_STRICT_CREATE_GROUP=false}
    */
   public AgentBuilder createGroup(Map<String, String> settings) {
     GroupDefinition group = group();

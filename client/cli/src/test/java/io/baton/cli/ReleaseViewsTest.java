@@ -42,6 +42,16 @@ final class ReleaseViewsTest {
   }
 
   @Test
+  void theCheckIgnoresOnlyTheProblemsThatItIsToldTo() {
+    coordinator.replies(status(PENDING));
+
+    assertThat(run("status --check scheduler --ignore ttl-unsafe").code()).isEqualTo(10);
+    CommandRun ignoring = run("status --check scheduler --ignore ttl-unsafe,handover-pending");
+    assertThat(ignoring.code()).as(ignoring.out()).isZero();
+    assertThat(run("status --check --ignore pending").code()).isEqualTo(2);
+  }
+
+  @Test
   void aGroupWhoseOnlyHolderIsStartingIsDown() {
     coordinator.replies(status(Samples.lease().toBuilder().setStarted(false).build()));
 

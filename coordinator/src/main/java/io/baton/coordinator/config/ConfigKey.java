@@ -43,6 +43,20 @@ enum ConfigKey {
    * startup has finished, even without a quorum.
    */
   NODE_GRPC_HEALTH("node.grpc-health", "readiness"),
+  /** Whether the root of the HTTP port redirects to the status page. Otherwise it returns 404. */
+  NODE_ROOT_REDIRECT("node.root-redirect", "true"),
+  /**
+   * Treats every change of accounts as if it had {@code --force}, which clients before 0.4.0 cannot
+   * send. A grant with a token then removes the limits that it omits, and {@code baton access
+   * enable} can lock out running members.
+   */
+  NODE_FORCE_ACCESS_CHANGES("node.force-access-changes", "false"),
+  /**
+   * Whether a replicated group has a warning below feature level 4, and an asynchronous one while
+   * its members cannot detach. Turning the warnings off does not remove the risk of promoting a
+   * stale copy.
+   */
+  NODE_STALE_COPY_WARNINGS("node.stale-copy-warnings", "true"),
   /**
    * Allows listening on non-loopback addresses without TLS. Anyone who can reach the ports then
    * controls the cluster.

@@ -90,6 +90,11 @@ public final class ConfigLoader {
     Optional<Boolean> statusPage = values.value(ConfigKey.NODE_STATUS_PAGE, Quantities::bool);
     Optional<GrpcHealth> grpcHealth =
         values.value(ConfigKey.NODE_GRPC_HEALTH, ConfigLoader::grpcHealth);
+    Optional<Boolean> rootRedirect = values.value(ConfigKey.NODE_ROOT_REDIRECT, Quantities::bool);
+    Optional<Boolean> forceAccessChanges =
+        values.value(ConfigKey.NODE_FORCE_ACCESS_CHANGES, Quantities::bool);
+    Optional<Boolean> staleCopyWarnings =
+        values.value(ConfigKey.NODE_STALE_COPY_WARNINGS, Quantities::bool);
     Optional<Boolean> insecure = values.value(ConfigKey.INSECURE, Quantities::bool);
     Optional<TimingConfig> timing =
         values.value(ConfigKey.ELECTION_TIMEOUT, Function.identity()).flatMap(this::timing);
@@ -129,7 +134,10 @@ public final class ConfigLoader {
                     avoidLeadership.orElseThrow(),
                     statusPage.orElseThrow(),
                     grpcHealth.orElseThrow(),
-                    exitOnLostDisk.orElseThrow()),
+                    exitOnLostDisk.orElseThrow(),
+                    rootRedirect.orElseThrow(),
+                    forceAccessChanges.orElseThrow(),
+                    staleCopyWarnings.orElseThrow()),
                 insecure.orElseThrow(),
                 values.coordinators(),
                 timing.orElseThrow(),

@@ -10,7 +10,10 @@ public record NodeConfig(
     boolean avoidLeadership,
     boolean statusPage,
     GrpcHealth grpcHealth,
-    boolean exitOnLostDisk) {
+    boolean exitOnLostDisk,
+    boolean rootRedirect,
+    boolean forceAccessChanges,
+    boolean staleCopyWarnings) {
   /** What the gRPC health service reports. */
   public enum GrpcHealth {
     /** Readiness for a named service, and liveness if no service is named. */

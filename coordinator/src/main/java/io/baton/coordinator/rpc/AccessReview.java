@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  * and its dry run get the same review. It depends on who is connected, so it is not part of the
  * replicated decision, and applies at every feature level.
  */
-record AccessReview(AuthInterceptor auth, VoterChanges voterChanges, PeerWatchers peers) {
+record AccessReview(
+    AuthInterceptor auth, VoterChanges voterChanges, PeerWatchers peers, ApiOptions options) {
   private static final int MAX_NAMED_CLIENTS = 4;
   private static final String PLAINTEXT =
       "cannot enable access control while a Raft port accepts plaintext connections; first set"
@@ -39,13 +40,14 @@ record AccessReview(AuthInterceptor auth, VoterChanges voterChanges, PeerWatcher
   /** Starts a review. Must be called on the core thread. The future completes on any thread. */
   CompletableFuture<Verdict> of(
       ClusterState state, Caller caller, ChangeAccessRequest request, AccessCommand command) {
+    boolean forced = request.getForce() || options.forceAccessChanges();
     AccessImpact change = new AccessImpact(state, auth, command);
     Optional<Outcome.Rejected> refusal =
         checkCaller(state.access(), caller, request)
             .map(reason -> refusal("", reason))
             .or(
                 () ->
-                    command instanceof AccessCommand.GrantAccess grant && !request.getForce()
+                    command instanceof AccessCommand.GrantAccess grant && !forced
                         ? GrantGuard.check(state.access(), grant.account())
                             .map(reason -> refusal("force", reason))
                         : Optional.empty());
@@ -78,11 +80,7 @@ record AccessReview(AuthInterceptor auth, VoterChanges voterChanges, PeerWatcher
                   impact,
                   refusal
                       .or(() -> checkTls(withoutTls))
-                      .or(
-                          () ->
-                              request.getForce()
-                                  ? Optional.empty()
-                                  : checkHarm(impact, unidentified)));
+                      .or(() -> forced ? Optional.empty() : checkHarm(impact, unidentified)));
             });
   }
 

@@ -272,7 +272,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         out,
         () -> {
           GroupBatchUpdate apply =
-              new GroupBatchUpdate(limit, cluster.safeTtlMillis(), request, out);
+              new GroupBatchUpdate(limit, cluster.specWarnings(), request, out);
           enqueue(out, apply::start);
         });
   }
@@ -522,7 +522,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         out,
         () -> {
           Function<StateView, Optional<ListMembersResponse>> query =
-              new MemberQueries(cluster.safeTtlMillis(), scope()).list(request);
+              new MemberQueries(cluster.specWarnings(), scope()).list(request);
           enqueue(
               out,
               () ->
@@ -665,7 +665,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
   /** Returns the group queries for the caller. Must be called on the gRPC thread. */
   private GroupQueries groups() {
-    return new GroupQueries(cluster.safeTtlMillis(), scope());
+    return new GroupQueries(cluster.specWarnings(), scope());
   }
 
   private void enqueue(StreamObserver<?> out, Runnable work) {

@@ -124,7 +124,10 @@ public final class ApiServer implements AutoCloseable {
             .addService(
                 startup.guard(
                     new AccessEndpoint(
-                        api, core, auth, new AccessReview(auth, voterChanges, peerWatchers))))
+                        api,
+                        core,
+                        auth,
+                        new AccessReview(auth, voterChanges, peerWatchers, identity.options()))))
             .addService(startup.guard(new SessionEndpoint(api, core, auth, identity.devCluster())))
             .addService(startup.guard(new WatchEndpoint(api, core)))
             .addService(startup.guard(new BackupEndpoint(api, core, auth, backups)))

@@ -1,7 +1,7 @@
 package io.baton.coordinator.rpc;
 
 /**
- * The information that this coordinator reports about itself to clients.
+ * The information that this coordinator reports about itself to clients, and its API options.
  *
  * @param safeTtlMillis the shortest TTL with which leases survive the loss of the coordinator
  *     leader
@@ -15,13 +15,14 @@ public record CoordinatorIdentity(
     String version,
     long safeTtlMillis,
     long electionMaxMillis,
-    boolean devCluster) {
+    boolean devCluster,
+    ApiOptions options) {
   /**
    * Creates the identity of a coordinator that holds no elections and is not part of a development
    * cluster.
    */
   public CoordinatorIdentity(
       String clusterName, String coordinatorId, String version, long safeTtlMillis) {
-    this(clusterName, coordinatorId, version, safeTtlMillis, 0, false);
+    this(clusterName, coordinatorId, version, safeTtlMillis, 0, false, ApiOptions.DEFAULT);
   }
 }

@@ -45,7 +45,7 @@ final class GroupBatchUpdate {
 
   private final CoordinatorApi api;
   private final GroupLimit limit;
-  private final long safeTtlMillis;
+  private final SpecWarnings specWarnings;
   private final ApplyGroupsRequest request;
   private final RequestId id;
   private final Actor actor;
@@ -64,12 +64,12 @@ final class GroupBatchUpdate {
    */
   GroupBatchUpdate(
       GroupLimit limit,
-      long safeTtlMillis,
+      SpecWarnings specWarnings,
       ApplyGroupsRequest request,
       StreamObserver<ApplyGroupsResponse> out) {
     this.api = limit.api();
     this.limit = limit;
-    this.safeTtlMillis = safeTtlMillis;
+    this.specWarnings = specWarnings;
     this.request = request;
     this.id = RequestCodec.id(request.getId());
     this.actor = RequestCodec.actor(request.getActor());
@@ -108,8 +108,7 @@ final class GroupBatchUpdate {
     }
     try {
       GroupSpec after = decode(requested, before);
-      List<String> warnings =
-          SpecWarnings.of(view.state(), requested.getName(), after, safeTtlMillis);
+      List<String> warnings = specWarnings.of(view.state(), requested.getName(), after);
       GroupCommand command = command(requested, before, after);
       Outcome.Rejected refused = view.state().rejectionOf(command);
       if (before != null && before.spec().equals(after) && !before.deleting()) {

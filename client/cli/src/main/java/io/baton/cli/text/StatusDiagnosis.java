@@ -35,6 +35,11 @@ public record StatusDiagnosis(ProblemFacts facts, Problems problems) {
     return new StatusDiagnosis(facts, Problems.of(facts));
   }
 
+  /** Returns a diagnosis in which the problems of these codes do not affect the health. */
+  public StatusDiagnosis ignoring(List<ProblemCode> codes) {
+    return new StatusDiagnosis(facts, problems.withNotes(codes));
+  }
+
   public GetStatusResponse status() {
     return facts.status();
   }

@@ -100,6 +100,24 @@ final class SpecSettingsTest {
         .isEqualTo(GroupSpecCodec.encode(Map.of(key, sum)));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "history, 90M, 90m",
+    "lock-delay, 30.000 ms, 30ms",
+    "checks.d.min-free, 1.500 MB, 1536KB"
+  })
+  void createGroupCanReadAmbiguousValuesAsInRelease030(String key, String value, String meaning) {
+    System.setProperty("baton.strict-create-group", "false");
+    try {
+      Agent.builder().group("g").createGroup(Map.of(key, value));
+
+      assertThat(GroupSpecCodec.encode(Map.of(key, value)))
+          .isEqualTo(GroupSpecCodec.encode(Map.of(key, meaning)));
+    } finally {
+      System.clearProperty("baton.strict-create-group");
+    }
+  }
+
   /** Nests keys with dots, as the entries of a flow mapping. */
   private static String yaml(Map<String, String> settings) {
     StringJoiner entries = new StringJoiner(", ");

@@ -50,6 +50,10 @@ public final class Problems {
           SettingRules::check,
           JobRules::check);
 
+  private static final Comparator<Problem> ORDER =
+      Comparator.comparing(Problem::group)
+          .thenComparing(Problem::severity, Comparator.reverseOrder());
+
   private final List<Problem> all;
   private final Map<String, List<Problem>> byGroup;
 
@@ -72,9 +76,7 @@ public final class Problems {
       Collection<String> names = groups.stream().map(GroupFacts::name).collect(Collectors.toSet());
       found.removeIf(problem -> !problem.group().isEmpty() && !names.contains(problem.group()));
     }
-    found.sort(
-        Comparator.comparing(Problem::group)
-            .thenComparing(Problem::severity, Comparator.reverseOrder()));
+    found.sort(ORDER);
     return new Problems(withOnsets(found, facts.status().getProblemOnsetsList()));
   }
 
@@ -93,6 +95,15 @@ public final class Problems {
                     ? problem.since(firstSeen.getOrDefault(problem.key(), 0L))
                     : problem)
         .toList();
+  }
+
+  /** Returns the same problems, with those of the given codes as notes. */
+  public Problems withNotes(Collection<ProblemCode> codes) {
+    return new Problems(
+        all.stream()
+            .map(each -> codes.contains(each.code()) ? each.withSeverity(Severity.NOTE) : each)
+            .sorted(ORDER)
+            .toList());
   }
 
   public List<Problem> all() {

@@ -48,7 +48,8 @@ final class MemberWarnings {
    * Returns the warnings that would apply if the named group had this spec. A group without members
    * has none.
    */
-  static List<String> of(ClusterState state, String name, GroupSpec spec) {
+  static List<String> of(
+      ClusterState state, String name, GroupSpec spec, boolean aboutStaleCopies) {
     Group group = state.group(name);
     if (group == null || group.members().isEmpty()) {
       return List.of();
@@ -60,8 +61,8 @@ final class MemberWarnings {
             check.spread(),
             check.maxLag(),
             check.replication(),
-            check.replicationLevel(),
-            check.detaching(),
+            check.replicationLevel().filter(warning -> aboutStaleCopies),
+            check.detaching().filter(warning -> aboutStaleCopies),
             check.preferences(),
             check.priorities(),
             check.peers(),

@@ -7,15 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Builds warnings about settings in a group spec that weaken Baton's guarantees. Pure. */
-public final class SpecWarnings {
-  private SpecWarnings() {}
+public record SpecWarnings(long safeTtlMillis, boolean aboutStaleCopies) {
 
   /**
    * Returns the warnings about the spec itself, followed by the {@link MemberWarnings} for the
    * group.
    */
-  public static List<String> of(
-      ClusterState state, String group, GroupSpec spec, long safeTtlMillis) {
+  public List<String> of(ClusterState state, String group, GroupSpec spec) {
     FailoverPolicy failover = spec.failover();
     List<String> warnings = new ArrayList<>();
     if (spec.ttlMillis() < safeTtlMillis) {
@@ -37,7 +35,7 @@ public final class SpecWarnings {
           "two members may be working at once: with hold-if-fenced, the active member keeps working"
               + " when no coordinator responds; only a fence stops the old holder");
     }
-    warnings.addAll(MemberWarnings.of(state, group, spec));
+    warnings.addAll(MemberWarnings.of(state, group, spec, aboutStaleCopies));
     return warnings;
   }
 }

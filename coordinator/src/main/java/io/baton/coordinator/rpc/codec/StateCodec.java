@@ -36,12 +36,12 @@ import java.util.function.Function;
 public final class StateCodec {
   private final StateView view;
   private final LeaseCodec leases;
-  private final long safeTtlMillis;
+  private final SpecWarnings specWarnings;
 
-  public StateCodec(StateView view, long safeTtlMillis, GroupScope scope) {
+  public StateCodec(StateView view, SpecWarnings specWarnings, GroupScope scope) {
     this.view = view;
     this.leases = new LeaseCodec(view, scope);
-    this.safeTtlMillis = safeTtlMillis;
+    this.specWarnings = specWarnings;
   }
 
   public io.baton.proto.v1.Group encode(Group group) {
@@ -58,7 +58,7 @@ public final class StateCodec {
             .setJobsOnly(view.state().isJobsOnly(group))
             .setCandidates(countCandidates(group));
     group.leases().forEach(lease -> wire.addLeases(leases.encode(group, lease)));
-    wire.addAllWarnings(SpecWarnings.of(view.state(), info.name(), info.spec(), safeTtlMillis));
+    wire.addAllWarnings(specWarnings.of(view.state(), info.name(), info.spec()));
     encode(info.operating(), wire);
     heldBack(group).forEach(wire::addHeldBack);
     wire.addAllVacancies(VacancyCodec.encode(group));

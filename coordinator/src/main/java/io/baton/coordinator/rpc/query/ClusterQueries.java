@@ -6,6 +6,7 @@ import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.AgentMessageCodec;
 import io.baton.coordinator.rpc.codec.DrainCodec;
 import io.baton.coordinator.rpc.codec.FieldValidation;
+import io.baton.coordinator.rpc.codec.SpecWarnings;
 import io.baton.coordinator.rpc.codec.StateCodec;
 import io.baton.coordinator.service.LogStatus;
 import io.baton.coordinator.service.StateVerdict;
@@ -62,8 +63,8 @@ public final class ClusterQueries {
     moreFacts.add(facts);
   }
 
-  public long safeTtlMillis() {
-    return identity.safeTtlMillis();
+  public SpecWarnings specWarnings() {
+    return new SpecWarnings(identity.safeTtlMillis(), identity.options().staleCopyWarnings());
   }
 
   public HelloResponse hello(StateView view) {
@@ -155,7 +156,7 @@ public final class ClusterQueries {
   }
 
   private void addGroups(StateView view, GroupScope scope, GetStatusResponse.Builder status) {
-    StateCodec codec = new StateCodec(view, identity.safeTtlMillis(), scope);
+    StateCodec codec = new StateCodec(view, specWarnings(), scope);
     int omitted = 0;
     for (Group group : scope.select(view.state().groups(), "")) {
       if (status.getGroupsCount() < FieldValidation.MAX_PAGE) {

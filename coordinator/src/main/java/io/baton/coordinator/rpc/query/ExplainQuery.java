@@ -7,6 +7,7 @@ import io.baton.coordinator.rpc.codec.EventCodec;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.LeaseCodec;
 import io.baton.coordinator.rpc.codec.ReplicationCodec;
+import io.baton.coordinator.rpc.codec.SpecWarnings;
 import io.baton.coordinator.rpc.codec.StateCodec;
 import io.baton.coordinator.rpc.codec.VacancyCodec;
 import io.baton.coordinator.service.StateView;
@@ -155,7 +156,7 @@ public final class ExplainQuery {
       List<Member> former = new ArrayList<>(group.formerMembers());
       Collections.reverse(former);
       former.stream()
-          .map(new StateCodec(view, 0, scope).members(group))
+          .map(new StateCodec(view, new SpecWarnings(0, false), scope).members(group))
           .forEach(response::addFormerMembers);
     }
   }

@@ -19,12 +19,12 @@ import java.util.function.Function;
  * Builds the queries that read groups. Each query is a short function that runs on the core thread.
  */
 public final class GroupQueries {
-  private final long safeTtlMillis;
+  private final SpecWarnings specWarnings;
   private final GroupScope scope;
 
-  public GroupQueries(long safeTtlMillis, GroupScope scope) {
+  public GroupQueries(SpecWarnings specWarnings, GroupScope scope) {
     this.scope = scope;
-    this.safeTtlMillis = safeTtlMillis;
+    this.specWarnings = specWarnings;
   }
 
   public Function<StateView, ListGroupsResponse> list(ListGroupsRequest request) {
@@ -34,7 +34,7 @@ public final class GroupQueries {
   }
 
   private ListGroupsResponse list(StateView view, String after, int limit) {
-    StateCodec codec = new StateCodec(view, safeTtlMillis, scope);
+    StateCodec codec = new StateCodec(view, specWarnings, scope);
     ListGroupsResponse.Builder page =
         ListGroupsResponse.newBuilder().setRevision(view.state().revision());
     for (Group group : scope.select(view.state().groups(), after)) {
@@ -66,7 +66,7 @@ public final class GroupQueries {
   /** Returns the encoded group, or empty if it does not exist. */
   public Optional<io.baton.proto.v1.Group> find(StateView view, String name) {
     return Optional.ofNullable(view.state().group(name))
-        .map(new StateCodec(view, safeTtlMillis, scope)::encode);
+        .map(new StateCodec(view, specWarnings, scope)::encode);
   }
 
   /**
@@ -77,7 +77,7 @@ public final class GroupQueries {
     return io.baton.proto.v1.Group.newBuilder()
         .setName(name)
         .setSpec(SpecCodec.encode(spec))
-        .addAllWarnings(SpecWarnings.of(view.state(), name, spec, safeTtlMillis))
+        .addAllWarnings(specWarnings.of(view.state(), name, spec))
         .build();
   }
 }

@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc.query;
 
 import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.FieldValidation;
+import io.baton.coordinator.rpc.codec.SpecWarnings;
 import io.baton.coordinator.rpc.codec.StateCodec;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.Group;
@@ -16,12 +17,12 @@ import java.util.function.Function;
 
 /** Lists present and gone members, ordered by group and id. */
 public final class MemberQueries {
-  private final long safeTtlMillis;
+  private final SpecWarnings specWarnings;
   private final GroupScope scope;
 
-  public MemberQueries(long safeTtlMillis, GroupScope scope) {
+  public MemberQueries(SpecWarnings specWarnings, GroupScope scope) {
     this.scope = scope;
-    this.safeTtlMillis = safeTtlMillis;
+    this.specWarnings = specWarnings;
   }
 
   /**
@@ -39,7 +40,7 @@ public final class MemberQueries {
   }
 
   private ListMembersResponse list(StateView view, String only, PageToken after, int limit) {
-    StateCodec codec = new StateCodec(view, safeTtlMillis, scope);
+    StateCodec codec = new StateCodec(view, specWarnings, scope);
     ListMembersResponse.Builder page =
         ListMembersResponse.newBuilder().setRevision(view.state().revision());
     for (Group group : GroupRange.of(view, scope, only, after.fromGroup())) {

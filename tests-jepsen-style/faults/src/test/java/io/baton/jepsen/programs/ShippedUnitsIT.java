@@ -78,6 +78,32 @@ final class ShippedUnitsIT {
         this::theMemberReturnsAfterItsCommandHasExited);
   }
 
+  @Test
+  void withTheShippedDropInOnlyAKilledSupervisorIsRestarted() throws Exception {
+    testbed.startCluster(1);
+    testbed.createGroup("jobs", GroupSpec.newBuilder().setTtlMillis(30_000).build());
+    guest.write("/usr/local/bin/service.sh", SERVICE);
+    guest.write(
+        "/etc/baton/jobs.env",
+        "COMMAND=/bin/sh /usr/local/bin/service.sh\nBATON_ENDPOINTS=%s\n"
+            .formatted(testbed.cluster().apiAddress(0)));
+    guest.run(
+        """
+        mkdir /var/lib/jobs; echo 0 >/var/lib/jobs/stop-seconds
+        install -D -t /etc/systemd/system/baton-run@jobs.service.d /opt/baton/examples/stay-finished.conf
+        systemctl daemon-reload; systemctl start baton-run@jobs
+        """);
+    await("the command runs", this::commandRuns);
+
+    guest.run("rm /var/lib/jobs/pid; kill -9 $(systemctl show --value -p MainPID baton-run@jobs)");
+    await("the command runs again", this::commandRuns);
+    guest.run("kill $(cat /var/lib/jobs/pid)");
+
+    await(
+        "the unit has ended",
+        () -> guest.run("systemctl show --value -p SubState baton-run@jobs").equals("dead"));
+  }
+
   private void startCluster() throws InterruptedException {
     testbed.prepareCluster(ClusterPlan.of(1));
     MutualTls.require(testbed);

@@ -1,6 +1,7 @@
 package io.baton.agent.internal.grpc;
 
 import com.google.protobuf.Message;
+import io.baton.agent.internal.runtime.ExternalSwitch;
 import io.baton.files.Ambiguity;
 import io.baton.files.internal.GroupKey;
 import io.baton.files.internal.WireField;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.LoggerFactory;
 
 /**
  * Converts the settings of a new group to protobuf. The keys are those of a group file, with dots
@@ -33,21 +35,35 @@ public final class GroupSpecCodec {
   private static final int MAX_BYTES = 128 << 10;
 
   private final Map<String, String> settings;
+  private final Ambiguity ambiguity;
   private final GroupSpec.Builder spec = GroupSpec.newBuilder();
   private final Map<String, Check.Builder> checks = new HashMap<>();
 
-  private GroupSpecCodec(Map<String, String> settings) {
+  private GroupSpecCodec(Map<String, String> settings, Ambiguity ambiguity) {
+    this.ambiguity = ambiguity;
     this.settings = settings;
   }
 
   /** Throws an {@link IllegalArgumentException} that names the first key that cannot be read. */
   public static void validate(Map<String, String> settings) {
-    var unused = encode(settings);
+    var unused =
+        encode(
+            settings,
+            (problem, reading) ->
+                LoggerFactory.getLogger(GroupSpecCodec.class)
+                    .warn("createGroup: {}; it is read {}", problem, reading));
   }
 
   /** Converts the settings, or throws like {@link #validate}. */
   public static GroupSpec encode(Map<String, String> settings) {
-    GroupSpecCodec codec = new GroupSpecCodec(settings);
+    return encode(settings, (problem, reading) -> {});
+  }
+
+  private static GroupSpec encode(Map<String, String> settings, Ambiguity ifLenient) {
+    GroupSpecCodec codec =
+        new GroupSpecCodec(
+            settings,
+            ExternalSwitch.STRICT_CREATE_GROUP.isOn() ? Ambiguity.ACCEPT_SUMS : ifLenient);
     settings.forEach(
         (key, value) -> {
           try {
@@ -102,11 +118,10 @@ public final class GroupSpecCodec {
   }
 
   /** Sets a field. Blank text, as templates leave it, sets nothing. */
-  private static void set(
-      Message.Builder message, GroupKey.Section section, String key, String text) {
+  private void set(Message.Builder message, GroupKey.Section section, String key, String text) {
     WireField field = WireField.named(section, key);
     if (!text.isBlank()) {
-      field.read(message, text, Ambiguity.ACCEPT_SUMS);
+      field.read(message, text, ambiguity);
     }
   }
 

@@ -3,6 +3,7 @@ package io.baton.agent.internal.job;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.internal.protocol.job.JobOutcome;
 import io.baton.agent.internal.protocol.job.JobStatus;
+import io.baton.agent.internal.runtime.ExternalSwitch;
 import io.baton.agent.job.JobsUnavailableException;
 import io.baton.agent.job.RunResult;
 import io.baton.agent.job.RunResult.Status;
@@ -18,6 +19,9 @@ public final class SingleRun {
 
   private final JobDriver driver;
   private final SingleRunPlanner planner;
+
+  /** A switch expression that was compiled for 0.3.0 would throw at {@code SUSPENDED}. */
+  private final boolean reportsSuspended = ExternalSwitch.REPORT_SUSPENDED.isOn();
 
   /** Lets time pass, really or on a test clock. */
   @FunctionalInterface
@@ -77,7 +81,8 @@ public final class SingleRun {
   }
 
   private RunResult result(Status status, @Nullable Throwable failure) {
-    return new RunResult(status, lastRun().member(), Optional.ofNullable(failure));
+    Status reported = status == Status.SUSPENDED && !reportsSuspended ? Status.SUPERSEDED : status;
+    return new RunResult(reported, lastRun().member(), Optional.ofNullable(failure));
   }
 
   private JobStatus.LastRun lastRun() {

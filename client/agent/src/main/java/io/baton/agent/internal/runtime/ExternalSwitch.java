@@ -9,7 +9,9 @@ import java.util.Locale;
  */
 public enum ExternalSwitch {
   ACTIVE_DURING_RELEASE("activeDuringRelease", "baton.active-during-release"),
-  LOCKS_FAIL_FAST("locksFailFast", "baton.locks-fail-fast");
+  LOCKS_FAIL_FAST("locksFailFast", "baton.locks-fail-fast"),
+  REPORT_SUSPENDED("runOnce", "baton.report-suspended"),
+  STRICT_CREATE_GROUP("createGroup", "baton.strict-create-group");
 
   private final String setting;
   private final String property;

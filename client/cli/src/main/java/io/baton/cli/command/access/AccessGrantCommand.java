@@ -79,6 +79,11 @@ public final class AccessGrantCommand extends AccessChangeCommand {
               + " for -. All previous tokens end at once; to renew a token, use baton access token.")
   @Nullable Path token;
 
+  @Option(
+      names = "--force",
+      description = "Replace the account even if that drops a limit or an option that it has.")
+  boolean force;
+
   @Spec CommandSpec spec = CommandSpec.create();
 
   public AccessGrantCommand(CliContext context) {
@@ -106,10 +111,10 @@ public final class AccessGrantCommand extends AccessChangeCommand {
       throw new CommandFailure(
           ExitCode.USAGE, "--all-groups applies only to a viewer or operator without --groups");
     }
-    if (groups.isEmpty() && !allGroups && canBeLimited(account.getRole())) {
+    if (!force && groups.isEmpty() && !allGroups && canBeLimited(account.getRole())) {
       requireNoExistingLimit(cluster);
     }
-    if (token != null && account.getRole() == AccessRole.ACCESS_ROLE_AGENT) {
+    if (!force && token != null && account.getRole() == AccessRole.ACCESS_ROLE_AGENT) {
       requireAgentOptions(cluster);
     }
     if (dryRun.isEnabled()) {
@@ -132,7 +137,7 @@ public final class AccessGrantCommand extends AccessChangeCommand {
   }
 
   private ChangeAccessRequest.Builder request(Account.Builder account) {
-    return ChangeAccessRequest.newBuilder().setGrant(account).setForce(allGroups);
+    return ChangeAccessRequest.newBuilder().setGrant(account).setForce(force || allGroups);
   }
 
   private static boolean canBeLimited(AccessRole role) {

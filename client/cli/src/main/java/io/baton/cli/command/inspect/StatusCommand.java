@@ -8,6 +8,7 @@ import io.baton.cli.text.ClusterStatusText;
 import io.baton.cli.text.HealthStatus;
 import io.baton.cli.text.StatusDiagnosis;
 import io.baton.cli.text.StatusVerdict;
+import io.baton.health.problem.ProblemCode;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
 import io.baton.operator.internal.ClusterClient;
@@ -20,6 +21,7 @@ import io.baton.proto.v1.RaiseLevelRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,6 +47,13 @@ public final class StatusCommand extends ClusterSubcommand {
           "Print only the health and the problems, and report the health in the exit code.")
   boolean check;
 
+  @Option(
+      names = "--ignore",
+      split = ",",
+      paramLabel = "CODE",
+      description = "Treat the problems with these codes as notes, which do not affect the health.")
+  List<String> ignore = new ArrayList<>();
+
   @Mixin ReadOptions read = new ReadOptions();
 
   public StatusCommand(CliContext context) {
@@ -53,6 +62,7 @@ public final class StatusCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
+    List<ProblemCode> ignored = ignore.stream().map(StatusCommand::problemCode).toList();
     Operator operator = context.operator(cluster);
     GetStatusResponse fullStatus;
     try {
@@ -63,9 +73,10 @@ public final class StatusCommand extends ClusterSubcommand {
     GetStatusResponse status = group.isEmpty() ? fullStatus : filterByGroup(fullStatus);
     StatusDiagnosis diagnosis =
         StatusDiagnosis.of(
-            status,
-            ProblemJobs.read(operator, status),
-            respondingCoordinators(cluster, fullStatus));
+                status,
+                ProblemJobs.read(operator, status),
+                respondingCoordinators(cluster, fullStatus))
+            .ignoring(ignored);
     StatusVerdict verdict =
         group.isEmpty()
             ? StatusVerdict.ofCluster(diagnosis)
@@ -117,6 +128,19 @@ public final class StatusCommand extends ClusterSubcommand {
     } catch (CommandFailure unknown) {
       return 0;
     }
+  }
+
+  private static ProblemCode problemCode(String id) {
+    return Stream.of(ProblemCode.values())
+        .filter(code -> code.id().equals(id.strip()))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new CommandFailure(
+                    ExitCode.USAGE,
+                    "--ignore: '"
+                        + id
+                        + "' is not a problem code; see the findings of: baton status -o json"));
   }
 
   private static ExitCode exitCode(HealthStatus health) {

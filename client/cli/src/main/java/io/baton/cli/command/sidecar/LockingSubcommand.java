@@ -66,6 +66,12 @@ abstract class LockingSubcommand implements Callable<Integer> {
               + " and a random suffix.")
   String memberId = "";
 
+  @Option(
+      names = "--wait-at-quota",
+      description =
+          "If a quota of the cluster is exhausted, wait as in an outage instead of exiting with 1.")
+  boolean waitAtQuota;
+
   @Mixin CreateGroupOption createGroup = new CreateGroupOption();
 
   @Mixin ContainmentOption containment = new ContainmentOption();
@@ -151,7 +157,8 @@ abstract class LockingSubcommand implements Callable<Integer> {
 
   private int run(CommandMember member, Work work, boolean daemon) {
     MemberProblems problems =
-        new MemberProblems(context::notice, member::leave, daemon, createGroup.requested());
+        new MemberProblems(
+            context::notice, member::leave, daemon || waitAtQuota, createGroup.requested());
     member.observeProblem(problems);
     JobWarnings warnings = JobWarnings.redirectTo(this::onJobWarning);
     try (warnings) {

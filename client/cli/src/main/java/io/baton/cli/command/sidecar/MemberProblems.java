@@ -25,7 +25,7 @@ final class MemberProblems implements Consumer<Optional<AgentProblem>> {
   private final GroupSpec requested;
   private final Consumer<String> log;
   private final Runnable giveUp;
-  private final boolean daemon;
+  private final boolean waitsAtQuota;
   private int samples;
   private int rejections;
   private volatile Optional<CommandFailure> failure = Optional.empty();
@@ -33,12 +33,12 @@ final class MemberProblems implements Consumer<Optional<AgentProblem>> {
   /**
    * Creates the observer.
    *
-   * @param daemon whether the process runs a schedule, and so outlasts an exhausted quota
+   * @param waitsAtQuota whether an exhausted quota counts as an outage, as it does for a schedule
    * @param requested the settings of the group that the member is to create
    */
-  MemberProblems(Consumer<String> log, Runnable giveUp, boolean daemon, GroupSpec requested) {
+  MemberProblems(Consumer<String> log, Runnable giveUp, boolean waitsAtQuota, GroupSpec requested) {
     this.requested = requested;
-    this.daemon = daemon;
+    this.waitsAtQuota = waitsAtQuota;
     this.log = log;
     this.giveUp = giveUp;
   }
@@ -63,7 +63,7 @@ final class MemberProblems implements Consumer<Optional<AgentProblem>> {
     return switch (problem.code()) {
       case UNAUTHENTICATED, DENIED, GROUP_NOT_FOUND, UNSUPPORTED -> true;
       case INVALID -> problem.field().startsWith(NEW_GROUP);
-      case LIMIT -> !daemon || problem.field().equals("limits.groups");
+      case LIMIT -> !waitsAtQuota || problem.field().equals("limits.groups");
       default -> false;
     };
   }
@@ -78,7 +78,7 @@ final class MemberProblems implements Consumer<Optional<AgentProblem>> {
       case UNAUTHENTICATED, DENIED -> ExitCode.PERMISSION;
       case GROUP_NOT_FOUND -> ExitCode.NOT_FOUND;
       case INVALID -> exitCodeForInvalid(problem.field());
-      case LIMIT -> ExitCode.FAILED;
+      case LIMIT -> endsWaiting(problem) ? ExitCode.FAILED : ExitCode.UNREACHABLE;
       case UNSUPPORTED -> ExitCode.PRECONDITION;
       case UNAVAILABLE,
           PRECONDITION,
