@@ -1,0 +1,44 @@
+package io.baton.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.testing.Page;
+import io.baton.testing.Release;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Verifies that a reader who follows the upgrade guide finds what changes for an installation. */
+final class ChangelogTest {
+  private static final Page CHANGELOG = Page.of(Page.ROOT.resolve("CHANGELOG.md"));
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_0")
+  void aReleaseBeginsWithTheChangesToCheck(Release release) {
+    String headings = "\n## " + release.version() + "\n\n### Changes to check before you upgrade\n";
+
+    assertThat(CHANGELOG.text())
+        .withFailMessage("the changelog lacks:%s", headings)
+        .contains(headings);
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_0")
+  void theUpgradeGuideLinksToEachRelease(Release release) {
+    Page guide = Page.of(Page.ROOT.resolve("docs/operations/upgrading.md"));
+
+    assertThat(guide.section("Rolling upgrade").links())
+        .contains("../../CHANGELOG.md#" + release.version().replace(".", ""));
+  }
+
+  @Test
+  void everyEntryOfAReleaseIsOneLine() {
+    assertThat(
+            CHANGELOG
+                .text()
+                .lines()
+                .dropWhile(line -> !line.matches("## [0-9.]+"))
+                .filter(line -> line.startsWith(" ")))
+        .isEmpty();
+  }
+}
