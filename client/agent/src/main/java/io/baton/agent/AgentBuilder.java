@@ -137,6 +137,12 @@ public final class AgentBuilder {
    * builder.group("scheduler").createGroup(Map.of("ttl", "10s", "zones", "east,west"));
    * }</pre>
    *
+   * <p>An explicit {@code mode} of {@code active-passive} also protects work that is bound to the
+   * role. A member has such work if it has a listener, or from its first call that asks for the
+   * role, such as {@link GroupHandle#runIfActive(LeaseTask)} or {@link GroupHandle#role}. While the
+   * group allows several active members, this member is UNHEALTHY and passive, and reports {@link
+   * ProblemCode#PRECONDITION}. Locks and jobs work in any group.
+   *
    * <p>With access control, the account needs {@code --create-groups}. If the coordinators reject
    * the settings, the agent logs the reason, reports it in {@link Agent#problem}, and retries. The
    * settings have no effect in local mode.
@@ -165,7 +171,7 @@ public final class AgentBuilder {
    * this replaces any earlier one.
    */
   public AgentBuilder listener(RoleListener listener) {
-    return listener(ListenerAdapter.of(listener), false);
+    return listener(listener, ListenerAdapter.of(listener), false);
   }
 
   /**
@@ -173,7 +179,7 @@ public final class AgentBuilder {
    * listener, so this replaces any earlier one.
    */
   public AgentBuilder listener(AsyncRoleListener listener) {
-    return listener(ListenerAdapter.of(listener), false);
+    return listener(listener, ListenerAdapter.of(listener), false);
   }
 
   /**
@@ -181,7 +187,7 @@ public final class AgentBuilder {
    * has one listener, so this replaces any earlier one.
    */
   public AgentBuilder shards(ShardListener listener) {
-    return listener(ListenerAdapter.of(listener), true);
+    return listener(listener, ListenerAdapter.of(listener), true);
   }
 
   /**
@@ -189,10 +195,11 @@ public final class AgentBuilder {
    * revoked. A group has one listener, so this replaces any earlier one.
    */
   public AgentBuilder shards(AsyncShardListener listener) {
-    return listener(listener, true);
+    return listener(listener, listener, true);
   }
 
-  private AgentBuilder listener(AsyncShardListener listener, boolean batched) {
+  private AgentBuilder listener(Object original, AsyncShardListener listener, boolean batched) {
+    group().roleWork = original instanceof OptionalRoleWork optional ? optional : () -> true;
     group().listener = listener;
     group().batched = batched;
     return this;

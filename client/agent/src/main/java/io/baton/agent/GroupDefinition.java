@@ -1,10 +1,12 @@
 package io.baton.agent;
 
 import io.baton.agent.health.Check;
+import io.baton.agent.internal.grpc.GroupSpecCodec;
 import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.protocol.ReportedLocation;
 import io.baton.agent.internal.runtime.GroupSettings;
 import io.baton.agent.internal.runtime.ListenerAdapter;
+import io.baton.agent.internal.runtime.RoleRequirement;
 import io.baton.agent.replication.ReplicatedService;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +27,7 @@ final class GroupDefinition {
   int weight = 1;
   AsyncShardListener listener = ListenerAdapter.NO_OP;
   boolean batched;
+  OptionalRoleWork roleWork = () -> false;
   BooleanSupplier ownershipCondition = () -> true;
   @Nullable Readiness readiness;
   final List<HealthSettings.NamedCheck> checks = new ArrayList<>();
@@ -65,6 +68,8 @@ final class GroupDefinition {
         new HealthSettings(
             checks, loopMaxAges, resync, allowSpecCommands, checksWhileActive, commandRunner),
         replicatedService,
-        createGroup);
+        createGroup,
+        new RoleRequirement(
+            createGroup != null && GroupSpecCodec.declaresActivePassive(createGroup), roleWork));
   }
 }

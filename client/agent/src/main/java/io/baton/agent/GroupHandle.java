@@ -64,6 +64,14 @@ public interface GroupHandle {
   Optional<Lease> lease();
 
   /**
+   * Returns the same as {@link #lease()}, for a status display. Like {@link #leases}, the call does
+   * not count as {@linkplain AgentBuilder#createGroup work that is bound to the role}.
+   */
+  default Optional<Lease> peekLease() {
+    return lease();
+  }
+
+  /**
    * Returns the member's currently valid leases in the group, ordered by slot. A member of a
    * sharded group can hold several.
    *

@@ -129,7 +129,8 @@ final class AssignmentBuilder {
         state.cluster().supportsGracefulReleases(),
         group == null ? null : ReplicationAssignments.of(state, group, member),
         member != null && FloatingIpRules.appliesTo(member) ? FloatingIpRules.obstacle(spec) : null,
-        member == null ? List.of() : state.jobs().toAnnounce(groupName));
+        member == null ? List.of() : state.jobs().toAnnounce(groupName),
+        spec.mode().hasSlotPerMember() ? Integer.MAX_VALUE : spec.slots());
   }
 
   private static ToAgent.PeerLists peers(

@@ -68,6 +68,7 @@ public sealed interface ToAgent {
    * @param floatingIpObstacle why the group is unsafe for the member's floating IP, an empty string
    *     if it is safe, or null if that was not checked
    * @param requestedJobs the jobs with a run that waits to be claimed outside the schedule
+   * @param maxActive how many members may be active at once
    */
   record Assignment(
       long session,
@@ -83,7 +84,8 @@ public sealed interface ToAgent {
       boolean acceptsReleasing,
       @Nullable Replication replication,
       @Nullable String floatingIpObstacle,
-      List<String> requestedJobs)
+      List<String> requestedJobs,
+      int maxActive)
       implements ToAgent {}
 
   /**

@@ -123,7 +123,7 @@ final class ApiCommand implements Workload {
   @Override
   public boolean holdsLease() {
     GroupHandle handle = group;
-    return handle != null && handle.lease().isPresent();
+    return handle != null && handle.peekLease().isPresent();
   }
 
   @Override

@@ -139,6 +139,7 @@ public final class CoordinatorMessageCodec {
             .setMembershipEnded(assignment.endedCause() != null)
             .setEndedCause(WireEnums.cause(assignment.endedCause()));
     assignment.leases().forEach(o -> wire.addLeases(encodeInstruction(o)));
+    wire.setMaxActive(assignment.maxActive());
     if (assignment.floatingIpObstacle() != null) {
       wire.setFloatingIpObstacle(assignment.floatingIpObstacle());
     }

@@ -189,7 +189,8 @@ class CodecTest {
             false,
             null,
             null,
-            List.of());
+            List.of(),
+            1);
     Outcome.Rejected rejected = new Outcome.Rejected(Outcome.Code.INVALID, "member", "no");
     List<ToAgent> messages =
         List.of(

@@ -191,7 +191,8 @@ final class WireRoundTripTest {
             false,
             null,
             null,
-            List.of()),
+            List.of(),
+            1),
         new InboundMessage.Assignment(
             1,
             2,
@@ -209,7 +210,8 @@ final class WireRoundTripTest {
             false,
             null,
             null,
-            List.of()));
+            List.of(),
+            1));
   }
 
   @ParameterizedTest
@@ -232,7 +234,8 @@ final class WireRoundTripTest {
             false,
             null,
             null,
-            List.of());
+            List.of(),
+            1);
 
     assertThat(WireRoundTrip.decodeToAgent(wire.encodeToAgent(FeatureLevel.LATEST, sent)))
         .isInstanceOfSatisfying(

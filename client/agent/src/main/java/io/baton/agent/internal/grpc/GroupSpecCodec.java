@@ -54,6 +54,11 @@ public final class GroupSpecCodec {
                     .warn("createGroup: {}; it is read {}", problem, reading));
   }
 
+  /** Returns whether valid settings name the mode active-passive, and do not just default to it. */
+  public static boolean declaresActivePassive(Map<String, String> settings) {
+    return encode(settings).getMode() == Mode.MODE_ACTIVE_PASSIVE;
+  }
+
   /** Converts the settings, or throws like {@link #validate}. */
   public static GroupSpec encode(Map<String, String> settings) {
     return encode(settings, (problem, reading) -> {});

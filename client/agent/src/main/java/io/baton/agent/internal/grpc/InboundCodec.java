@@ -144,7 +144,8 @@ public final class InboundCodec {
         assignment.getAcceptsReleasing(),
         assignment.hasReplication() ? ReplicationCodec.decode(assignment.getReplication()) : null,
         assignment.hasFloatingIpObstacle() ? assignment.getFloatingIpObstacle() : null,
-        assignment.getRequestedJobsList());
+        assignment.getRequestedJobsList(),
+        assignment.getMaxActive());
   }
 
   private static CheckDefinition check(Check check) {

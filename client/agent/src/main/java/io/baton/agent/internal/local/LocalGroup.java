@@ -69,7 +69,8 @@ final class LocalGroup {
         true,
         ReplicationView.EMPTY,
         null,
-        List.of());
+        List.of(),
+        1);
   }
 
   InboundMessage.GroupView view() {

@@ -181,6 +181,17 @@ public final class AgentCore {
     evaluate();
   }
 
+  /** From now on, refuses the role for as long as the group allows several active members. */
+  public void requireSingleActive(AgentInstant at, String group) {
+    beginInput(at, group).requireSingleActive();
+    evaluate();
+  }
+
+  /** Returns whether {@link #requireSingleActive} keeps the member from being active. */
+  public boolean isRoleRefused(String group) {
+    return member(group).isRoleRefused();
+  }
+
   /**
    * Records the state of a replicated service together with the readiness, so that the coordinators
    * never decide on one without the other.

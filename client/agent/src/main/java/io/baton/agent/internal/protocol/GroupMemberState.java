@@ -28,6 +28,7 @@ final class GroupMemberState {
   private final GroupMemberships memberships = new GroupMemberships();
   private final ReportedState reportedState;
   private final ReplicaReporting replica = new ReplicaReporting();
+  private final SingleActiveRule singleActive = new SingleActiveRule();
   private final LockClaims claims;
   private final OutageTracker outage = new OutageTracker();
   private @Nullable Assignment earlyAssignment;
@@ -114,6 +115,7 @@ final class GroupMemberState {
       return;
     }
     demoteNanos = membership.demoteNanos();
+    singleActive.onAssignment(assignment);
     if (reportedState.checks(assignment.checks())) {
       context.effects().checksChanged(config.group(), assignment.checks());
     }
@@ -261,6 +263,10 @@ final class GroupMemberState {
     if (reportedState.readiness(next, reason) && current != null) {
       current.reportAgain();
     }
+  }
+
+  void requireSingleActive() {
+    singleActive.require();
   }
 
   void setProgress(MemberProgress next) {
@@ -441,6 +447,11 @@ final class GroupMemberState {
   void evaluate(long now) {
     for (GroupMembership membership : memberships.all()) {
       membership.reconcile(now, promises.expiresAt(), closing, memberships.past());
+      if (singleActive.isViolatedBy(membership)) {
+        for (LeaseLifecycle lease : membership.leases()) {
+          membership.relinquish(lease, Cause.RESIGNED, SingleActiveRule.VIOLATION, now, false);
+        }
+      }
       enforceCallbackDeadlines(membership, now);
     }
     releases.evaluate(memberships.all(), now);
@@ -518,9 +529,15 @@ final class GroupMemberState {
     context.effects().membershipEnded(config.group());
   }
 
+  private String misconfiguration(GroupMembership current) {
+    return singleActive.isViolatedBy(current)
+        ? SingleActiveRule.VIOLATION
+        : current.marginProblem();
+  }
+
   private void updateReadiness(long now) {
     GroupMembership current = memberships.current();
-    reportedState.setMisconfiguration(current == null ? "" : current.marginProblem());
+    reportedState.setMisconfiguration(current == null ? "" : misconfiguration(current));
     if (reportedState.updateReadiness(now, closing, holdsLease()) && current != null) {
       current.reportAgain();
     }
@@ -594,6 +611,11 @@ final class GroupMemberState {
   }
 
   // ------------------------------------------------------------------ queries
+
+  boolean isRoleRefused() {
+    GroupMembership current = memberships.current();
+    return current != null && singleActive.isViolatedBy(current);
+  }
 
   LockClaims claims() {
     return claims;

@@ -80,6 +80,7 @@ public sealed interface InboundMessage {
    * @param floatingIpObstacle why the group is unsafe for the member's floating IP, an empty string
    *     if it is safe, or null if that was not checked
    * @param requestedJobs the jobs with a run that waits to be claimed outside their schedule
+   * @param maxActive how many members may be active at once, or 0 from coordinators before 0.5.0
    */
   record Assignment(
       long session,
@@ -95,7 +96,8 @@ public sealed interface InboundMessage {
       boolean acceptsReleasing,
       @Nullable ReplicationView replication,
       @Nullable String floatingIpObstacle,
-      List<String> requestedJobs)
+      List<String> requestedJobs,
+      int maxActive)
       implements InboundMessage {
     public Assignment {
       leases = List.copyOf(leases);

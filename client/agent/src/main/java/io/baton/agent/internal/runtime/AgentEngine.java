@@ -221,7 +221,15 @@ public final class AgentEngine {
 
   void start() {
     witness.start();
-    drive(AgentCore::start);
+    List<String> singleActive =
+        groupRuntimes.names().stream()
+            .filter(group -> groupRuntimes.get(group).settings().role().appliesToListener())
+            .toList();
+    drive(
+        (c, now) -> {
+          c.start(now);
+          singleActive.forEach(group -> c.requireSingleActive(now, group));
+        });
     groupRuntimes
         .names()
         .forEach(
@@ -444,6 +452,9 @@ public final class AgentEngine {
   }
 
   private ProblemCode notReadyCode(String group) {
+    if (core.isRoleRefused(group)) {
+      return ProblemCode.PRECONDITION;
+    }
     return groupRuntimes.get(group).settings().replicatedService() != null
             && core.assignment(group).filter(each -> each.replication() == null).isPresent()
         ? ProblemCode.GROUP_NOT_REPLICATED

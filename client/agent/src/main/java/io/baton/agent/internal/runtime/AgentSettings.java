@@ -97,7 +97,8 @@ public record AgentSettings(
             false,
             HealthSettings.NONE,
             null,
-            null);
+            null,
+            RoleRequirement.NONE);
     return new AgentSettings(
         List.of(endpoint),
         List.of(member),

@@ -31,7 +31,8 @@ public record GroupSettings(
     boolean managed,
     HealthSettings health,
     @Nullable ReplicatedService replicatedService,
-    @Nullable Map<String, String> createGroup) {
+    @Nullable Map<String, String> createGroup,
+    RoleRequirement role) {
   public GroupSettings {
     metadata = Map.copyOf(metadata);
   }

@@ -109,7 +109,8 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
         true,
         null,
         null,
-        List.of());
+        List.of(),
+        1);
   }
 
   // ------------------------------------------------------------------ listener

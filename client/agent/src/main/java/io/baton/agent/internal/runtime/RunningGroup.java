@@ -26,6 +26,7 @@ final class RunningGroup implements GroupHandle {
   private final String name;
   private @Nullable Locks locks;
   private @Nullable Jobs jobs;
+  private volatile boolean roleIsUsed;
 
   RunningGroup(AgentEngine engine, AgentShutdown shutdown, GroupRuntime runtime) {
     this.engine = engine;
@@ -51,6 +52,20 @@ final class RunningGroup implements GroupHandle {
 
   @Override
   public Optional<Lease> lease() {
+    useRole();
+    return peekLease();
+  }
+
+  /** Gives up a lease that the declared mode forbids, before the caller can work under it. */
+  private void useRole() {
+    if (runtime.settings().role().singleActive() && !roleIsUsed) {
+      engine.drive((c, now) -> c.requireSingleActive(now, name));
+      roleIsUsed = true;
+    }
+  }
+
+  @Override
+  public Optional<Lease> peekLease() {
     return runtime.active().held().map(lease -> lease);
   }
 
@@ -66,6 +81,7 @@ final class RunningGroup implements GroupHandle {
 
   @Override
   public Lease assertOwns(int slot) {
+    useRole();
     HeldLease lease = runtime.leaseOf(slot);
     if (lease == null || !mayOwnSlots()) {
       throw new NotActiveException(name, slot, 0);
@@ -75,6 +91,7 @@ final class RunningGroup implements GroupHandle {
   }
 
   private Optional<HeldLease> ownedLease(int slot) {
+    useRole();
     return mayOwnSlots() ? runtime.heldLeases(slot) : Optional.empty();
   }
 
@@ -89,12 +106,14 @@ final class RunningGroup implements GroupHandle {
 
   @Override
   public Optional<Lease> awaitActive(Duration timeout) throws InterruptedException {
+    useRole();
     long timeoutNanos = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
     return runtime.active().await(timeoutNanos).map(lease -> lease);
   }
 
   @Override
   public void runWhileActive(ActiveTask task) throws InterruptedException {
+    useRole();
     new TaskLoop(
             runtime,
             engine.log(),
@@ -105,6 +124,7 @@ final class RunningGroup implements GroupHandle {
 
   @Override
   public <E extends Exception> boolean runIfActive(LeaseTask<E> task) throws E {
+    useRole();
     return runtime.runUnder(runtime.active().held().orElse(null), task);
   }
 
@@ -125,6 +145,9 @@ final class RunningGroup implements GroupHandle {
 
   @Override
   public void setReadiness(Readiness readiness, String reason) {
+    if (runtime.settings().role().appliesToListener()) {
+      useRole();
+    }
     String reported = runtime.settings().reasonFor(readiness, reason);
     engine.updateReadiness(name, evaluator -> evaluator.serviceReadiness(readiness, reported));
   }

@@ -332,7 +332,8 @@ class AgentCorePropertiesTest {
           acceptsReleasing,
           null,
           null,
-          List.of());
+          List.of(),
+          1);
     }
 
     private void sendAssignment() {

@@ -37,6 +37,7 @@ final class CoreScript implements CoreEffects {
   final List<OutboundMessage> sent = new ArrayList<>();
   long ttlMillis = 10_000;
   long keepaliveMillis;
+  int maxActive = 1;
   CoordinatorLossPolicy lossPolicy = CoordinatorLossPolicy.STOP;
   InboundMessage.Peers peers = InboundMessage.Peers.NONE;
   final Map<Long, PeerMember> asked = new LinkedHashMap<>();
@@ -255,7 +256,8 @@ final class CoreScript implements CoreEffects {
         acceptsReleasing,
         null,
         null,
-        List.of());
+        List.of(),
+        maxActive);
   }
 
   Assignment endedAssignment(Cause cause, AssignedLease... assigned) {
@@ -273,7 +275,8 @@ final class CoreScript implements CoreEffects {
         acceptsReleasing,
         null,
         null,
-        List.of());
+        List.of(),
+        maxActive);
   }
 
   static AssignedLease hold(int slot, long epoch) {

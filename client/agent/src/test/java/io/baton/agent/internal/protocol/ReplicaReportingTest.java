@@ -82,7 +82,8 @@ final class ReplicaReportingTest {
             true,
             view,
             null,
-            List.of()));
+            List.of(),
+            1));
   }
 
   private static ReplicaUpdate update(String dataId, long positionRequest) {

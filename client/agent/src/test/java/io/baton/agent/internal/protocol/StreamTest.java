@@ -88,7 +88,8 @@ class StreamTest {
             false,
             null,
             null,
-            List.of()));
+            List.of(),
+            1));
     assertThat(script.core.leases()).isEmpty();
   }
 
@@ -528,7 +529,8 @@ class StreamTest {
             false,
             null,
             null,
-            List.of()));
+            List.of(),
+            1));
     assertThat(script.sent(OutboundMessage.Report.class))
         .allMatch(report -> report.stopped().isEmpty());
     script.onPassiveReturns(30);

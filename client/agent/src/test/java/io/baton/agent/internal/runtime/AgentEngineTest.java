@@ -87,7 +87,8 @@ class AgentEngineTest {
             new HealthSettings(
                 List.of(check), Map.of(), null, false, false, HealthSettings.CHILD_PROCESS),
             null,
-            null);
+            null,
+            RoleRequirement.NONE);
     return new AgentSettings(
         List.of("nowhere:1"),
         List.of(group),

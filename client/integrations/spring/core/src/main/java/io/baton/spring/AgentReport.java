@@ -3,10 +3,13 @@ package io.baton.spring;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Agent;
 import io.baton.agent.GroupHandle;
+import io.baton.agent.Lease;
+import io.baton.agent.Role;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.GroupHandles;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Provides the agent's details for the Actuator endpoints. It reads local state, and never calls a
@@ -44,8 +47,12 @@ public final class AgentReport {
     details.put("group", group);
     details.put("member", membership.member());
     GroupHandle handle = GroupHandles.of(agent, group);
-    details.put("role", handle.role().name());
-    handle.lease().ifPresent(lease -> details.put("epoch", lease.epoch()));
+    // If the application declares a mode, role() and lease() count as work under the role.
+    boolean peeks = !membership.settings().createGroup().isEmpty();
+    Optional<Lease> lease = peeks ? handle.peekLease() : handle.lease();
+    Role implied = lease.isPresent() ? Role.ACTIVE : Role.PASSIVE;
+    details.put("role", (peeks ? implied : handle.role()).name());
+    lease.ifPresent(held -> details.put("epoch", held.epoch()));
     details.put(
         "active", handle.activeMembers().stream().map(ActiveMember::member).distinct().toList());
     return details;

@@ -4,6 +4,7 @@ import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.Lease;
+import io.baton.agent.OptionalRoleWork;
 import io.baton.agent.ShardListener;
 import io.baton.agent.lock.LockRequest;
 import io.baton.run.api.SlotQueue.Ticket;
@@ -23,7 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Grants the member's slots, each as a task of {@link GroupHandle#runIfActive}, for which a
  * handover waits. Thread-safe.
  */
-final class RoleGrants implements ShardListener {
+final class RoleGrants implements ShardListener, OptionalRoleWork {
   private static final long RETRY_MILLIS = 10;
 
   private final MemberSlots slots;
@@ -37,6 +38,12 @@ final class RoleGrants implements ShardListener {
     this.listener = listener;
     this.slots = slots;
     this.keeper = keeper;
+  }
+
+  /** The command has such work only from its first request for the role. */
+  @Override
+  public boolean hasRoleWork() {
+    return false;
   }
 
   @Override

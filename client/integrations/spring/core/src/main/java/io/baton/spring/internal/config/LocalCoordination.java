@@ -12,6 +12,8 @@ import org.slf4j.LoggerFactory;
  * it has started.
  */
 public final class LocalCoordination implements Coordination {
+  static final Duration PROMOTION_TIMEOUT = Duration.ofSeconds(30);
+
   private static final Logger LOG = LoggerFactory.getLogger(LocalCoordination.class);
 
   private final BatonProperties properties;
@@ -39,7 +41,7 @@ public final class LocalCoordination implements Coordination {
    */
   static void awaitPromotion(Agent agent, String group) {
     try {
-      if (agent.group(group).awaitActive(Duration.ofSeconds(30)).isEmpty()) {
+      if (agent.group(group).awaitActive(PROMOTION_TIMEOUT).isEmpty()) {
         LOG.warn(
             "This instance has not become active in group {}: {}",
             group,

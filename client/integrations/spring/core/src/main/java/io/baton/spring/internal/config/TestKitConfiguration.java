@@ -2,12 +2,15 @@ package io.baton.spring.internal.config;
 
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
+import io.baton.agent.ProblemCode;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.role.ApplicationRoles;
 import io.baton.testkit.FakeAgent;
 import io.baton.testkit.TestCluster;
+import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -43,11 +46,29 @@ public final class TestKitConfiguration {
       public void afterReady(Agent agent) {
         for (ConfiguredGroups.Membership each : groups.all()) {
           if (cluster.active(each.group()).stream().allMatch(each.member()::equals)) {
-            LocalCoordination.awaitPromotion(agent, each.group());
+            awaitPromotion(agent, each);
           }
         }
       }
     };
+  }
+
+  /** Polls if a mode is declared, because waiting for the role would count as work under it. */
+  private static void awaitPromotion(Agent agent, ConfiguredGroups.Membership membership) {
+    String group = membership.group();
+    if (!membership.settings().createGroup().containsKey("mode")) {
+      LocalCoordination.awaitPromotion(agent, group);
+      return;
+    }
+    long start = System.nanoTime();
+    while (agent.group(group).peekLease().isEmpty()
+        && agent.problems().stream()
+            .noneMatch(
+                each -> each.group().equals(group) && each.code() == ProblemCode.PRECONDITION)
+        && System.nanoTime() - start < LocalCoordination.PROMOTION_TIMEOUT.toNanos()
+        && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+    }
   }
 
   @Bean

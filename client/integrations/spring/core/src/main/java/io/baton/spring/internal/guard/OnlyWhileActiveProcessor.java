@@ -11,6 +11,8 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
@@ -39,6 +41,7 @@ public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvi
 
   private final List<Class<? extends Annotation>> annotations;
   private final Supplier<ConfiguredGroups> groups;
+  private final Set<String> guardedGroups = ConcurrentHashMap.newKeySet();
   private boolean asyncIsWoven;
 
   /**
@@ -127,6 +130,13 @@ public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvi
     if (annotation != null && !annotation.group().isEmpty()) {
       groups.get().named(annotation.group(), method);
     }
+    guardedGroups.add(annotation == null ? "" : annotation.group());
+  }
+
+  /** Returns whether a bean that exists by now has a guarded method for the group. */
+  public boolean guards(String group) {
+    return guardedGroups.stream()
+        .anyMatch(name -> groups.get().named(name, this).group().equals(group));
   }
 
   private final class GuardedMethods extends StaticMethodMatcherPointcut {

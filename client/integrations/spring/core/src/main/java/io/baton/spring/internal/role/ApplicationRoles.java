@@ -31,6 +31,7 @@ import org.springframework.context.SmartLifecycle;
  */
 public final class ApplicationRoles implements SmartLifecycle, DisposableBean {
   private final ConfiguredGroups groups;
+  private final RoleUsage usage;
   private final ConfigurableListableBeanFactory beans;
   private final Map<String, GroupRole> roles = new LinkedHashMap<>();
   private final Set<String> attached = ConcurrentHashMap.newKeySet();
@@ -43,6 +44,7 @@ public final class ApplicationRoles implements SmartLifecycle, DisposableBean {
       ConfigurableApplicationContext context,
       Supplier<TransactionFencing> fencing) {
     this.groups = groups;
+    this.usage = new RoleUsage(groups, context);
     this.beans = context.getBeanFactory();
     for (ConfiguredGroups.Membership each : groups.all()) {
       // The events do not name a group, so only the default group publishes them.
@@ -89,7 +91,7 @@ public final class ApplicationRoles implements SmartLifecycle, DisposableBean {
         participants.listeners().allowLateListeners(this::keepJvmAlive);
       }
       anyParticipant |= !participants.isEmpty();
-      role(each.group()).setParticipants(participants);
+      role(each.group()).setParticipants(participants, usage.existsIn(each));
     }
     if (anyParticipant) {
       keepJvmAlive();

@@ -3,6 +3,7 @@ package io.baton.spring.internal.role;
 import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
+import io.baton.agent.OptionalRoleWork;
 import io.baton.agent.RoleListener;
 import io.baton.spring.BecameActive;
 import io.baton.spring.BecamePassive;
@@ -27,7 +28,7 @@ import org.springframework.context.ApplicationEventPublisher;
  * {@code @OnActive} methods, publishes the event and starts the listeners. A demotion stops the
  * listeners, calls the {@code @OnPassive} methods in reverse order and publishes the event.
  */
-final class GroupRole implements RoleListener {
+final class GroupRole implements RoleListener, OptionalRoleWork {
   /** The parts of the application that follow the role. */
   record Participants(
       List<RoleMethod> onActive, List<RoleMethod> onPassive, GroupListeners listeners) {
@@ -39,6 +40,7 @@ final class GroupRole implements RoleListener {
   private final ApplicationEventPublisher events;
   private final Supplier<TransactionFencing> fencing;
   private volatile @Nullable Participants participants;
+  private volatile boolean roleWork;
   private volatile @Nullable Lease promoted;
   private volatile @Nullable Lease prepared;
 
@@ -47,8 +49,14 @@ final class GroupRole implements RoleListener {
     this.fencing = fencing;
   }
 
-  void setParticipants(Participants found) {
+  void setParticipants(Participants found, boolean hasOtherWork) {
     participants = found;
+    roleWork = hasOtherWork || !found.isEmpty();
+  }
+
+  @Override
+  public boolean hasRoleWork() {
+    return roleWork;
   }
 
   /** Returns the lease whose {@code @OnActive} methods have returned, until the demotion begins. */

@@ -1,0 +1,17 @@
+package io.baton.agent.internal.runtime;
+
+import io.baton.agent.OptionalRoleWork;
+
+/**
+ * What a member's work needs from its group's mode.
+ *
+ * @param singleActive whether the member explicitly declares active-passive
+ * @param listener says whether the member's listener has work that is bound to the role
+ */
+public record RoleRequirement(boolean singleActive, OptionalRoleWork listener) {
+  public static final RoleRequirement NONE = new RoleRequirement(false, () -> false);
+
+  boolean appliesToListener() {
+    return singleActive && listener.hasRoleWork();
+  }
+}
