@@ -319,7 +319,11 @@ public final class Fence {
             } catch (SQLException e) {
               throw FenceTable.withRemedy(e);
             }
-            return dialect.runLocked(c, work);
+            try {
+              return dialect.runLocked(c, work);
+            } catch (SQLException e) {
+              throw SqlErrors.explainActiveTransaction(e);
+            }
           });
     } finally {
       try {

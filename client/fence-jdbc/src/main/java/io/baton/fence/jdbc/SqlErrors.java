@@ -90,6 +90,19 @@ final class SqlErrors {
     return false;
   }
 
+  /** Adds the remedy if the work of {@link Fence#inTransaction} needed an unused transaction. */
+  static SQLException explainActiveTransaction(SQLException e) {
+    return !state(e).equals("25001")
+        ? e
+        : new SQLException(
+            e.getMessage()
+                + ". Baton's fence has already run a query in this transaction. Set the isolation"
+                + " level on the DataSource, or on your own connection before you call Fence.check",
+            e.getSQLState(),
+            e.getErrorCode(),
+            e);
+  }
+
   private static String state(SQLException e) {
     return e.getSQLState() == null ? "" : e.getSQLState();
   }

@@ -111,7 +111,11 @@ final class FencedApplications implements AutoCloseable {
   public void close() {
     instances.cluster.heal("a");
     instances.close();
-    unfenced().execute("DROP SCHEMA " + schema + " CASCADE");
+    unfenced()
+        .execute(
+            url.startsWith("jdbc:mariadb:")
+                ? "DROP TABLE payment, baton_fence"
+                : "DROP SCHEMA " + schema + " CASCADE");
     observer.close();
   }
 }

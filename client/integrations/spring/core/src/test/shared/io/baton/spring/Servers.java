@@ -4,6 +4,7 @@ import io.baton.jepsen.machine.Machine;
 import io.baton.jepsen.machine.Machines;
 import io.baton.jepsen.server.Artemis;
 import io.baton.jepsen.server.Kafka;
+import io.baton.jepsen.server.Mariadb;
 import io.baton.jepsen.server.Postgres;
 import io.baton.jepsen.server.RabbitMq;
 import io.baton.jepsen.server.Server;
@@ -32,6 +33,19 @@ final class Servers implements AfterAllCallback {
 
   static Postgres postgres() {
     return (Postgres) get("postgres", machine -> new Postgres(machine).initdb());
+  }
+
+  static Mariadb mariadb() {
+    return (Mariadb)
+        get(
+            "mariadb",
+            machine -> {
+              try {
+                return Mariadb.start(machine);
+              } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+              }
+            });
   }
 
   private static Server get(String name, Function<Machine, Server> factory) {

@@ -14,6 +14,7 @@ import java.sql.Statement;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A token is checked before the first statement that runs under it. A transaction may have begun
  * before the token's scope, so the commit checks any tokens that have not been checked yet. Like
  * the connection, an instance is used by one thread at a time.
+ *
+ * <p>Only the transaction's {@linkplain TransactionControl settings} may precede the check, because
+ * databases refuse them after a query.
  */
 final class FencedConnection implements InvocationHandler {
   /** The execution of one statement. */
@@ -42,6 +46,8 @@ final class FencedConnection implements InvocationHandler {
   /** The class of SQLSTATEs with which a database reports that it has rolled back. */
   private static final String TRANSACTION_ROLLBACK = "40";
 
+  private static final String ACTIVE_TRANSACTION = "25001";
+
   private final Connection target;
   private final DatabaseFences fences;
 
@@ -52,6 +58,15 @@ final class FencedConnection implements InvocationHandler {
   private final Set<FencingToken> checked = new HashSet<>();
 
   private boolean inTransaction;
+
+  /** Whether the transaction has run anything besides its settings. */
+  private boolean pastSettings;
+
+  /** The last {@code SET TRANSACTION} before any other statement, or empty. */
+  private String pendingSetting = "";
+
+  /** Whether a setting may have made the transaction read-only, so that the check took no lock. */
+  private boolean recheckAtCommit;
 
   private FencedConnection(Connection target, DatabaseFences fences) {
     this.target = target;
@@ -97,26 +112,84 @@ final class FencedConnection implements InvocationHandler {
     }
     Object result = JdbcProxies.forward(proxy, target, method, arguments);
     return result instanceof Statement statement
-        ? FencedStatement.wrap(statement, method.getReturnType(), this, (Connection) proxy)
+        ? FencedStatement.wrap(
+            statement,
+            method.getReturnType(),
+            this,
+            (Connection) proxy,
+            FencedStatement.sqlIn(arguments, ""))
         : result;
   }
 
   /** Executes a statement, after checking the tokens that this transaction has not checked yet. */
-  @Nullable Object execute(Statement statement, Execution execution) throws Throwable {
+  @Nullable Object execute(Statement statement, String sql, Execution execution) throws Throwable {
     List<FencingToken> tokens = FenceScope.tokens();
     if (target.getAutoCommit()) {
       return tokens.isEmpty() ? execution.run() : executeAlone(statement, execution);
     }
     inTransaction = true;
+    TransactionControl control =
+        pastSettings && tokens.isEmpty() && used.isEmpty()
+            ? TransactionControl.NONE
+            : TransactionControl.of(sql);
+    if (control.isSetting() && !pastSettings) {
+      Object result = execution.run();
+      used.addAll(tokens);
+      pendingSetting = control == TransactionControl.SET_TRANSACTION ? sql : "";
+      recheckAtCommit |= sql.toLowerCase(Locale.ROOT).contains("only");
+      return result;
+    }
     check(tokens);
     try {
-      return execution.run();
+      return runChecked(execution);
     } catch (SQLException e) {
       if (String.valueOf(e.getSQLState()).startsWith(TRANSACTION_ROLLBACK)) {
         // The fence's locks are gone. A caller that goes on is in a new transaction.
         checked.clear();
       }
       throw e;
+    } finally {
+      if (control != TransactionControl.NONE) {
+        // The locks may be gone. On MariaDB, even START TRANSACTION commits.
+        checked.clear();
+      }
+    }
+  }
+
+  private @Nullable Object runChecked(Execution execution) throws Throwable {
+    try {
+      return execution.run();
+    } catch (SQLException e) {
+      if (checked.isEmpty() || !ACTIVE_TRANSACTION.equals(e.getSQLState())) {
+        throw e;
+      }
+      throw new SQLException(
+          e.getMessage()
+              + ". Baton's fence has already run a query in this transaction. Use"
+              + " @Transactional(isolation = ...), or, outside @RunOnce, send SET TRANSACTION alone"
+              + " as the first statement. For a statement that allows no transaction, use Unfenced",
+          e.getSQLState(),
+          e.getErrorCode(),
+          e);
+    }
+  }
+
+  /**
+   * On MariaDB and MySQL, begins the transaction that a {@code SET TRANSACTION} is for. The fence
+   * could otherwise run transactions of its own first, which would use up the setting.
+   */
+  private void endSettings() throws SQLException {
+    String setting = pendingSetting;
+    pendingSetting = "";
+    pastSettings = true;
+    if (!setting.isEmpty()
+        && !used.isEmpty()
+        && target.getMetaData().getDatabaseProductName().matches("MariaDB|MySQL")) {
+      try (Statement statement = target.createStatement()) {
+        // This fails if the unwrapped connection has begun work, which the start would commit.
+        statement.execute(setting);
+        statement.execute("START TRANSACTION");
+      }
     }
   }
 
@@ -131,7 +204,7 @@ final class FencedConnection implements InvocationHandler {
     Object result;
     try {
       check(FenceScope.tokens());
-      result = execution.run();
+      result = runChecked(execution);
       checkRunTime();
       target.commit();
     } catch (Throwable failure) {
@@ -152,6 +225,7 @@ final class FencedConnection implements InvocationHandler {
   private boolean recordDueTime(FencingToken token, JobRun run) throws SQLException {
     inTransaction = true;
     used.add(token);
+    endSettings();
     Fence fence = fences.of(token);
     boolean recorded =
         run.isScheduled()
@@ -164,6 +238,10 @@ final class FencedConnection implements InvocationHandler {
   private void beforeCommit() throws SQLException {
     try {
       if (inTransaction) {
+        pendingSetting = "";
+        if (recheckAtCommit) {
+          checked.clear();
+        }
         check(FenceScope.tokens());
         checkRunTime();
       }
@@ -181,6 +259,7 @@ final class FencedConnection implements InvocationHandler {
 
   private void check(List<FencingToken> tokens) throws SQLException {
     used.addAll(tokens);
+    endSettings();
     for (FencingToken token : used) {
       if (!checked.contains(token)) {
         fences.of(token).check(target, token.epoch());
@@ -199,6 +278,9 @@ final class FencedConnection implements InvocationHandler {
 
   private void forgetTransaction() {
     inTransaction = false;
+    pastSettings = false;
+    pendingSetting = "";
+    recheckAtCommit = false;
     used.clear();
     checked.clear();
   }

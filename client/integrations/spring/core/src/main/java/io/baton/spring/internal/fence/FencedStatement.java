@@ -11,8 +11,11 @@ final class FencedStatement implements InvocationHandler {
   private final Statement target;
   private final FencedConnection fencing;
   private final Connection connection;
+  private final String preparedSql;
 
-  private FencedStatement(Statement target, FencedConnection fencing, Connection connection) {
+  private FencedStatement(
+      Statement target, FencedConnection fencing, Connection connection, String preparedSql) {
+    this.preparedSql = preparedSql;
     this.target = target;
     this.fencing = fencing;
     this.connection = connection;
@@ -23,20 +26,32 @@ final class FencedStatement implements InvocationHandler {
    *
    * @param type {@code Statement} or one of its subinterfaces
    * @param connection the proxy that created the statement
+   * @param preparedSql the text of a prepared statement, or empty
    */
   static Object wrap(
-      Statement target, Class<?> type, FencedConnection fencing, Connection connection) {
-    return JdbcProxies.create(type, new FencedStatement(target, fencing, connection));
+      Statement target,
+      Class<?> type,
+      FencedConnection fencing,
+      Connection connection,
+      String preparedSql) {
+    return JdbcProxies.create(type, new FencedStatement(target, fencing, connection, preparedSql));
   }
 
   @Override
   public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
       throws Throwable {
     if (method.getName().startsWith("execute")) {
-      return fencing.execute(target, () -> JdbcProxies.forward(proxy, target, method, arguments));
+      // A batch can contain other statements than the prepared one.
+      String sql = method.getName().endsWith("Batch") ? "" : sqlIn(arguments, preparedSql);
+      return fencing.execute(
+          target, sql, () -> JdbcProxies.forward(proxy, target, method, arguments));
     }
     return method.getName().equals("getConnection")
         ? connection
         : JdbcProxies.forward(proxy, target, method, arguments);
+  }
+
+  static String sqlIn(Object @Nullable [] arguments, String otherwise) {
+    return arguments != null && arguments[0] instanceof String sql ? sql : otherwise;
   }
 }
