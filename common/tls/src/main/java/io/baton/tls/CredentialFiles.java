@@ -1,5 +1,6 @@
 package io.baton.tls;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -42,6 +43,8 @@ public final class CredentialFiles {
     if (bytes.length > limitKib * 1024) {
       throw new IOException(file + ": the file is larger than the limit of " + limitKib + " KiB");
     }
-    return new String(bytes, UTF_8).replace("\uFEFF", "");
+    // No UTF-8 text begins like a byte order mark of UTF-16, which PowerShell writes.
+    boolean isUtf16 = bytes.length > 0 && (bytes[0] & 0xfe) == 0xfe;
+    return new String(bytes, isUtf16 ? UTF_16 : UTF_8).replace("\uFEFF", "");
   }
 }

@@ -8,9 +8,9 @@ import static io.baton.tls.CredentialDirectory.TOKEN;
 
 import com.google.gson.JsonObject;
 import io.baton.files.InputLimit;
+import io.baton.files.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -74,8 +74,7 @@ public record Bundle(
    * @throws IllegalArgumentException if the input is incomplete, or is not a bundle
    */
   public static Bundle read(InputStream in) throws IOException {
-    JsonFields json =
-        JsonFields.parse(new String(InputLimit.SMALL_FILE.read(in), StandardCharsets.UTF_8));
+    JsonFields json = JsonFields.parse(SavedText.decode(InputLimit.SMALL_FILE.read(in)));
     if (!json.text(FORMAT_KEY).equals(FORMAT)) {
       throw new IllegalArgumentException("it was written by a newer version of Baton");
     }

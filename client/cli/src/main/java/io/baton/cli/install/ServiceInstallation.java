@@ -51,7 +51,9 @@ public final class ServiceInstallation {
       throws IOException, InterruptedException {
     ServiceSetup before = ServiceSetup.read(target, group);
     ServiceSetup connected = connect(before);
-    ServiceSetup after = connected.running(workload, ServiceSetup.isHttpFree(target, group));
+    // A renewal must not depend on the files of other groups.
+    boolean httpIsFree = !workload.command().isEmpty() && ServiceSetup.isHttpFree(target, group);
+    ServiceSetup after = connected.running(workload, httpIsFree);
     boolean restarts = before.hasWorkload() && !after.runsLike(before);
     if (restarts && !replace) {
       throw new CommandFailure(

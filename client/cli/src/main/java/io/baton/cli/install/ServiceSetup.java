@@ -41,7 +41,7 @@ record ServiceSetup(EnvironmentFile environment, String user) {
       PrivateFile.write(dropIn, "# Written by baton install.\n[Service]\nUser=" + user + "\n");
       InstallTarget.setMode(dropIn, "rw-r--r--");
     }
-    PrivateFile.write(environmentFile(target, group), environment.text());
+    environment.write();
   }
 
   boolean hasWorkload() {
@@ -100,7 +100,10 @@ record ServiceSetup(EnvironmentFile environment, String user) {
       return true;
     }
     try (Stream<Path> files = Files.list(directory)) {
-      for (Path file : files.filter(each -> each.toString().endsWith(".env")).toList()) {
+      for (Path file :
+          files
+              .filter(each -> each.toString().endsWith(".env") && Files.isRegularFile(each))
+              .toList()) {
         EnvironmentFile other = EnvironmentFile.read(file);
         String fallback = other.get(COMMAND).isPresent() ? DEFAULT_HTTP : "";
         if (!file.equals(environmentFile(target, group))

@@ -1,5 +1,7 @@
 package io.baton.run.unit;
 
+import io.baton.files.InputLimit;
+import io.baton.files.SavedText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -130,7 +132,9 @@ public final class UnitInstallation {
   }
 
   private Optional<String> read() throws IOException {
-    return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
+    return Files.exists(file)
+        ? Optional.of(SavedText.decode(InputLimit.SMALL_FILE.read(file)))
+        : Optional.empty();
   }
 
   private final class StartedService implements AdoptionWait.Service {
