@@ -144,6 +144,9 @@ public final class RecoveryTool implements ToolProvider {
     BackupFormatter.describeRestoreEffects(backup, options, Instant.now().getEpochSecond())
         .forEach(out::println);
     out.println("Voters:    " + (options.alone() ? config.node().id() + " alone" : ids(config)));
+    if (!options.alone()) {
+      warnOfOtherVoters(backup, config, out);
+    }
     out.println(
         "Directory: "
             + data
@@ -151,6 +154,24 @@ public final class RecoveryTool implements ToolProvider {
             + config.node().id()
             + ")"
             + (DataDirectory.holdsData(data) ? "; its current contents will be moved aside" : ""));
+  }
+
+  /** A running cluster does not use the configured list, so nothing else shows that it is stale. */
+  private static void warnOfOtherVoters(Backup backup, ServerConfig config, PrintWriter out) {
+    List<String> last =
+        backup.state().coordinators().values().stream()
+            .filter(each -> !each.retired())
+            .map(CoordinatorInfo::id)
+            .sorted()
+            .toList();
+    if (!last.equals(config.coordinators().stream().map(CoordinatorEntry::id).sorted().toList())) {
+      out.println(
+          "Warning:   the cluster last had the coordinators "
+              + String.join(", ", last)
+              + ", but will wait for all of the voters above. If that list is outdated, correct"
+              + " it in every configuration, or with: baton bundle layout "
+              + String.join(" ", last));
+    }
   }
 
   private static void requireSupported(Backup backup, RestoreOptions options) throws IOException {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -219,6 +220,37 @@ final class BundleCommandsTest {
       assertThat(run.err()).contains("is not a usable bundle").doesNotContain(keyLine);
     }
     assertThat(target).doesNotExist();
+  }
+
+  @Test
+  void aBundleAndEndpointsInUtf16AreRead() throws IOException {
+    withCa("bundle cluster n1");
+    Bundle before = bundle("n1");
+    for (String name : List.of("coordinator-n1.bundle", "baton-ca/endpoints")) {
+      Path file = directory.resolve(name);
+      Files.writeString(file, Files.readString(file), StandardCharsets.UTF_16);
+    }
+
+    assertThat(bundle("n1")).isEqualTo(before);
+    assertThat(withCa("certs renew").code()).isZero();
+    assertThat(directory.resolve("admin/endpoints")).hasContent("n1:7000");
+  }
+
+  @Test
+  void aNewLayoutKeepsKnownIdsAndAddressesAndOutlastsARenewal() throws IOException {
+    withCa("bundle cluster 10.0.0.1 10.0.0.2 10.0.0.3");
+
+    assertThat(withCa("bundle layout n1 n1").code()).isEqualTo(2);
+    assertThat(withCa("bundle layout 10.0.0.3 n1 n4").code()).isZero();
+    assertThat(withCa("certs renew").out()).doesNotContain("coordinator-n2");
+
+    for (String id : List.of("n1", "n3", "n4")) {
+      assertThat(bundle(id).file("baton.yaml"))
+          .contains("10.0.0.1:7002", "10.0.0.3:7002", "n4:7002", "admin: admin")
+          .doesNotContain("n2");
+    }
+    assertThat(directory.resolve("admin/endpoints"))
+        .hasContent("10.0.0.3:7000,10.0.0.1:7000,n4:7000");
   }
 
   private CommandRun withCa(String line) {

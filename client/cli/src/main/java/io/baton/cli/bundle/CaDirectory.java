@@ -22,8 +22,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * A CA's directory. Besides the CA, it holds the cluster's endpoints, and a file in {@code issued}
- * for each {@link Issuance}. Bundles are written beside the directory.
+ * A CA's directory. Besides the CA, it holds the cluster's {@link CurrentLayout}, and a file in
+ * {@code issued} for each {@link Issuance}. Bundles are written beside the directory.
  */
 public final class CaDirectory {
   private static final String RECORDS = "issued";
@@ -35,6 +35,10 @@ public final class CaDirectory {
   public CaDirectory(Path directory) throws IOException, GeneralSecurityException {
     this.authority = Authority.in(directory);
     this.directory = directory.toAbsolutePath().normalize();
+  }
+
+  Path path() {
+    return directory;
   }
 
   public Authority authority() {
@@ -138,7 +142,7 @@ public final class CaDirectory {
   }
 
   /** One name can have certificates in several directories. */
-  private Path recordFile(Issuance issuance) {
+  Path recordFile(Issuance issuance) {
     String suffix = Tokens.hash(issuance.output()).substring(0, 8);
     return directory.resolve(RECORDS).resolve(issuance.name() + "." + suffix + ".json");
   }

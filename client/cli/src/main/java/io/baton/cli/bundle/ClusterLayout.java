@@ -3,15 +3,16 @@ package io.baton.cli.bundle;
 import io.baton.tls.HostPort;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * A cluster's name and coordinators, from which each coordinator's configuration follows.
  *
- * @param isNew whether these coordinators bootstrap the cluster
+ * @param hasAdmin whether these coordinators would bootstrap a new cluster with access control
  */
-public record ClusterLayout(String cluster, List<CoordinatorHost> coordinators, boolean isNew) {
+public record ClusterLayout(String cluster, List<CoordinatorHost> coordinators, boolean hasAdmin) {
   /** The account, and the directory, of the first administrator. */
   public static final String ADMIN = "admin";
 
@@ -45,10 +46,22 @@ public record ClusterLayout(String cluster, List<CoordinatorHost> coordinators, 
         .collect(Collectors.joining(","));
   }
 
+  /** Returns the same cluster with other coordinators. */
+  public ClusterLayout with(List<CoordinatorHost> others) {
+    return new ClusterLayout(cluster, others, hasAdmin);
+  }
+
+  /** Returns the coordinator whose certificate has that name. */
+  Optional<CoordinatorHost> named(String account) {
+    return coordinators.stream()
+        .filter(each -> account.equals(Bundle.COORDINATOR_PREFIX + each.id()))
+        .findFirst();
+  }
+
   String configuration(CoordinatorHost own) {
     String text =
         """
-        # You can edit this file, and restart the coordinator. "baton install" never replaces it.
+        # You can edit this file, and restart the coordinator. A renewal does not change it.
         cluster: "%s"
         node:
           id: "%s"
@@ -60,13 +73,25 @@ public record ClusterLayout(String cluster, List<CoordinatorHost> coordinators, 
         backup:
           dir: /var/backups/baton
         # After the first start, the replicated membership applies.
-        coordinators:
         """
-                .formatted(cluster, own.id())
-            + coordinators.stream().map(ClusterLayout::entry).collect(Collectors.joining());
-    return isNew
-        ? text + "# Only a new cluster reads this setting.\nbootstrap:\n  admin: " + ADMIN + "\n"
-        : text;
+            .formatted(cluster, own.id());
+    return text + list() + bootstrap();
+  }
+
+  /** Returns the keys that all configurations share. */
+  String text() {
+    return "cluster: \"" + cluster + "\"\n" + list() + bootstrap();
+  }
+
+  String list() {
+    return "coordinators:\n"
+        + coordinators.stream().map(ClusterLayout::entry).collect(Collectors.joining());
+  }
+
+  private String bootstrap() {
+    return hasAdmin
+        ? "# Only a new cluster reads this setting.\nbootstrap:\n  admin: " + ADMIN + "\n"
+        : "";
   }
 
   private static String entry(CoordinatorHost host) {

@@ -45,7 +45,7 @@ public final class NewCluster {
       Files.move(Files.createTempDirectory(stage.path(), "ca"), stagedCa);
       var unused = Authority.create(stagedCa, caUntil);
       CaDirectory directory = new CaDirectory(stagedCa);
-      directory.setEndpoints(layout.endpoints());
+      new CurrentLayout(directory).write(layout);
       for (Issuance each : issuances) {
         directory.issue(each, until);
         directory.record(each);

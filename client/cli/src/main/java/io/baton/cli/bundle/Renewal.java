@@ -102,10 +102,15 @@ public final class Renewal {
     if (recorded.form() == Issuance.Form.SERVICE_WITH_TOKEN) {
       return repack(recorded);
     }
-    Issuance issuance = recorded.form() == Issuance.Form.DIRECTORY ? relocate(recorded) : recorded;
+    Issuance issuance =
+        switch (recorded.form()) {
+          case DIRECTORY -> relocate(recorded);
+          case COORDINATOR -> new CurrentLayout(ca).update(recorded);
+          case SERVICE, SERVICE_WITH_TOKEN -> recorded;
+        };
     ca.issue(issuance, until);
     ca.record(issuance);
-    if (!issuance.equals(recorded)) {
+    if (!issuance.output().equals(recorded.output())) {
       ca.forget(recorded);
     }
     return ca.output(issuance);
@@ -150,6 +155,8 @@ public final class Renewal {
       return Bundle.read(in).file(TOKEN);
     } catch (NoSuchFileException | IllegalArgumentException missingOrDamaged) {
       return "";
+    } catch (IOException e) {
+      throw new IOException("cannot read " + file + ": " + e.getMessage(), e);
     }
   }
 }

@@ -13,6 +13,7 @@ import io.baton.cli.command.access.CertsRenewCommand;
 import io.baton.cli.command.bundle.BundleClusterCommand;
 import io.baton.cli.command.bundle.BundleCommands;
 import io.baton.cli.command.bundle.BundleCoordinatorCommand;
+import io.baton.cli.command.bundle.BundleLayoutCommand;
 import io.baton.cli.command.bundle.BundleServiceCommand;
 import io.baton.cli.command.bundle.InstallCommand;
 import io.baton.cli.command.cluster.ClusterCommands;
@@ -331,7 +332,8 @@ public final class BatonCommand implements Runnable {
     return new CommandLine(new BundleCommands(), LongDurationConverter.factory(context.streams()))
         .addSubcommand("cluster", new BundleClusterCommand(context))
         .addSubcommand("service", new BundleServiceCommand(context))
-        .addSubcommand("coordinator", new BundleCoordinatorCommand(context));
+        .addSubcommand("coordinator", new BundleCoordinatorCommand(context))
+        .addSubcommand("layout", new BundleLayoutCommand(context));
   }
 
   private static CommandLine snapshot(CliContext context) {

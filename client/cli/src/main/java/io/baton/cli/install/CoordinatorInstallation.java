@@ -1,6 +1,8 @@
 package io.baton.cli.install;
 
 import io.baton.cli.bundle.Bundle;
+import io.baton.cli.bundle.ClusterLayout;
+import io.baton.cli.bundle.LayoutText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.unit.SystemdService;
@@ -16,10 +18,12 @@ import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Installs a coordinator's bundle. The configuration appears last, and is never replaced. So an
+ * Installs a coordinator's bundle. The configuration appears last, and a renewal keeps it. So an
  * interrupted first installation cannot start, and repeating the command completes it.
  */
 public final class CoordinatorInstallation {
@@ -68,17 +72,24 @@ public final class CoordinatorInstallation {
    * Checks and installs the bundle, and returns a report. Does not wait for the other coordinators.
    *
    * @param hostName this machine's name, or null to install the bundle on any machine
+   * @param replace whether an installed configuration gets the bundle's list of coordinators
    */
-  public String install(@Nullable String hostName) throws IOException, InterruptedException {
+  public String install(@Nullable String hostName, boolean replace)
+      throws IOException, InterruptedException {
     boolean isFirst = !Files.exists(file);
-    if (isFirst && hostName != null && !LocalHost.is(bundle.host(), hostName)) {
+    boolean relists = !isFirst && replace && listsOthers().orElse(true);
+    if ((isFirst || relists) && hostName != null && !LocalHost.is(bundle.host(), hostName)) {
       throw new CommandFailure(
           ExitCode.PRECONDITION,
           ("this bundle is for the host %s, but this is %s; install this machine's bundle, or add"
                   + " --skip-host-check if that name leads here")
               .formatted(bundle.host(), hostName));
     }
-    Path checked = isFirst ? staged.directory().resolve(Bundle.CONFIGURATION) : file;
+    Path checked = isFirst || relists ? staged.directory().resolve(Bundle.CONFIGURATION) : file;
+    String relisted = relists ? LayoutText.read(file).withCoordinatorsOf(layout()) : "";
+    if (relists) {
+      Files.writeString(checked, relisted);
+    }
     CheckedConfiguration config =
         CheckedConfiguration.of(target.root(), checked, staged.directory());
     requireSameCoordinator(config, isFirst ? "the bundle's configuration" : file.toString());
@@ -92,6 +103,18 @@ public final class CoordinatorInstallation {
     }
 
     String report = "The certificates of " + bundle + " " + write(config, isFirst);
+    if (relists) {
+      Path copy = file.resolveSibling(Bundle.CONFIGURATION + ".old");
+      PrivateFile.write(copy, out -> Files.copy(file, out));
+      PrivateFile.write(file, relisted);
+      report += " The list of coordinators was replaced; the earlier file is " + copy + ".";
+    } else if (listsOthers().orElse(false)) {
+      report +=
+          " "
+              + file
+              + " lists other coordinators than the bundle, and a restore would wait for them;"
+              + " to update the list, add --replace.";
+    }
     if (!target.starts()) {
       return report;
     }
@@ -104,6 +127,21 @@ public final class CoordinatorInstallation {
         : report
             + " The coordinator is not running; to start it: systemctl enable --now "
             + service;
+  }
+
+  private ClusterLayout layout() throws IOException {
+    return new LayoutText("the bundle", bundle.file(Bundle.CONFIGURATION)).parse();
+  }
+
+  /** Compares the installed list with the bundle's. Has no result if, say, it uses variables. */
+  private Optional<Boolean> listsOthers() {
+    try {
+      return Optional.of(
+          !Set.copyOf(LayoutText.read(file).parse().coordinators())
+              .equals(Set.copyOf(layout().coordinators())));
+    } catch (IOException edited) {
+      return Optional.empty();
+    }
   }
 
   private void requireSameCoordinator(CheckedConfiguration config, String source) {

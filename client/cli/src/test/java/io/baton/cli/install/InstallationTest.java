@@ -1,5 +1,6 @@
 package io.baton.cli.install;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +14,7 @@ import io.baton.operator.internal.CommandFailure;
 import io.baton.tls.Credentials;
 import io.baton.tls.authority.Authority;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -30,6 +32,8 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Installs bundles below a temporary root. InstallationIT covers owners and systemd. */
 final class InstallationTest {
@@ -64,6 +68,20 @@ final class InstallationTest {
     assertThat(root.resolve("etc/baton/baton.yaml")).content().endsWith("{format: json}\n");
     assertThat(root.resolve("etc/baton/tls/tls.crt")).hasContent(second.file("tls.crt"));
     assertThat(mode("etc/baton/tls/tls.key")).isEqualTo("rw-r-----");
+  }
+
+  @Test
+  void replacingTheListOfCoordinatorsKeepsOtherEdits() throws Exception {
+    install(coordinator(ca, "prod", "n1"));
+    append("etc/baton/baton.yaml", "log: {format: json}\n");
+    Bundle moved = coordinator(ca, "prod", "n1:7100");
+    assertThat(install(moved)).contains("add --replace");
+
+    install(moved, true);
+
+    assertThat(root.resolve("etc/baton/baton.yaml"))
+        .hasContent(moved.file("baton.yaml") + "log: {format: json}\n");
+    assertThat(mode("etc/baton/baton.yaml")).isEqualTo("rw-r-----");
   }
 
   @Test
@@ -160,6 +178,43 @@ final class InstallationTest {
         .doesNotContain("--name");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "COMMAND = work old",
+        "\tCOMMAND=work \\\nold \r\n",
+        "COMMAND='work ' \"o\\\nld\"\nNOTE='a\nCOMMAND=work\n'\n",
+        "; Gr\u00fc\u00dfe\nCOMMAND=work\\ old\nNOTE=a\\"
+      })
+  void anEditedCommandIsReadAsSystemdReadsIt(String text) throws Exception {
+    Path file = Files.createDirectories(root.resolve("etc/baton")).resolve("jobs.env");
+    Files.writeString(file, "BATON_CREDENTIALS=/etc/baton/credentials/jobs\n" + text, ISO_8859_1);
+
+    assertRefused("add --replace", () -> install(service("jobs"), command("work"), false));
+    install(service("jobs"), command("work", "old"), false);
+    assertThat(file).content(ISO_8859_1).contains(text);
+
+    install(service("jobs"), command("work"), true);
+    assertThat(file).content(ISO_8859_1).contains("\nCOMMAND='work'\n").doesNotContain("ld");
+  }
+
+  @Test
+  void anUnusableEnvironmentFileIsNamedAndStopsNoOtherRenewal() throws Exception {
+    install(service("jobs"), command("work"), false);
+    for (byte[] content :
+        List.of(
+            "COMMAND=work".getBytes(StandardCharsets.UTF_16),
+            "#".repeat(2 << 20).getBytes(ISO_8859_1),
+            "NOTE='open".getBytes(ISO_8859_1))) {
+      Path file = Files.write(root.resolve("etc/baton/mail.env"), content);
+
+      install(service("jobs"), NOTHING, false);
+
+      assertThatThrownBy(() -> install(service("mail"), NOTHING, false))
+          .hasMessageContaining(file.toString());
+    }
+  }
+
   @Test
   void aSecondServiceDoesNotTakeTheHttpPortOfTheFirst() throws Exception {
     install(service("jobs"), command("work"), false);
@@ -214,9 +269,14 @@ final class InstallationTest {
   }
 
   private String install(Bundle bundle) throws Exception {
+    return install(bundle, false);
+  }
+
+  private String install(Bundle bundle, boolean replace) throws Exception {
     PosixFileAttributes own = Files.readAttributes(root, PosixFileAttributes.class);
     try (StagedBundle staged = StagedBundle.of(bundle)) {
-      return new CoordinatorInstallation(target, staged, own.owner(), own.group()).install("n1");
+      return new CoordinatorInstallation(target, staged, own.owner(), own.group())
+          .install("n1", replace);
     }
   }
 
@@ -238,7 +298,7 @@ final class InstallationTest {
     Map<Path, String> contents = new TreeMap<>();
     try (Stream<Path> files = Files.walk(root)) {
       for (Path file : files.toList()) {
-        contents.put(file, Files.isDirectory(file) ? "" : Files.readString(file));
+        contents.put(file, Files.isDirectory(file) ? "" : Files.readString(file, ISO_8859_1));
       }
     }
     return contents;

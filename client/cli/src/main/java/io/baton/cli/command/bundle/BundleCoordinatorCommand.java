@@ -3,6 +3,7 @@ package io.baton.cli.command.bundle;
 import io.baton.cli.bundle.Bundle;
 import io.baton.cli.bundle.ClusterLayout;
 import io.baton.cli.bundle.CoordinatorHost;
+import io.baton.cli.bundle.CurrentLayout;
 import io.baton.cli.bundle.Issuance;
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
@@ -10,8 +11,6 @@ import io.baton.cli.command.access.CaOptions;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.proto.v1.Coordinator;
-import io.baton.tls.HostPort;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -56,22 +55,25 @@ public final class BundleCoordinatorCommand extends ClusterSubcommand {
     }
     RunningCluster running =
         RunningCluster.read(context, context.operator(cluster), ca.directory());
-    List<CoordinatorHost> all = new ArrayList<>();
-    running.coordinators().forEach(each -> all.add(hostOf(each)));
+    List<CoordinatorHost> all = new ArrayList<>(running.hosts());
     if (!replaces.isEmpty() && all.stream().noneMatch(each -> each.id().equals(replaces))) {
       throw new CommandFailure(
           ExitCode.NOT_FOUND, "--replaces: there is no coordinator " + replaces);
     }
     all.add(added);
-    Issuance issuance =
-        Issuance.ofCoordinator(new ClusterLayout(running.name(), all, false), added);
-
+    ClusterLayout during =
+        new ClusterLayout(
+            running.name(), all, running.layout().filter(ClusterLayout::hasAdmin).isPresent());
+    ClusterLayout after =
+        during.with(all.stream().filter(each -> !each.id().equals(replaces)).toList());
+    // A coordinator that lists only itself would bootstrap a cluster of its own.
+    ClusterLayout layout = after.coordinators().size() > 1 ? after : during;
+    Issuance issuance = Issuance.ofCoordinator(layout, added);
     running.ca().issue(issuance, ca.until());
+    new CurrentLayout(running.ca()).write(layout);
     running.ca().record(issuance);
     running.ca().forget(Bundle.COORDINATOR_PREFIX + replaces);
-    String others = running.endpointsWithout(replaces);
-    running.ca().setEndpoints((others.isEmpty() ? "" : others + ",") + added.api());
-
+    running.ca().setEndpoints(after.endpoints());
     context.printText("Wrote the bundle. Next, run:");
     context.print(
         "  "
@@ -85,18 +87,6 @@ public final class BundleCoordinatorCommand extends ClusterSubcommand {
                 added.api(),
                 added.http(),
                 added.raft()));
-    context.printText("Clients get the new list of endpoints with the next baton certs renew.");
-  }
-
-  /** A coordinator's HTTP address is optional, and only that coordinator uses it. */
-  private static CoordinatorHost hostOf(Coordinator coordinator) {
-    HostPort api = HostPort.parse(coordinator.getApiAddress());
-    return new CoordinatorHost(
-        coordinator.getId(),
-        api,
-        coordinator.getHttpAddress().isEmpty()
-            ? new HostPort(api.host(), api.port() + 1)
-            : HostPort.parse(coordinator.getHttpAddress()),
-        HostPort.parse(coordinator.getRaftAddress()));
+    context.printText("The other bundles get the new layout with the next baton certs renew.");
   }
 }

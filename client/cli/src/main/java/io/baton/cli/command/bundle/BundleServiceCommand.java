@@ -98,7 +98,7 @@ public final class BundleServiceCommand extends ClusterSubcommand {
         new ServiceRegistration(context, operator, group, mode.applyTo(spec.spec()), members);
     Issuance issuance = Issuance.ofService(running.name(), group, hosts(running), token);
     Path file = running.ca().output(issuance);
-    running.ca().setEndpoints(running.endpointsWithout(""));
+    running.record();
     if (token) {
       service.register();
       Duration keep = keepOld == null ? Tokens.DEFAULT_KEEP_OLD : keepOld;

@@ -84,7 +84,9 @@ public final class InstallCommand implements Callable<Integer> {
 
   @Option(
       names = "--replace",
-      description = "Change an installed service's command, options or user, and restart it.")
+      description =
+          "Change an installed service's command, options or user, and restart it. For a"
+              + " coordinator, take the list of coordinators from the bundle.")
   boolean replace;
 
   @Option(names = "--no-start", description = "Install the files, but do not call systemd.")
@@ -138,9 +140,9 @@ public final class InstallCommand implements Callable<Integer> {
   private String install(StagedBundle staged) throws IOException, InterruptedException {
     Workload workload = new Workload(command, units, options(), user);
     boolean isCoordinator = staged.bundle().kind() == Bundle.Kind.COORDINATOR;
-    if (isCoordinator && (workload.isGiven() || replace || to != null)) {
+    if (isCoordinator && (workload.isGiven() || to != null)) {
       throw new IllegalArgumentException(
-          "a command, --unit, --replace and --to apply only to a service's bundle");
+          "a command, --unit and --to apply only to a service's bundle");
     }
     if (to != null && (workload.isGiven() || !user.isEmpty())) {
       throw new IllegalArgumentException("--to cannot be used with a command, --unit or --user");
@@ -158,7 +160,7 @@ public final class InstallCommand implements Callable<Integer> {
     try (lock) {
       return isCoordinator
           ? new CoordinatorInstallation(target, staged, user)
-              .install(skipHostCheck ? null : context.streams().host())
+              .install(skipHostCheck ? null : context.streams().host(), replace)
           : new ServiceInstallation(target, staged, workload).install(replace, context::notice);
     }
   }

@@ -2,6 +2,7 @@ package io.baton.cli.command.cluster;
 
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.bundle.LayoutOption;
 import io.baton.cli.text.ListTables;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
@@ -33,6 +34,8 @@ public final class CoordinatorAddCommand extends ClusterSubcommand {
 
   @Mixin NewCoordinatorOptions coordinator = new NewCoordinatorOptions();
 
+  @Mixin LayoutOption layout = new LayoutOption();
+
   public CoordinatorAddCommand(CliContext context) {
     super(context);
   }
@@ -44,7 +47,9 @@ public final class CoordinatorAddCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
+    layout.prepare(context, cluster);
     AddCoordinatorResponse response = coordinator.add(context, cluster, id);
+    layout.update(context, response.getCoordinatorsList());
     context.print(
         response,
         response.getCoordinatorsList(),

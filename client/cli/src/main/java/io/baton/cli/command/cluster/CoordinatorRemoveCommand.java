@@ -3,6 +3,7 @@ package io.baton.cli.command.cluster;
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.DryRunOption;
+import io.baton.cli.command.bundle.LayoutOption;
 import io.baton.cli.text.ListTables;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
@@ -37,6 +38,8 @@ public final class CoordinatorRemoveCommand extends ClusterSubcommand {
 
   @Mixin DryRunOption dryRun = new DryRunOption();
 
+  @Mixin LayoutOption layout = new LayoutOption();
+
   public CoordinatorRemoveCommand(CliContext context) {
     super(context);
   }
@@ -60,8 +63,10 @@ public final class CoordinatorRemoveCommand extends ClusterSubcommand {
       return DryRunOption.print(
           context, context.operator(cluster).cluster().previewRemoval(preview));
     }
+    layout.prepare(context, cluster);
     RemoveCoordinatorResponse response =
         context.operator(cluster).cluster().removeCoordinator(request);
+    layout.update(context, response.getCoordinatorsList());
     context.print(
         response,
         response.getCoordinatorsList(),

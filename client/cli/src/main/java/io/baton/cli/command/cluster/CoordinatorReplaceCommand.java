@@ -3,6 +3,7 @@ package io.baton.cli.command.cluster;
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.DryRunOption;
+import io.baton.cli.command.bundle.LayoutOption;
 import io.baton.cli.text.ListTables;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
@@ -48,6 +49,8 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
 
   @Mixin DryRunOption dryRun = new DryRunOption();
 
+  @Mixin LayoutOption layout = new LayoutOption();
+
   public CoordinatorReplaceCommand(CliContext context) {
     super(context);
   }
@@ -77,10 +80,12 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
       return DryRunOption.print(
           context, context.operator(cluster).cluster().previewRemoval(preview));
     }
+    layout.prepare(context, cluster);
     var unused = coordinator.add(context, cluster, newId);
     awaitApplied(cluster);
     context.notice(newId + " has caught up and is now a voter");
     RemoveCoordinatorResponse response = remove(cluster);
+    layout.update(context, response.getCoordinatorsList());
     context.print(
         response,
         response.getCoordinatorsList(),
