@@ -306,7 +306,8 @@ final class CoordinatorServer {
                 StateComparison.INTERVAL,
                 new PeerDigests(log, peers),
                 metrics.listener(node),
-                queries::entities,
+                queries::state,
+                queries::checkForRollback,
                 core,
                 faults));
     inDirectory(
@@ -335,11 +336,12 @@ final class CoordinatorServer {
         () -> {
           api.close();
           ops.close();
+          comparison.sendFinalReport();
           beforeClose.run();
         };
     peerService.setStateComparison(comparison);
-    comparison.start(digest -> quarantine.enter(digest, stopServing, faults));
-    resources.add(new PeerPoller(log, peers, voterChanges, queries::onPeerRevision));
+    comparison.start(verdict -> quarantine.enter(verdict, stopServing, faults));
+    resources.add(new PeerPoller(log, peers, voterChanges));
     resources.add(new LeadershipAvoidance(raft, log, peers));
     diskMonitor.start(() -> isBehind(log.status()));
     resources.add(IdleGarbageCollector.start(() -> isLeader(log)));

@@ -1,6 +1,9 @@
 package io.baton.coordinator;
 
 import io.baton.coordinator.raft.CoordinatorRegistry;
+import io.baton.coordinator.raft.VoterId;
+import io.baton.coordinator.raft.digest.DigestPeers;
+import io.baton.coordinator.raft.digest.RollbackEvidence;
 import io.baton.coordinator.rpc.CoreQueue;
 import io.baton.coordinator.rpc.query.LocalRead;
 import io.baton.coordinator.service.CoordinatorApi;
@@ -8,15 +11,14 @@ import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.RollbackDetector;
 import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.Entity;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Adapts {@link CoordinatorApi} to the callbacks that the Raft layer needs. */
@@ -62,19 +64,15 @@ final class CoreThreadQueries {
         Optional.ofNullable(view.state().coordinators().get(id)));
   }
 
-  /**
-   * Checks the revision that another coordinator has applied, to detect a rolled-back data
-   * directory. May be called from any thread.
-   */
-  void onPeerRevision(String coordinator, String clusterId, long revision) {
-    core.execute(
-        () ->
-            RollbackDetector.check(
-                api,
-                clusterId,
-                new ClusterCommand.Witness(revision, List.of("*")),
-                "coordinator " + coordinator,
-                ResponseHandler.into(new CompletableFuture<>())));
+  /** Implements {@link RollbackEvidence.Check}. May be called from any thread. */
+  CompletableFuture<Boolean> checkForRollback(
+      String voter, DigestPeers.Progress progress, BooleanSupplier hasOtherLog) {
+    CompletableFuture<Boolean> done = new CompletableFuture<>();
+    String reporter = "coordinator " + VoterId.parse(voter).name();
+    RollbackDetector detector =
+        new RollbackDetector(api, progress.clusterId(), progress.revision(), reporter);
+    core.execute(() -> detector.checkCoordinator(hasOtherLog, ResponseHandler.into(done)));
+    return done;
   }
 
   /** Returns all entities of the state, for a snapshot. Must be called on the core thread. */

@@ -315,7 +315,10 @@ public final class RecoveryTool implements ToolProvider {
       DataDirectoryReader reader =
           new DataDirectoryReader(
               RaftWiring.of(config), damage -> output.accept("Damaged:   " + damage));
-      if (Quarantine.appliesTo(data)) {
+      if (Quarantine.hasLostChanges(data)) {
+        output.accept(
+            "Note:      this disk has changes that the majority has lost; prefer it, whatever its term");
+      } else if (Quarantine.appliesTo(data)) {
         output.accept(
             "Damaged:   this state differed from the majority's; prefer another coordinator's disk or backup");
       }

@@ -65,6 +65,11 @@ record ClusterCommandCodec(LogRequest.Builder request)
         WitnessCommand.newBuilder().setRevision(command.revision()).addAllGroups(command.groups()));
   }
 
+  @Override
+  public LogRequest.Builder skipRevisions(ClusterCommand.SkipRevisions command) {
+    return request.setSkipRevisions(command.revision());
+  }
+
   /** Returns the request's cluster command, or null if it has another kind of command. */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
@@ -95,6 +100,7 @@ record ClusterCommandCodec(LogRequest.Builder request)
             c.getCoordinatorsList().stream().map(SharedTypeCodec::decode).toList(),
             c.getVouchedBy());
       }
+      case SKIP_REVISIONS -> new ClusterCommand.SkipRevisions(request.getSkipRevisions());
       case WITNESS ->
           new ClusterCommand.Witness(
               request.getWitness().getRevision(), request.getWitness().getGroupsList());

@@ -1,15 +1,19 @@
 package io.baton.coordinator.raft;
 
 import io.baton.coordinator.raft.digest.DigestPeers;
+import io.baton.coordinator.raft.digest.LogHistory;
+import io.baton.coordinator.raft.digest.LogHistory.Span;
 import io.baton.coordinator.raft.digest.StateDigest;
 import io.baton.coordinator.service.StateVerdict;
 import io.baton.internal.v1.DigestReport;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.raftlog.RaftLog;
 
 /** Connects the state comparison to Ratis and to the peer service. The log must be started. */
 public record PeerDigests(RatisLog log, PeerClients peers) implements DigestPeers {
@@ -21,12 +25,10 @@ public record PeerDigests(RatisLog log, PeerClients peers) implements DigestPeer
   @Override
   public Electorate electorate() {
     RaftConfiguration configuration = log.division().getRaftConf();
-    if (!configuration.getPreviousPeers().isEmpty()) {
-      return Electorate.NONE;
-    }
     return new Electorate(
         log.division().getMemberId().getGroupId().getUuid().toString(),
         configuration.getCurrentPeers().stream()
+            .filter(peer -> configuration.getPreviousPeers().isEmpty())
             .map(peer -> peer.getId().toString())
             .collect(Collectors.toSet()));
   }
@@ -34,6 +36,19 @@ public record PeerDigests(RatisLog log, PeerClients peers) implements DigestPeer
   @Override
   public long appliedIndex() {
     return log.division().getInfo().getLastAppliedIndex();
+  }
+
+  @Override
+  public long committedIndex() {
+    return log.division().getRaftLog().getLastCommittedIndex();
+  }
+
+  @Override
+  public Optional<Span> applied(long index) {
+    RaftLog entries = log.division().getRaftLog();
+    boolean applied = index >= 0 && index <= appliedIndex() && entries.isOpened();
+    return Optional.ofNullable(applied ? entries.getTermIndex(index) : null)
+        .map(entry -> new Span(entry.getTerm(), "", index, index));
   }
 
   @Override
@@ -56,7 +71,17 @@ public record PeerDigests(RatisLog log, PeerClients peers) implements DigestPeer
         DigestReport.newBuilder()
             .setGroup(report.electorate().group())
             .addAllVoters(report.electorate().voters())
-            .setVoter(report.voter());
+            .setVoter(report.voter())
+            .setClusterId(report.progress().clusterId())
+            .setRevision(report.progress().revision());
+    for (Span span : report.progress().history().spans()) {
+      encoded.addHistory(
+          DigestReport.Span.newBuilder()
+              .setTerm(span.term())
+              .setProposer(span.proposer())
+              .setFirstIndex(span.firstIndex())
+              .setLastIndex(span.lastIndex()));
+    }
     for (StateDigest digest : report.digests()) {
       encoded.addDigests(
           DigestReport.Digest.newBuilder()
@@ -69,11 +94,16 @@ public record PeerDigests(RatisLog log, PeerClients peers) implements DigestPeer
   }
 
   static Report decode(DigestReport report) {
+    List<Span> spans =
+        report.getHistoryList().stream()
+            .map(s -> new Span(s.getTerm(), s.getProposer(), s.getFirstIndex(), s.getLastIndex()))
+            .toList();
     return new Report(
         new Electorate(report.getGroup(), Set.copyOf(report.getVotersList())),
         report.getVoter(),
         report.getDigestsList().stream()
             .map(d -> new StateDigest(d.getIndex(), d.getLevel(), d.getVersion(), d.getHash()))
-            .toList());
+            .toList(),
+        new Progress(report.getClusterId(), report.getRevision(), new LogHistory(spans)));
   }
 }

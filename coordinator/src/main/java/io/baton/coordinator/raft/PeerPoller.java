@@ -10,35 +10,28 @@ import org.apache.ratis.protocol.RaftPeer;
 
 /**
  * Polls the other coordinators while this coordinator is the leader: to find those that want to
- * rejoin, to collect their conditions, and to compare their applied revisions. No peer can be ahead
- * of the leader, unless a majority of the data directories were rolled back to older copies. A
- * stable cluster is polled at every interval only while clients read its status.
+ * rejoin, and to collect their conditions. A stable cluster is polled at every interval only while
+ * clients read its status.
  */
 public final class PeerPoller implements AutoCloseable {
   private static final long POLL_INTERVAL_SECONDS = 2;
 
   private final PeerPollPolicy policy = new PeerPollPolicy();
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-revisions"));
-
-  /** Receives the responses. Implementations must not block. */
-  public interface Listener {
-    /** Called with the revision that a peer has applied. */
-    void onPeerRevision(String coordinator, String clusterId, long revision);
-  }
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-poll"));
 
   /** Starts polling. The Raft log must already be started. */
-  public PeerPoller(RatisLog log, PeerClients peers, RatisVoterChanges changes, Listener listener) {
+  public PeerPoller(RatisLog log, PeerClients peers, RatisVoterChanges changes) {
     AutomaticRejoin rejoin = new AutomaticRejoin(changes);
     var unused =
         thread.scheduleWithFixedDelay(
-            () -> poll(log, peers, rejoin, listener),
+            () -> poll(log, peers, rejoin),
             POLL_INTERVAL_SECONDS,
             POLL_INTERVAL_SECONDS,
             TimeUnit.SECONDS);
   }
 
-  private void poll(RatisLog log, PeerClients peers, AutomaticRejoin rejoin, Listener listener) {
+  private void poll(RatisLog log, PeerClients peers, AutomaticRejoin rejoin) {
     if (!log.division().getInfo().isLeader()) {
       return;
     }
@@ -54,10 +47,6 @@ public final class PeerPoller implements AutoCloseable {
             .describe(voter.name(), peer.getClientAddress(), peers.conditions().allReports())
             .ifPresent(response -> responses.put(voter, response));
       }
-    }
-    for (Description response : responses.values()) {
-      listener.onPeerRevision(
-          response.getCoordinator(), response.getClusterId(), response.getRevision());
     }
     policy.onPolled(responses.size() == log.voters().size() - 1);
     rejoin.onPoll(responses);

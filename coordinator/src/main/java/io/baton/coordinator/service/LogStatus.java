@@ -56,7 +56,7 @@ public record LogStatus(
   /** Returns whether a majority of all voters agrees on another state than this coordinator's. */
   public boolean hasDiverged(String id) {
     StateVerdict verdict = stateVerdicts.get(id);
-    return verdict != null && verdict.kind() == StateVerdict.Kind.DIVERGED;
+    return verdict != null && verdict.isContradicted();
   }
 
   /** The roles of a Raft server. */

@@ -1,58 +1,93 @@
 package io.baton.coordinator.service;
 
-import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.StateRestorer;
+import io.baton.coordinator.state.command.ClusterCommand.SkipRevisions;
+import io.baton.coordinator.state.command.ClusterCommand.Witness;
+import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
- * Detects that the cluster is running on a rolled-back copy of its data. Must be used on the core
- * thread.
+ * Keeps epochs from repeating when an agent or a coordinator has seen a revision that the cluster
+ * has not reached. Must be used on the core thread.
+ *
+ * <p>If the local state has reached the revision, the response is immediate. Otherwise a
+ * linearizable read is needed, because this coordinator may only be lagging. The response is true
+ * if the cluster's data was rolled back, in which case grants have been blocked.
+ *
+ * @param revision the revision that the reporter has seen
  */
-public final class RollbackDetector {
-  private RollbackDetector() {}
-
+public record RollbackDetector(
+    CoordinatorApi api, String clusterId, long revision, String reporter) {
   /**
-   * Checks whether a client or peer has seen a later revision than the cluster has reached. If so,
-   * submits the command that stops further grants, and responds with true.
+   * Checks an agent. If its revision comes from a former leader with the same log but a wrong
+   * state, nothing was lost, and the cluster only skips ahead.
    *
-   * <p>If the local state has reached the revision, the response is immediate. Otherwise a
-   * linearizable read is needed, because this coordinator may only be lagging.
+   * @param groups name patterns of the groups for which the agent is trusted
    */
-  public static void check(
-      CoordinatorApi api,
-      String clusterId,
-      ClusterCommand.Witness witness,
-      String reporter,
-      ResponseHandler<Boolean> reply) {
-    Function<StateView, Boolean> behind =
+  public void checkAgent(List<String> groups, ResponseHandler<Boolean> reply) {
+    check(
+        this::isBehind,
         view ->
-            view.state().cluster().id().equals(clusterId)
-                && view.state().revision() < witness.revision();
-    Runnable recordRollback =
+            Optional.of(
+                maySkip(view) ? new SkipRevisions(revision) : new Witness(revision, groups)),
+        reply);
+  }
+
+  /** Checks a coordinator. With the same log, a higher revision only means a wrong state. */
+  public void checkCoordinator(BooleanSupplier hasOtherLog, ResponseHandler<Boolean> reply) {
+    check(
+        view -> isBehind(view) && !StateRestorer.isRolledBack(view.state(), ""),
+        view ->
+            hasOtherLog.getAsBoolean()
+                ? Optional.of(new Witness(revision, List.of("*")))
+                : Optional.empty(),
+        reply);
+  }
+
+  private boolean isBehind(StateView view) {
+    return view.state().cluster().id().equals(clusterId) && view.state().revision() < revision;
+  }
+
+  private boolean maySkip(StateView view) {
+    return view.state().cluster().featureLevel() >= FeatureLevel.FIFTH
+        && revision - view.state().revision() <= SkipRevisions.MAX_SKIPPED
+        && view.log().stateVerdicts().values().stream()
+            .anyMatch(verdict -> verdict.isMismatch() && verdict.revision() >= revision);
+  }
+
+  private void check(
+      Predicate<StateView> suspect,
+      Function<StateView, Optional<Command>> remedy,
+      ResponseHandler<Boolean> reply) {
+    Runnable dismiss = () -> reply.onResponse(false);
+    Runnable confirm =
         () ->
-            api.submit(
-                new CommandRequest(null, new Actor(reporter, ""), witness),
-                then(reply, outcome -> reply.onResponse(true)));
-    Runnable confirm = () -> api.read(true, behind, ifTrue(reply, recordRollback));
-    if (witness.revision() == 0) {
-      reply.onResponse(false);
+            api.read(
+                true,
+                view -> Optional.of(view).filter(suspect).flatMap(remedy),
+                then(
+                    reply,
+                    found -> found.ifPresentOrElse(command -> submit(command, reply), dismiss)));
+    if (revision == 0) {
+      dismiss.run();
     } else {
-      api.read(false, behind, ifTrue(reply, confirm));
+      api.read(
+          false, suspect::test, then(reply, suspected -> (suspected ? confirm : dismiss).run()));
     }
   }
 
-  private static ResponseHandler<Boolean> ifTrue(ResponseHandler<Boolean> reply, Runnable next) {
-    return then(
-        reply,
-        result -> {
-          if (result) {
-            next.run();
-          } else {
-            reply.onResponse(false);
-          }
-        });
+  private void submit(Command command, ResponseHandler<Boolean> reply) {
+    api.submit(
+        new CommandRequest(null, new Actor(reporter, ""), command),
+        then(reply, outcome -> reply.onResponse(command instanceof Witness)));
   }
 
   private static <T> ResponseHandler<T> then(ResponseHandler<Boolean> reply, Consumer<T> next) {

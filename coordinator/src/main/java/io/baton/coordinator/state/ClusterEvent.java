@@ -235,6 +235,16 @@ public sealed interface ClusterEvent extends Event {
     }
   }
 
+  record RevisionSkipped() implements ClusterEvent {
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.REVISION_SKIPPED);
+    }
+
+    @Override
+    public void applyTo(ClusterChanges changes) {}
+  }
+
   /** An event that changes nothing but access control. */
   sealed interface AccessChange extends ClusterEvent {
     /** Returns the settings and accounts that result from this event. */

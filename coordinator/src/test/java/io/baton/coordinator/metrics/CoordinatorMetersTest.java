@@ -335,7 +335,7 @@ class CoordinatorMetersTest {
   @Test
   void reportsLaggingFollowersAndDifferentStates() {
     node.peers = List.of(new LogStatus.PeerStatus("b", "b:7002", true, 1, 5, true));
-    node.verdicts = Map.of("c", new StateVerdict(StateVerdict.Kind.DISPUTED, 7));
+    node.verdicts = Map.of("c", new StateVerdict(StateVerdict.Kind.DISPUTED, 7, 0));
 
     assertThat(node.scrape())
         .containsEntry("baton_raft_peer_lagging{peer=b}", 1.0)

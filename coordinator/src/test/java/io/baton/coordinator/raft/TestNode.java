@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.Disks;
 import io.baton.coordinator.raft.digest.StateComparison;
-import io.baton.coordinator.raft.digest.StateDigest;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.service.SnapshotStore;
+import io.baton.coordinator.service.StateVerdict;
 import io.baton.coordinator.state.TestCommands;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
@@ -51,7 +51,7 @@ final class TestNode {
 
   final RaftConfig config;
   final List<String> faults = new CopyOnWriteArrayList<>();
-  final List<StateDigest> contradicted = new CopyOnWriteArrayList<>();
+  final List<StateVerdict> contradicted = new CopyOnWriteArrayList<>();
   final DataDirectory directory;
   final RocksStore store;
   final RatisLog log;
@@ -126,9 +126,7 @@ final class TestNode {
                   try {
                     new ClusterBootstrapper(config, directory, service, peers).await();
                     startLog();
-                    onClose.add(
-                        new PeerPoller(log, peers, voterChanges, (id, cluster, revision) -> {})
-                            ::close);
+                    onClose.add(new PeerPoller(log, peers, voterChanges)::close);
                     onClose.add(new LeadershipAvoidance(config, log, peers)::close);
                     isStarted = true;
                   } catch (IOException | RuntimeException | InterruptedException e) {
@@ -145,7 +143,13 @@ final class TestNode {
     Supplier<Stream<Entity>> state = () -> replica.state.unorderedEntities();
     StateComparison comparison =
         new StateComparison(
-            Duration.ofSeconds(1), new PeerDigests(log, peers), replica, state, core, handler);
+            Duration.ofSeconds(1),
+            new PeerDigests(log, peers),
+            replica,
+            () -> replica.state,
+            (voter, progress, hasOtherLog) -> CompletableFuture.allOf(),
+            core,
+            handler);
     onClose.add(comparison::close);
     log.start(comparison.listener(), state, () -> 0);
     service.setStateComparison(comparison);

@@ -131,6 +131,19 @@ final class StateRestorerTest {
   }
 
   @Test
+  void skippingRevisionsRaisesLaterEpochsAndBlocksNothing() {
+    old.create("orders");
+    long seen = old.state().revision() + 40;
+
+    old.accept(new ClusterCommand.SkipRevisions(seen));
+    old.accept(new ClusterCommand.SkipRevisions(seen));
+
+    assertThat(old.state().revision()).isEqualTo(seen);
+    old.member("a");
+    assertThat(old.holder("orders")).isEqualTo("a");
+  }
+
+  @Test
   void aGroupCreatedAfterADataRollbackIsBlockedToo() {
     old.accept(new ClusterCommand.Witness(1_000, List.of("*")));
     old.create("orders");

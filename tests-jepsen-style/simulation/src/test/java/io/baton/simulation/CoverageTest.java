@@ -88,6 +88,7 @@ final class CoverageTest {
             HistoryEvent.Type.COORDINATOR_RETIRED,
             HistoryEvent.Type.HISTORY_FORGOTTEN,
             HistoryEvent.Type.OLD_COPY_NOTICED,
+            HistoryEvent.Type.REVISION_SKIPPED,
             HistoryEvent.Type.ACCESS_GRANTED,
             HistoryEvent.Type.ACCESS_REVOKED,
             HistoryEvent.Type.ACCESS_SWITCHED,

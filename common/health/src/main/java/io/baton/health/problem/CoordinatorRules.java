@@ -111,7 +111,7 @@ final class CoordinatorRules {
             + (entries == 0 ? "" : ": it is " + entries + " log entries behind"),
         rejoin(
             "do not stop another coordinator, and check its disk and its log; if it stays behind,"
-                + " restart it with an empty data directory",
+                + " move the contents of its data directory elsewhere, restart it",
             id));
   }
 
@@ -125,13 +125,23 @@ final class CoordinatorRules {
 
   private static Optional<Problem> checkState(Coordinator coordinator) {
     String id = coordinator.getId();
-    if (coordinator.getDiverged()) {
+    if (coordinator.getForked()) {
+      return Optional.of(
+          Problem.of(
+              ProblemCode.COORDINATOR_DIVERGED,
+              id,
+              id
+                  + " is out of service, because it has changes that the other coordinators have lost",
+              new Remedy(
+                  "keep its data directory, stop all coordinators, and run on its machine",
+                  "baton recover --dry-run")));
+    } else if (coordinator.getDiverged()) {
       return Optional.of(
           Problem.of(
               ProblemCode.COORDINATOR_DIVERGED,
               id,
               id + " is out of service, because its state differs from the majority's",
-              rejoin("restart it with an empty data directory", id)));
+              rejoin("move the contents of its data directory elsewhere, restart it", id)));
     }
     return coordinator.getStateMismatch()
         ? Optional.of(

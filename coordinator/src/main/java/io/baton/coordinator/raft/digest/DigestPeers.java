@@ -22,8 +22,13 @@ public interface DigestPeers {
     }
   }
 
-  /** A voter's recent digests, newest first. */
-  record Report(Electorate electorate, String voter, List<StateDigest> digests) {
+  /** What a voter has applied. Releases up to 0.4.0 report {@link #NONE}. */
+  record Progress(String clusterId, long revision, LogHistory history) {
+    public static final Progress NONE = new Progress("", 0, LogHistory.EMPTY);
+  }
+
+  /** A voter's progress, and its recent digests, newest first. */
+  record Report(Electorate electorate, String voter, List<StateDigest> digests, Progress progress) {
     public Report {
       digests = digests.stream().limit(DigestRecorder.KEPT_DIGESTS).toList();
     }
@@ -32,11 +37,17 @@ public interface DigestPeers {
   /** Returns this coordinator's id. */
   String self();
 
-  /** Returns the voters, or {@link Electorate#NONE} while they are changing. */
+  /** Returns the electorate, which has no voters while they are changing. */
   Electorate electorate();
 
   /** Returns the index of the last applied entry. It is exact only on the core thread. */
   long appliedIndex();
+
+  /** Returns the index of the last committed entry. */
+  long committedIndex();
+
+  /** Returns the position of an applied entry, or empty if it is not applied, or was purged. */
+  Optional<LogHistory.Span> applied(long index);
 
   /** Sends a report, and returns the voter's own, or empty if it has none. Blocks briefly. */
   Optional<Report> exchange(String voter, Report own);

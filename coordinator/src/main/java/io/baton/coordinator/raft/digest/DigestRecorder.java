@@ -1,5 +1,6 @@
 package io.baton.coordinator.raft.digest;
 
+import io.baton.coordinator.raft.digest.DigestPeers.Progress;
 import io.baton.coordinator.service.LogListener;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.Round;
@@ -11,17 +12,19 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Wraps a log listener, and keeps the recent digests of its state. The core thread only collects
- * the immutable entities, as it does for a snapshot. Another thread sorts, encodes and hashes them.
+ * Wraps a log listener, and keeps its progress and the recent digests of its state. The core thread
+ * only collects the immutable entities, as it does for a snapshot. Another thread sorts, encodes
+ * and hashes them.
  */
 final class DigestRecorder implements LogListener {
   static final int KEPT_DIGESTS = 16;
 
   private final LogListener delegate;
-  private final Supplier<Stream<Entity>> state;
+  private final Supplier<ClusterState> state;
   private final DigestSchedule schedule;
   private final Executor hasher;
   private volatile List<StateDigest> recent = List.of();
+  private volatile Progress progress = Progress.NONE;
 
   /**
    * Creates a recorder.
@@ -30,7 +33,7 @@ final class DigestRecorder implements LogListener {
    */
   DigestRecorder(
       LogListener delegate,
-      Supplier<Stream<Entity>> state,
+      Supplier<ClusterState> state,
       DigestSchedule schedule,
       Executor hasher) {
     this.delegate = delegate;
@@ -44,15 +47,26 @@ final class DigestRecorder implements LogListener {
     return recent;
   }
 
+  /** Returns what has been applied. May be called from any thread. */
+  Progress progress() {
+    return progress;
+  }
+
+  private void setProgress(LogHistory history) {
+    ClusterState current = state.get();
+    progress = new Progress(current.cluster().id(), current.revision(), history);
+  }
+
   /** Hashes the state if the log is idle. Must be called on the core thread. */
   void tick(long appliedIndex) {
+    setProgress(progress.history());
     if (schedule.isDueAtTick(appliedIndex)) {
       capture(appliedIndex);
     }
   }
 
   private void capture(long index) {
-    List<Entity> entities = state.get().toList();
+    List<Entity> entities = state.get().unorderedEntities().toList();
     hasher.execute(() -> add(StateDigest.of(index, entities)));
   }
 
@@ -63,7 +77,10 @@ final class DigestRecorder implements LogListener {
 
   @Override
   public void applied(long term, long index, Round round) {
+    // The delegate responds to the reads of this round, which must find it in the history.
+    setProgress(progress.history().with(term, index, round.id().proposer().toString()));
     delegate.applied(term, index, round);
+    setProgress(progress.history());
     if (schedule.isDueAfterRound(round.atMillis())) {
       capture(index);
     }

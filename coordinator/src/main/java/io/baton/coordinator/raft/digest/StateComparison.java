@@ -1,9 +1,12 @@
 package io.baton.coordinator.raft.digest;
 
 import io.baton.coordinator.raft.DaemonThreads;
+import io.baton.coordinator.raft.digest.DigestPeers.Progress;
+import io.baton.coordinator.raft.digest.DigestPeers.Report;
 import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.service.LogListener;
-import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.service.StateVerdict;
+import io.baton.coordinator.state.ClusterState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -14,16 +17,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
- * Compares this coordinator's state with that of the other voters, continuously and on its own
- * thread. Each coordinator decides only about itself, because the leader may be the one that is
- * wrong.
+ * Compares this coordinator's log positions and state with those of the other voters, continuously
+ * and on its own thread. Each coordinator decides only about itself, because the leader may be the
+ * one that is wrong.
  */
 public final class StateComparison implements AutoCloseable {
   /** The time between two digests of a busy cluster. It must be the same in all versions. */
   public static final Duration INTERVAL = Duration.ofSeconds(30);
+
+  private static final int COMPARISONS_PER_INTERVAL = 15;
 
   private final Duration interval;
   private final DigestPeers peers;
@@ -31,6 +35,7 @@ public final class StateComparison implements AutoCloseable {
   private final FaultHandler faults;
   private final DigestRecorder recorder;
   private final DigestExchange exchange;
+  private final RollbackEvidence evidence;
   private final AtomicBoolean tickQueued = new AtomicBoolean();
 
   /** Discards tasks after the close, because the log applies its last entries later. */
@@ -48,7 +53,8 @@ public final class StateComparison implements AutoCloseable {
       Duration interval,
       DigestPeers peers,
       LogListener listener,
-      Supplier<Stream<Entity>> state,
+      Supplier<ClusterState> state,
+      RollbackEvidence.Check rollbackCheck,
       Executor core,
       FaultHandler faults) {
     this.interval = interval;
@@ -61,7 +67,18 @@ public final class StateComparison implements AutoCloseable {
             state,
             new DigestSchedule(interval),
             task -> thread.execute(haltOnFailure(task)));
-    this.exchange = new DigestExchange(peers, recorder::recent);
+    this.evidence = new RollbackEvidence(peers, recorder::progress, rollbackCheck);
+    this.exchange = new DigestExchange(peers, this::ownReport, evidence::add);
+  }
+
+  private Report ownReport() {
+    Progress progress = recorder.progress();
+    if (progress.history().spans().isEmpty()) {
+      // No round has followed the snapshot.
+      LogHistory last = new LogHistory(peers.applied(peers.appliedIndex()).stream().toList());
+      progress = new Progress(progress.clusterId(), progress.revision(), last);
+    }
+    return new Report(peers.electorate(), peers.self(), recorder.recent(), progress);
   }
 
   /** Returns the listener with which the log must be started. */
@@ -69,29 +86,51 @@ public final class StateComparison implements AutoCloseable {
     return recorder;
   }
 
-  /** Handles another coordinator's request. The log must be started. Does not block. */
-  public DigestPeers.Report respond(DigestPeers.Report caller) {
+  /** Handles another coordinator's request. The log must be started. */
+  public Report respond(Report caller) {
     return exchange.respond(caller);
   }
 
   /**
    * Starts comparing. The log must be started.
    *
-   * @param onDivergence called once if a majority contradicts a digest of this coordinator
+   * @param onContradiction called once if a majority contradicts this coordinator
    */
-  public void start(Consumer<StateDigest> onDivergence) {
-    long tickMillis = interval.toMillis() / DigestSchedule.TICKS_PER_INTERVAL;
-    var unused =
-        thread.scheduleWithFixedDelay(
-            haltOnFailure(() -> tick(onDivergence)), 0, tickMillis, TimeUnit.MILLISECONDS);
+  public void start(Consumer<StateVerdict> onContradiction) {
+    repeat(DigestSchedule.TICKS_PER_INTERVAL, this::tick);
+    // A coordinator that stopped during its replay would never report how far it had come.
+    long replayEnd = peers.committedIndex();
+    repeat(
+        COMPARISONS_PER_INTERVAL,
+        () -> {
+          if (peers.appliedIndex() >= replayEnd) {
+            compare(onContradiction);
+          }
+        });
   }
 
-  private void tick(Consumer<StateDigest> onDivergence) {
-    Optional<StateDigest> contradicted = exchange.compare();
+  /** Tells the voters the last revision that this coordinator's clients can have seen. Blocks. */
+  public void sendFinalReport() {
+    var unused = exchange.compare();
+  }
+
+  private void repeat(int timesPerInterval, Runnable task) {
+    long millis = interval.toMillis() / timesPerInterval;
+    var unused =
+        thread.scheduleWithFixedDelay(haltOnFailure(task), 0, millis, TimeUnit.MILLISECONDS);
+  }
+
+  private void compare(Consumer<StateVerdict> onContradiction) {
+    evidence.checkAgain();
+    Optional<StateVerdict> contradicted = exchange.compare();
     if (contradicted.isPresent()) {
       thread.shutdown();
-      onDivergence.accept(contradicted.get());
-    } else if (tickQueued.compareAndSet(false, true)) {
+      onContradiction.accept(contradicted.get());
+    }
+  }
+
+  private void tick() {
+    if (tickQueued.compareAndSet(false, true)) {
       core.execute(
           () -> {
             tickQueued.set(false);

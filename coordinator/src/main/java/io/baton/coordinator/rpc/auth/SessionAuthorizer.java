@@ -10,7 +10,6 @@ import io.baton.coordinator.service.RollbackDetector;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
-import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.AccessControl;
@@ -230,11 +229,9 @@ public final class SessionAuthorizer {
         access.enforced()
             ? caller.account(access).map(Account::groups).orElse(List.of())
             : List.of("*");
-    RollbackDetector.check(
-        api,
-        open.clusterId(),
-        new ClusterCommand.Witness(seenRevision, groups),
-        caller.isAuthenticated() ? caller.displayName() : "an agent at " + caller.address(),
-        onRolledBack);
+    String reporter =
+        caller.isAuthenticated() ? caller.displayName() : "an agent at " + caller.address();
+    new RollbackDetector(api, open.clusterId(), seenRevision, reporter)
+        .checkAgent(groups, onRolledBack);
   }
 }

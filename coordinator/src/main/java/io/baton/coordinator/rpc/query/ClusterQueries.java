@@ -225,7 +225,8 @@ public final class ClusterQueries {
           StateVerdict verdict = log.stateVerdicts().get(id);
           coordinator
               .setStateMismatch(verdict != null && verdict.isMismatch())
-              .setDiverged(log.hasDiverged(id));
+              .setDiverged(log.hasDiverged(id))
+              .setForked(verdict != null && verdict.kind() == StateVerdict.Kind.FORKED);
         });
     return byId.values().stream().map(Coordinator.Builder::build).toList();
   }

@@ -140,6 +140,26 @@ public sealed interface ClusterCommand extends Command {
     }
   }
 
+  /**
+   * Advances to a revision that a coordinator with a wrong state has shown to an agent, so that
+   * later epochs are higher than any that the agent has seen. Each revision gets an event, because
+   * watches rely on a history without gaps.
+   */
+  record SkipRevisions(long revision) implements ClusterCommand {
+    /** The most revisions that one command skips. */
+    public static final int MAX_SKIPPED = 1_000;
+
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.FIFTH;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.skipRevisions(this);
+    }
+  }
+
   /** A visitor with one method per command, so that the compiler reports an unhandled command. */
   interface Handler<R> {
     R bootstrap(Found command);
@@ -153,5 +173,7 @@ public sealed interface ClusterCommand extends Command {
     R restore(Restore command);
 
     R reportRollback(Witness command);
+
+    R skipRevisions(SkipRevisions command);
   }
 }

@@ -11,6 +11,7 @@ import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.spec.InputValidation;
 import io.baton.coordinator.state.spec.NamePattern;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,17 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
     return groups.isEmpty()
         ? Decision.noChange()
         : Decision.accept(new ClusterEvent.RollbackDetected(command.revision(), groups));
+  }
+
+  @Override
+  public Decision skipRevisions(ClusterCommand.SkipRevisions command) {
+    if (command.revision() <= state.revision()) {
+      return Decision.noChange();
+    }
+    long count =
+        Math.min(command.revision() - state.revision(), ClusterCommand.SkipRevisions.MAX_SKIPPED);
+    return Decision.accept(
+        Outcome.Done.DONE, Collections.nCopies((int) count, new ClusterEvent.RevisionSkipped()));
   }
 
   @Override

@@ -158,6 +158,9 @@ public record HistoryEvent(
     OLD_COPY_NOTICED(
         "Revision {witnessed} was seen before the cluster reached it, so the data was rolled back;"
             + " groups in which grants are now blocked: {groups}."),
+    /** The cluster skipped a revision that a coordinator with a wrong state had already used. */
+    REVISION_SKIPPED(
+        "This revision was skipped, because a coordinator with a wrong state had used it."),
     /** An account was granted a role. */
     ACCESS_GRANTED("Account {account} was granted the role {role}."),
     /** An account was removed. */

@@ -3,15 +3,20 @@ package io.baton.coordinator.raft.digest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.raft.digest.DigestPeers.Electorate;
+import io.baton.coordinator.raft.digest.DigestPeers.Progress;
 import io.baton.coordinator.raft.digest.DigestPeers.Report;
 import io.baton.coordinator.service.StateVerdict;
 import io.baton.coordinator.service.StateVerdict.Kind;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DigestExchangeTest {
   private static final StateDigest OWN = new StateDigest(10, 4, 1, "own");
@@ -22,10 +27,76 @@ class DigestExchangeTest {
   private List<StateDigest> ownDigests = List.of(OWN);
   private final Map<String, Kind> published = new HashMap<>();
   private int requests;
-  private final DigestExchange exchange = new DigestExchange(new Peers(), () -> ownDigests);
+  private final Map<String, Progress> progress = new HashMap<>();
+  private final DigestExchange exchange =
+      new DigestExchange(
+          new Peers(), () -> report(electorate, "a", ownDigests), (voter, report) -> {});
+
+  private Report report(Electorate voters, String voter, List<StateDigest> digests) {
+    return new Report(voters, voter, digests, progress.getOrDefault(voter, Progress.NONE));
+  }
+
+  /** Each word is an applied entry: its term, its index and its proposer. */
+  private void applied(String voter, String entries) {
+    LogHistory history = LogHistory.EMPTY;
+    for (String entry : entries.split(" ", -1)) {
+      String[] parts = entry.split("/", -1);
+      history = history.with(Long.parseLong(parts[0]), Long.parseLong(parts[1]), parts[2]);
+    }
+    progress.put(voter, new Progress("cluster", 7, history));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1/1/p 1/9/p,        1/1/p 2/5/q,        FORKED",
+    "1/1/p 3/5/r,        1/1/p 2/9/q,        FORKED",
+    "2/5/p,              2/9/q,              FORKED",
+    "2/5/p 2/9/q,        3/20/r,             FORKED",
+    "1/1/p 1/4/p,        1/1/p 2/5/q,        DIVERGED",
+    "1/1/p 2/5/q 3/9/r,  1/1/p,              DIVERGED",
+    "2/5/,               2/9/q,              DIVERGED",
+    "2/5/p 2/9/q,        2/5/p 2/9/q,        DIVERGED"
+  })
+  void tellsLostEntriesFromAWrongStateByTheLogPositions(
+      String own, String majority, Kind expected) {
+    applied("a", own);
+    for (String voter : List.of("b", "c")) {
+      applied(voter, majority);
+      responds(voter, OTHER);
+    }
+
+    assertThat(exchange.compare()).map(StateVerdict::kind).contains(expected);
+    assertThat(published).containsEntry("b", Kind.MATCHES).containsEntry("c", Kind.MATCHES);
+  }
+
+  @Test
+  void evidenceOfARollbackIsKeptUntilALeaderHasCheckedIt() {
+    List<Boolean> otherLog = new ArrayList<>();
+    RollbackEvidence evidence =
+        new RollbackEvidence(
+            new Peers(),
+            () -> Progress.NONE,
+            (voter, reported, hasOtherLog) -> {
+              otherLog.add(hasOtherLog.getAsBoolean());
+              return otherLog.size() == 1
+                  ? CompletableFuture.failedFuture(new IllegalStateException("not the leader"))
+                  : CompletableFuture.allOf();
+            });
+    applied("b", "2/5/p");
+    applied("c", "1/5/p");
+
+    evidence.add("b", report(electorate, "b", List.of()));
+    evidence.checkAgain();
+    evidence.checkAgain();
+    assertThat(otherLog).as("another term than in the own log").containsExactly(true, true);
+
+    evidence.add("c", report(electorate, "c", List.of()));
+    evidence.add("c", report(new Electorate("restored", Set.of("c")), "c", List.of()));
+    assertThat(otherLog).containsExactly(true, true, false, true);
+  }
 
   private void responds(String voter, StateDigest... digests) {
-    responses.put(voter, new Report(electorate, voter, List.of(digests)));
+    responses.put(voter, report(electorate, voter, List.of(digests)));
   }
 
   @Test
@@ -41,7 +112,7 @@ class DigestExchangeTest {
     assertThat(exchange.compare()).isEmpty();
 
     responds("d", OTHER);
-    assertThat(exchange.compare()).contains(OWN);
+    assertThat(exchange.compare()).contains(new StateVerdict(Kind.DIVERGED, 10, 0));
     assertThat(published).containsEntry("a", Kind.DIVERGED).containsEntry("b", Kind.MATCHES);
   }
 
@@ -67,9 +138,9 @@ class DigestExchangeTest {
     responds("b", OTHER, OTHER);
     for (Report foreign :
         List.of(
-            new Report(new Electorate("restored", electorate.voters()), "c", List.of(OTHER)),
-            new Report(new Electorate("group", Set.of("a", "b", "c", "d")), "c", List.of(OTHER)),
-            new Report(electorate, "c~1~new", List.of(OTHER)))) {
+            report(new Electorate("restored", electorate.voters()), "c", List.of(OTHER)),
+            report(new Electorate("group", Set.of("a", "b", "c", "d")), "c", List.of(OTHER)),
+            report(electorate, "c~1~new", List.of(OTHER)))) {
       responses.put("c", foreign);
       var unused = exchange.respond(foreign);
       assertThat(exchange.compare()).isEmpty();
@@ -80,7 +151,7 @@ class DigestExchangeTest {
   @Test
   void doesNotStopForAMajorityThatNoLongerResponds() {
     responds("b", OTHER);
-    var unused = exchange.respond(new Report(electorate, "c", List.of(OTHER)));
+    var unused = exchange.respond(report(electorate, "c", List.of(OTHER)));
     assertThat(exchange.compare()).isEmpty();
     assertThat(published).containsEntry("a", Kind.DISPUTED);
   }
@@ -94,13 +165,13 @@ class DigestExchangeTest {
     assertThat(exchange.compare()).isEmpty();
 
     responds("b", new StateDigest(20, 4, 1, "other"), OTHER);
-    assertThat(exchange.compare()).contains(OWN);
+    assertThat(exchange.compare()).contains(new StateVerdict(Kind.DIVERGED, 10, 0));
   }
 
   @Test
   void remembersAStoppedVoterUntilItHasRejoined() {
     responds("b", OWN);
-    var unused = exchange.respond(new Report(electorate, "c", List.of(OTHER)));
+    var unused = exchange.respond(report(electorate, "c", List.of(OTHER)));
     assertThat(exchange.compare()).isEmpty();
     responds("b");
     assertThat(exchange.compare()).isEmpty();
@@ -134,6 +205,16 @@ class DigestExchangeTest {
     @Override
     public long appliedIndex() {
       return ownDigests.get(0).index();
+    }
+
+    @Override
+    public long committedIndex() {
+      return appliedIndex();
+    }
+
+    @Override
+    public Optional<LogHistory.Span> applied(long index) {
+      return Optional.of(new LogHistory.Span(1, "", index, index));
     }
 
     @Override

@@ -90,13 +90,14 @@ final class EveryReachableStateTest {
         appliedCommands.addAll(appliedCommands(step));
       }
     }
-    // A walk never restores a backup or rolls back its data. StateRestorerTest covers both.
+    // A walk never restores a backup, rolls back its data or diverges. See StateRestorerTest.
     events.addAll(
         Set.of(
             HistoryEvent.Type.CLUSTER_RESTORED,
             HistoryEvent.Type.RESTORE_WAIT_SHORTENED,
+            HistoryEvent.Type.REVISION_SKIPPED,
             HistoryEvent.Type.OLD_COPY_NOTICED));
-    appliedCommands.addAll(Set.of("Restore", "Witness"));
+    appliedCommands.addAll(Set.of("Restore", "Witness", "SkipRevisions"));
     // No walk replaces the schedulers of an overdue job. The scenario names-jobs does.
     events.add(HistoryEvent.Type.JOB_RETIRED);
     // Few walks change one account's tokens more than once at level 4. TokensTest covers that.

@@ -127,7 +127,7 @@ final class DivergedCoordinatorIT {
   }
 
   /** Replaces text in the log, and corrects the checksums, so that no local check can notice. */
-  private static void rewriteLog(Path data, String from, String to) throws IOException {
+  static void rewriteLog(Path data, String from, String to) throws IOException {
     List<Path> segments;
     try (Stream<Path> files = Files.walk(data)) {
       segments = files.filter(file -> file.getFileName().toString().startsWith("log_")).toList();

@@ -118,7 +118,7 @@ public final class MemberGroup implements AutoCloseable {
   }
 
   /** Waits until the running members are ready, and serve all slots in the right proportions. */
-  void awaitSettled() {
+  public void awaitSettled() {
     await(name + " to settle")
         .atMost(TIMEOUT)
         .during(Duration.ofMillis(500))

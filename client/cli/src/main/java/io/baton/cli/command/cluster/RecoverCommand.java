@@ -11,9 +11,10 @@ import picocli.CommandLine.Option;
     name = "recover",
     description = {
       "Recover the cluster from one data directory after a permanent loss of quorum.",
-      "Also use it if data directories were rolled back to an older copy. Stop all coordinators,"
-          + " then run it on the one for which --dry-run shows the highest term. If terms are"
-          + " equal, choose the highest revision."
+      "Stop all coordinators, then run it on the one for which --dry-run shows the highest term. If"
+          + " terms are equal, choose the highest revision.",
+      "Also use it if data directories were rolled back to an older copy. In that case, choose a"
+          + " directory that was not rolled back if there is one, whatever its term."
     })
 public final class RecoverCommand implements Runnable {
   private final CliContext context;
