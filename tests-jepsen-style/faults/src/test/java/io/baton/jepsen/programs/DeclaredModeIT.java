@@ -48,10 +48,10 @@ class DeclaredModeIT extends ApiTestBase {
   void theLocalApiIsRefusedAtItsFirstRequestForTheRole() throws Exception {
     spec.setMode(Mode.MODE_ALL_ACTIVE);
     startActive(declaring("m1", "mode: active-passive"));
-    worker("m1", "locker", "with baton.lock('x'): pass", "done");
+    worker("m1", "locker", "Grant('locks/x', 'x').release()", "done");
     assertThat(log("m1")).doesNotContain(REMEDY);
 
-    worker("m1", "worker", "with baton.active(): open('worked', 'w')");
+    worker("m1", "worker", "Grant('active', 'role'); open('worked', 'w')");
 
     await("the refusal")
         .failFast(() -> Files.exists(file("worked")))

@@ -5,6 +5,7 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.InboundMessage.Coverage;
 import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
+import io.baton.agent.internal.protocol.mode.SingleActiveRule;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,7 +116,10 @@ final class GroupMemberState {
       return;
     }
     demoteNanos = membership.demoteNanos();
-    singleActive.onAssignment(assignment);
+    singleActive.onAssignment(
+        assignment.joinRevision(),
+        assignment.maxActive(),
+        assignment.leases().stream().anyMatch(lease -> lease.slot() > 0));
     if (reportedState.checks(assignment.checks())) {
       context.effects().checksChanged(config.group(), assignment.checks());
     }
@@ -447,7 +451,7 @@ final class GroupMemberState {
   void evaluate(long now) {
     for (GroupMembership membership : memberships.all()) {
       membership.reconcile(now, promises.expiresAt(), closing, memberships.past());
-      if (singleActive.isViolatedBy(membership)) {
+      if (singleActive.isViolatedBy(membership.joinRevision())) {
         for (LeaseLifecycle lease : membership.leases()) {
           membership.relinquish(lease, Cause.RESIGNED, SingleActiveRule.VIOLATION, now, false);
         }
@@ -530,7 +534,7 @@ final class GroupMemberState {
   }
 
   private String misconfiguration(GroupMembership current) {
-    return singleActive.isViolatedBy(current)
+    return singleActive.isViolatedBy(current.joinRevision())
         ? SingleActiveRule.VIOLATION
         : current.marginProblem();
   }
@@ -614,7 +618,7 @@ final class GroupMemberState {
 
   boolean isRoleRefused() {
     GroupMembership current = memberships.current();
-    return current != null && singleActive.isViolatedBy(current);
+    return current != null && singleActive.isViolatedBy(current.joinRevision());
   }
 
   LockClaims claims() {

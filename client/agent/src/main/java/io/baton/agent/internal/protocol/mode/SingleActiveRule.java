@@ -1,6 +1,5 @@
-package io.baton.agent.internal.protocol;
+package io.baton.agent.internal.protocol.mode;
 
-import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 
 /**
  * Keeps a member whose work relies on being the only active one from taking the role in a group
@@ -10,8 +9,8 @@ import io.baton.agent.internal.protocol.InboundMessage.Assignment;
  * <p>Coordinators before 0.5.0 do not say how many members may be active. The grant of a slot other
  * than 0 then proves that there are several, which leaves at most the holder of slot 0 working.
  */
-final class SingleActiveRule {
-  static final String VIOLATION =
+public final class SingleActiveRule {
+  public static final String VIOLATION =
       "this member declares mode active-passive and has work that is bound to the role, but the"
           + " group allows several active members; use a separate active-passive group for that"
           + " work, or declare the group's real mode if the work may run on several members";
@@ -20,21 +19,19 @@ final class SingleActiveRule {
   private long joinRevision;
   private boolean severalActive;
 
-  void require() {
+  public void require() {
     required = true;
   }
 
-  /** Takes an assignment of the current membership. */
-  void onAssignment(Assignment assignment) {
-    boolean provenBefore = severalActive && joinRevision == assignment.joinRevision();
-    severalActive =
-        assignment.maxActive() == 0
-            ? provenBefore || assignment.leases().stream().anyMatch(lease -> lease.slot() > 0)
-            : assignment.maxActive() > 1;
-    joinRevision = assignment.joinRevision();
+  /** Takes an assignment of the current membership, which began at that revision. */
+  public void onAssignment(long joinRevision, int maxActive, boolean grantsFurtherSlot) {
+    boolean provenBefore = severalActive && this.joinRevision == joinRevision;
+    severalActive = maxActive == 0 ? provenBefore || grantsFurtherSlot : maxActive > 1;
+    this.joinRevision = joinRevision;
   }
 
-  boolean isViolatedBy(GroupMembership membership) {
-    return required && severalActive && membership.joinRevision() == joinRevision;
+  /** Returns whether the membership that began at that revision must not be active. */
+  public boolean isViolatedBy(long joinRevision) {
+    return required && severalActive && this.joinRevision == joinRevision;
   }
 }
