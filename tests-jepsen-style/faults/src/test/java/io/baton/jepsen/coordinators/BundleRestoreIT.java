@@ -144,7 +144,7 @@ final class BundleRestoreIT {
       assertThat(on(id, commands)).contains("every coordinator (" + String.join(", ", ids) + ")");
     }
     Stream.of(ids).forEach(this::start);
-    assertThat(admin.run("baton group create more%1$s; baton groups%1$s".formatted(PATIENT)))
+    assertThat(admin.run("baton groups%1$s; baton group create more%1$s".formatted(PATIENT)))
         .contains("kept");
     assertThat(admin.run("baton coordinator list" + PATIENT)).contains(ids).doesNotContain("n2");
   }
