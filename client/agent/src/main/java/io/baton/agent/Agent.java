@@ -163,6 +163,29 @@ public interface Agent extends AutoCloseable {
         });
   }
 
+  /**
+   * Begins the first step of a shutdown, and returns immediately. The agent gives up its leases as
+   * {@link #closeAsync} does, takes no new ones, and starts no more scheduled jobs. It keeps its
+   * session until it is closed, so work that is still in flight can take locks.
+   *
+   * <pre>{@code
+   * agent.handOver(Duration.ofSeconds(30)).join();
+   * server.stop(30); // waits for the requests in flight
+   * agent.close();
+   * }</pre>
+   *
+   * <p>Each call {@linkplain Grant#isReleaseRequested requests the release} of the locks and runs
+   * that are held at that moment. The default implementation calls {@link #closeAsync}.
+   *
+   * @param interruptAfter the time after which running tasks and callbacks are interrupted. From
+   *     now on, it also limits each wait for a lock that is taken
+   * @return a future that completes when the leases have stopped, and those locks and runs have
+   *     been released
+   */
+  default CompletableFuture<Void> handOver(Duration interruptAfter) {
+    return closeAsync(interruptAfter);
+  }
+
   // ------------------------------------------------------------------ replaced by GroupHandle
 
   /**

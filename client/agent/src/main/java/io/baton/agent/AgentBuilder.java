@@ -536,7 +536,9 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets whether to close the agent from a JVM shutdown hook. Off by default.
+   * Sets whether to close the agent from a JVM shutdown hook. Off by default. Hooks run
+   * concurrently, so a service whose own hook drains work that takes locks should call {@link
+   * Agent#handOver} and {@link Agent#close} there instead.
    *
    * <p>A callback or task may call {@link System#exit}; the agent then does not wait for it to
    * return. The agent cannot detect such a call if a stage of an {@link AsyncRoleListener} or

@@ -215,7 +215,7 @@ public final class FakeAgent extends AbstractAgent {
 
   @Override
   public boolean isConnected() {
-    return !role.isClosed();
+    return !locks.isClosed();
   }
 
   @Override
@@ -250,5 +250,11 @@ public final class FakeAgent extends AbstractAgent {
   public CompletableFuture<Void> closeAsync(Duration interruptAfter) {
     jobs.close();
     return CompletableFuture.allOf(locks.close(), role.closeAsync(interruptAfter));
+  }
+
+  @Override
+  public CompletableFuture<Void> handOver(Duration interruptAfter) {
+    jobs.handOver();
+    return CompletableFuture.allOf(locks.handOver(interruptAfter), role.closeAsync(interruptAfter));
   }
 }

@@ -9,6 +9,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Keeps the run records of a {@link FakeJobs} in memory, guarded by that object's monitor. */
 final class FakeJobStore implements JobStore {
@@ -18,6 +19,7 @@ final class FakeJobStore implements JobStore {
   private final Clock clock;
   private final FakeLocks locks;
 
+  private final AtomicInteger handovers = new AtomicInteger();
   private volatile boolean closed;
 
   FakeJobStore(Clock clock, FakeLocks locks) {
@@ -45,6 +47,15 @@ final class FakeJobStore implements JobStore {
     return closed;
   }
 
+  @Override
+  public boolean isHandingOver() {
+    return closed || handovers.get() > 0;
+  }
+
+  void handOver() {
+    handovers.incrementAndGet();
+  }
+
   void close() {
     closed = true;
   }
@@ -53,6 +64,7 @@ final class FakeJobStore implements JobStore {
     private final String name;
     private final LocalJobRecord record;
     private final long epoch;
+    private final int earlierHandovers = handovers.get();
     private volatile boolean finished;
 
     FakeClaim(String name, LocalJobRecord record, long epoch) {
@@ -68,7 +80,7 @@ final class FakeJobStore implements JobStore {
 
     @Override
     public boolean isReleaseRequested() {
-      return closed || finished;
+      return closed || finished || handovers.get() > earlierHandovers;
     }
 
     @Override

@@ -106,7 +106,7 @@ public final class FakeJobs implements Jobs {
   private long runDueJobs() {
     long waitMillis = Long.MAX_VALUE;
     for (Scheduled job : List.copyOf(scheduled)) {
-      while (scheduled.contains(job) && !store.isClosed()) {
+      while (scheduled.contains(job) && !store.isHandingOver()) {
         if (step(job) instanceof JobStep.Wait wait) {
           waitMillis = Math.min(waitMillis, wait.millis());
           break;
@@ -190,5 +190,9 @@ public final class FakeJobs implements Jobs {
   /** Stops all jobs, as closing an agent does. */
   void close() {
     store.close();
+  }
+
+  void handOver() {
+    store.handOver();
   }
 }

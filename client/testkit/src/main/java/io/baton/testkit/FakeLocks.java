@@ -30,7 +30,7 @@ final class FakeLocks implements Locks {
   private final String group;
   private @Nullable Agent agent;
   private long lastJobEpoch;
-  private boolean closed;
+  private volatile boolean closed;
 
   FakeLocks(String group) {
     String valid = MemberIds.normalize(group); // a real agent does not accept every name
@@ -82,6 +82,18 @@ final class FakeLocks implements Locks {
   synchronized void unlockForJob(String name) {
     jobLocks.getOrDefault(name, Optional.empty()).ifPresent(HeldLock::close);
     jobLocks.remove(name);
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  /** The future completes when the locks that are held now have been released. */
+  synchronized CompletableFuture<Void> handOver(Duration waitLimit) {
+    if (!jobLocks.isEmpty()) {
+      Locks unused = locks(); // the agent waits for the jobs
+    }
+    return agent == null ? CompletableFuture.completedFuture(null) : agent.handOver(waitLimit);
   }
 
   /** Refuses new locks. The future completes when those that are held have been released. */

@@ -59,6 +59,10 @@ public final class JobDriver {
     return job;
   }
 
+  boolean isHandingOver() {
+    return store.isHandingOver();
+  }
+
   boolean isClosed() {
     return store.isClosed();
   }

@@ -17,6 +17,11 @@ public interface JobStore {
   /** Returns whether all further requests will fail, because the agent is closing. */
   boolean isClosed();
 
+  /** Returns whether scheduled jobs must start no more runs. */
+  default boolean isHandingOver() {
+    return isClosed();
+  }
+
   /**
    * The response to a request.
    *

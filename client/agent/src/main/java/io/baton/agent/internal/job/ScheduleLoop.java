@@ -93,7 +93,7 @@ final class ScheduleLoop implements ScheduledJob {
   }
 
   private void submitStep(long number) {
-    if (!takeTimer(number) || stopped.isDone() || driver.isClosed()) {
+    if (!takeTimer(number) || stopped.isDone() || driver.isHandingOver()) {
       return;
     }
     try {
@@ -105,7 +105,7 @@ final class ScheduleLoop implements ScheduledJob {
   }
 
   private void runStep() {
-    if (!setInStep(true)) {
+    if (driver.isHandingOver() || !setInStep(true)) {
       return;
     }
     long delayMillis = RETRY_MILLIS;

@@ -81,6 +81,11 @@ public final class ClusterJobStore implements JobStore {
     return engine.isClosing();
   }
 
+  @Override
+  public boolean isHandingOver() {
+    return engine.isHandingOver();
+  }
+
   private record GrantedClaim(LockGrant grant) implements Claim {
     @Override
     public String resource() {

@@ -2,6 +2,7 @@ package io.baton.agent.internal.lock;
 
 import io.baton.agent.AgentProblem;
 import io.baton.agent.Grant;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.LockClaim;
 import io.baton.agent.internal.runtime.AgentEngine;
 import io.baton.agent.lock.HeldLock;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class GroupLocks implements Locks {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final long SHUTDOWN_POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final AgentEngine engine;
   private final String group;
@@ -67,6 +69,12 @@ public final class GroupLocks implements Locks {
         AgentProblem failure = rejection != null && cutShort ? rejection : grant.failure();
         throw new LocksUnavailableException(request.name(), failure.code(), failure.toString());
       }
+      if (engine.isWaitOverdue(startNanos)) {
+        throw new LocksUnavailableException(
+            request.name(),
+            ProblemCode.CLOSED,
+            "the agent is shutting down, and cannot wait any longer");
+      }
       if (refusal != null) {
         rejection = refusal.taken() ? null : grant.failure();
         rejectedAfterNanos = waited;
@@ -79,13 +87,20 @@ public final class GroupLocks implements Locks {
    * Waits for the lock, and returns whether it was granted. Otherwise the claim is withdrawn. A
    * free lock is acquired even if the wait timeout is shorter than a round trip.
    */
-  private static boolean awaitGrant(LockGrant grant, long startNanos, long timeoutNanos)
+  private boolean awaitGrant(LockGrant grant, long startNanos, long timeoutNanos)
       throws InterruptedException {
     boolean held = false;
     try {
       grant.awaitResponse(GroupLocks::hasResponse, startNanos);
       reportIfResponded(grant);
-      grant.await(claim -> claim.phase() != LockClaim.Phase.OPEN, timeoutNanos, startNanos);
+      long waited = System.nanoTime() - startNanos;
+      while (isOpen(grant.claim()) && waited < timeoutNanos && !engine.isWaitOverdue(startNanos)) {
+        grant.await(
+            claim -> !isOpen(claim),
+            Math.min(timeoutNanos, waited + SHUTDOWN_POLL_NANOS),
+            startNanos);
+        waited = System.nanoTime() - startNanos;
+      }
       // After an outage, the response arrives during the second wait.
       reportIfResponded(grant);
       held = grant.claim().wasHeld();
@@ -101,6 +116,10 @@ public final class GroupLocks implements Locks {
     if (hasResponse(grant.claim())) {
       grant.reportResponse();
     }
+  }
+
+  private static boolean isOpen(LockClaim claim) {
+    return claim.phase() == LockClaim.Phase.OPEN;
   }
 
   private static boolean hasResponse(LockClaim claim) {

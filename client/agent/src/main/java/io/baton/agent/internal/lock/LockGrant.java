@@ -168,7 +168,7 @@ final class LockGrant implements HeldLock {
 
   @Override
   public boolean isReleaseRequested() {
-    return engine.isClosing() || !isValid();
+    return claim.isReleaseRequested() || engine.isClosing() || !isValid();
   }
 
   @Override

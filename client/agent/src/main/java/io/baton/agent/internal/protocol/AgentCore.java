@@ -296,6 +296,21 @@ public final class AgentCore {
   }
 
   /**
+   * Gives up all leases for good, and requests the release of the held locks. New locks are granted
+   * until {@link #close}.
+   */
+  public void handOver(AgentInstant at, long interruptAfterNanos) {
+    groups.markAll();
+    beginInput(at);
+    if (!shutdown.begun()) {
+      groups.forEachMarked(
+          member -> member.giveUpLeases(at.nanos(), at.nanos() + interruptAfterNanos, true));
+    }
+    groups.forEachMarked(member -> member.claims().requestReleases());
+    evaluate();
+  }
+
+  /**
    * Begins a graceful shutdown. {@link CoreEffects#closed} follows no later than the close timeout.
    */
   public void close(AgentInstant at) {
@@ -352,6 +367,12 @@ public final class AgentCore {
     return shutdown.finished()
         ? wake
         : Math.min(wake, Math.min(stream.nextWake(timing(groups.summary())), shutdown.nextWake()));
+  }
+
+  /** Returns whether all work that {@link #handOver} asked to stop has stopped. */
+  public boolean isHandedOver() {
+    return groups.all().stream()
+        .allMatch(member -> member.isQuiescent() && !member.claims().awaitsRelease());
   }
 
   /** Returns the close timeout. Valid only after {@link #close}. */

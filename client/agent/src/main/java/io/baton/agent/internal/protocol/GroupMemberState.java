@@ -407,8 +407,13 @@ final class GroupMemberState {
    * @param alwaysGraceful whether to keep renewing even in a cluster below feature level 3
    */
   void close(long now, long interruptAt, boolean alwaysGraceful) {
-    closing = true;
     claims.close();
+    giveUpLeases(now, interruptAt, alwaysGraceful);
+  }
+
+  /** Like {@link #close}, but the member still takes locks. */
+  void giveUpLeases(long now, long interruptAt, boolean alwaysGraceful) {
+    closing = true;
     releases.close(now, interruptAt);
     for (GroupMembership membership : memberships.all()) {
       for (LeaseLifecycle lease : membership.leases()) {
@@ -600,7 +605,9 @@ final class GroupMemberState {
    * has stopped, so it must wait for that.
    */
   private boolean mayJoin() {
-    return memberships.current() == null && !closing && !memberships.mayStillRelyOnPeers();
+    return memberships.current() == null
+        && !claims.isClosing()
+        && !memberships.mayStillRelyOnPeers();
   }
 
   private long stoppedEpoch() {

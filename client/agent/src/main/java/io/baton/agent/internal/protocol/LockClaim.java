@@ -72,6 +72,7 @@ public final class LockClaim {
   private final long number;
   private final Terms terms;
   private final Runnable onChange;
+  private volatile boolean releaseRequested;
   private volatile Phase phase = Phase.OPEN;
   private volatile boolean queued;
   private volatile boolean reachedMaxHoldTime;
@@ -241,5 +242,14 @@ public final class LockClaim {
   private void transitionTo(Phase to) {
     phase = to;
     onChange.run();
+  }
+
+  void requestRelease() {
+    releaseRequested = true;
+  }
+
+  /** Returns whether a shutdown is waiting for this claim. */
+  public boolean isReleaseRequested() {
+    return releaseRequested;
   }
 }

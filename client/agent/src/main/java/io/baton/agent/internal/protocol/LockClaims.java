@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,6 +148,23 @@ final class LockClaims {
       closing = true;
       all().stream().filter(claim -> claim.phase() == Phase.OPEN).forEach(this::release);
     }
+  }
+
+  /** Asks the holders of the current locks and runs to finish. */
+  void requestReleases() {
+    inUse().forEach(LockClaim::requestRelease);
+  }
+
+  boolean awaitsRelease() {
+    return inUse().anyMatch(LockClaim::isReleaseRequested);
+  }
+
+  private Stream<LockClaim> inUse() {
+    return Stream.of(heldByEnd, overrun, supervised.claims()).flatMap(Set::stream);
+  }
+
+  boolean isClosing() {
+    return closing;
   }
 
   /** Ends all claims without notifying the cluster, because the agent has shut down. */

@@ -34,10 +34,10 @@ final class ReleaseDriver {
 
   /**
    * Records that the agent is closing, so that its releases are interrupted at the given time
-   * instead of at the demote deadline. Idempotent.
+   * instead of at the demote deadline. The earliest time of all calls applies.
    */
   void close(long now, long interruptAt) {
-    if (!closing) {
+    if (!closing || interruptAt < closeGraceFrom + closeGraceNanos) {
       closing = true;
       closeInterruptAt = interruptAt;
       closeGraceNanos = GracePeriod.within(interruptAt - now);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,10 @@ final class SupervisedClaims {
   /** Returns whether work is running under a claim, and has not been given up on. */
   boolean covers(LockClaim claim) {
     return !under(claim).isEmpty();
+  }
+
+  Set<LockClaim> claims() {
+    return byClaim.keySet();
   }
 
   boolean isEmpty() {

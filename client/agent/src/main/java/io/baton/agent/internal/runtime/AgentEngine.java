@@ -103,6 +103,10 @@ public final class AgentEngine {
   private final boolean locksFailFast;
   private volatile @Nullable BiConsumer<AgentCore, AgentInstant> closeAction;
   private boolean closeAccepted;
+  private volatile @Nullable Handover handover;
+
+  /** The first call of {@link #handOver}. Its time is from {@link System#nanoTime}. */
+  private record Handover(long startNanos, long limitNanos) {}
 
   /** Whether a call may be stranded, so that it is worth searching all groups for one. */
   private volatile boolean strandedCallSeen;
@@ -349,6 +353,11 @@ public final class AgentEngine {
     target.tick(now);
   }
 
+  /** Runs an action once the current input has released the lock. */
+  void defer(Runnable action) {
+    deferredActions.add(action);
+  }
+
   /**
    * Runs the deferred actions outside the lock. An action such as an interrupt may run third-party
    * code, which then blocks only this thread.
@@ -443,6 +452,26 @@ public final class AgentEngine {
     return closeAction != null;
   }
 
+  /** Returns whether either step of the shutdown has begun. */
+  public boolean isHandingOver() {
+    return handover != null || isClosing();
+  }
+
+  /**
+   * Returns whether a wait that began at this {@link System#nanoTime} has delayed the shutdown for
+   * too long.
+   */
+  public boolean isWaitOverdue(long startNanos) {
+    Handover begun = handover;
+    long now = System.nanoTime();
+    return begun != null
+        && Math.min(now - startNanos, now - begun.startNanos()) > begun.limitNanos();
+  }
+
+  synchronized boolean isHandedOver() {
+    return core.isHandedOver();
+  }
+
   public synchronized Optional<String> problem() {
     return effects.problems().text();
   }
@@ -524,6 +553,16 @@ public final class AgentEngine {
   }
 
   // ------------------------------------------------------------------ shutdown
+
+  /** Stops the checks and gives up the leases, but keeps the session. */
+  void handOver(long interruptAfterNanos) {
+    if (handover == null) {
+      handover = new Handover(System.nanoTime(), interruptAfterNanos);
+    }
+    health.values().forEach(MemberHealth::close);
+    drive((c, now) -> c.handOver(now, interruptAfterNanos));
+    groupRuntimes.all().forEach(groupRuntime -> groupRuntime.active().close());
+  }
 
   /**
    * Stops the checks and begins the shutdown. Never throws.

@@ -6,6 +6,8 @@ import io.baton.agent.internal.identity.StateDirectory;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -24,6 +26,7 @@ final class AgentShutdown {
   private final boolean ownsRuntime;
   private final @Nullable StateDirectory directory;
   private final CompletableFuture<Void> freed = new CompletableFuture<>();
+  private final List<CompletableFuture<Void>> handovers = new ArrayList<>();
   private @Nullable BiConsumer<AgentCore, AgentInstant> closeCore;
   private boolean async;
   private @Nullable Thread shutdownHook;
@@ -44,7 +47,11 @@ final class AgentShutdown {
     this.runtime = runtime;
     this.ownsRuntime = ownsRuntime;
     this.directory = directory;
-    engine.afterInput(this::releaseIfNoWaiters);
+    engine.afterInput(
+        () -> {
+          completeHandovers();
+          releaseIfNoWaiters();
+        });
   }
 
   /** Registers a JVM shutdown hook that closes the agent. */
@@ -68,9 +75,29 @@ final class AgentShutdown {
   CompletableFuture<Void> closeAsync(Duration interruptAfter) {
     long nanos = AgentSettings.nanos(interruptAfter);
     engine.close(choose((core, now) -> core.closeWithoutTimeout(now, nanos), true));
-    // Complete on a new thread, because the caller's stages may block and the runtime's pools may
-    // be gone.
-    return freed.thenRunAsync(
+    return onNewThread(freed);
+  }
+
+  /** See {@link io.baton.agent.Agent#handOver}. */
+  CompletableFuture<Void> handOver(Duration interruptAfter) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    CompletableFuture<Void> result = onNewThread(done);
+    engine.handOver(AgentSettings.nanos(interruptAfter));
+    engine.drive((core, now) -> handovers.add(done));
+    return result;
+  }
+
+  private void completeHandovers() {
+    if (!handovers.isEmpty() && engine.isHandedOver()) {
+      List<CompletableFuture<Void>> done = List.copyOf(handovers);
+      engine.defer(() -> done.forEach(each -> each.complete(null)));
+      handovers.clear();
+    }
+  }
+
+  /** The caller's stages may block, and the runtime's pools may be gone. */
+  private static CompletableFuture<Void> onNewThread(CompletableFuture<Void> future) {
+    return future.thenRunAsync(
         () -> {}, new ThreadPerTaskExecutor(RuntimeThreads.named("baton-closed"), Runnable::run));
   }
 

@@ -130,4 +130,9 @@ public final class RunningAgent extends AbstractAgent {
   public CompletableFuture<Void> closeAsync(Duration interruptAfter) {
     return shutdown.closeAsync(interruptAfter);
   }
+
+  @Override
+  public CompletableFuture<Void> handOver(Duration interruptAfter) {
+    return shutdown.handOver(interruptAfter);
+  }
 }

@@ -88,6 +88,12 @@ public final class BatonAutoConfiguration {
         environment.getProperty("baton.while-active.scheduled", Boolean.class, false));
   }
 
+  @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static GracefulShutdown batonShutdown(Environment environment) {
+    return new GracefulShutdown(environment);
+  }
+
   private static <T> Supplier<T> lazily(ObjectProvider<T> bean) {
     return SingletonSupplier.of(bean::getObject)::obtain;
   }
@@ -97,11 +103,12 @@ public final class BatonAutoConfiguration {
     return new ConfiguredGroups(properties, extended);
   }
 
-  @Bean
+  @Bean(destroyMethod = "")
   @Lazy
   @ConditionalOnMissingBean
-  AgentRuntime batonRuntime(BatonProperties properties, ExtendedProperties extended) {
-    return ClusterCoordination.newRuntime(properties, extended);
+  AgentRuntime batonRuntime(
+      BatonProperties properties, ExtendedProperties extended, GracefulShutdown shutdown) {
+    return shutdown.closeLast(ClusterCoordination.newRuntime(properties, extended));
   }
 
   @Bean
@@ -130,12 +137,13 @@ public final class BatonAutoConfiguration {
     return TransactionFencing.DISABLED;
   }
 
-  @Bean
+  @Bean(destroyMethod = "")
   ApplicationRoles batonRole(
+      GracefulShutdown shutdown,
       ConfiguredGroups groups,
       ConfigurableApplicationContext context,
       ObjectProvider<TransactionFencing> fencing) {
-    return new ApplicationRoles(groups, context, lazily(fencing));
+    return shutdown.closeLast(new ApplicationRoles(groups, context, lazily(fencing)));
   }
 
   @Bean
@@ -144,10 +152,11 @@ public final class BatonAutoConfiguration {
     return (builder, listener) -> builder.listener(listener).start();
   }
 
-  @Bean
+  @Bean(destroyMethod = "")
   @Lazy(false)
   @ConditionalOnMissingBean
   Agent batonAgent(
+      GracefulShutdown shutdown,
       BatonProperties properties,
       ExtendedProperties extended,
       ConfiguredGroups groups,
@@ -155,12 +164,14 @@ public final class BatonAutoConfiguration {
       Coordination coordination,
       AgentStarter starter,
       ApplicationContext context) {
-    return new AgentFactory(properties, extended, groups, roles, context)
-        .start(coordination, starter);
+    return shutdown.closeLast(
+        new AgentFactory(properties, extended, groups, roles, context)
+            .start(coordination, starter));
   }
 
   @Bean
   AgentLifecycle batonLifecycle(
+      GracefulShutdown shutdown,
       Agent agent,
       ConfiguredGroups groups,
       ApplicationRoles roles,
@@ -170,8 +181,8 @@ public final class BatonAutoConfiguration {
     // Coordination bean does not promote that agent.
     Runnable afterReady =
         context.containsLocalBean("batonAgent") ? () -> coordination.afterReady(agent) : () -> {};
-    Runnable shutdown = new GracefulShutdown(agent, context.getEnvironment());
-    return new AgentLifecycle(agent, groups, context, roles, afterReady, shutdown);
+    return new AgentLifecycle(
+        agent, groups, context, roles, afterReady, () -> shutdown.begin(agent));
   }
 
   @Bean

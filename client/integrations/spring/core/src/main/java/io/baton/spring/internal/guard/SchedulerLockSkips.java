@@ -6,6 +6,7 @@ import io.baton.shedlock.BatonLockProvider;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.FencingToken;
 import io.baton.spring.internal.GrantScope;
+import io.baton.spring.internal.role.GracefulShutdown;
 import java.lang.reflect.Method;
 import java.util.concurrent.atomic.AtomicBoolean;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
@@ -26,10 +27,10 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
 
 /**
- * Counts the {@code @SchedulerLock} calls that do not get their lock. During an outage or a
- * shutdown the lock provider throws, and Spring would log a stack trace at every scheduled run. For
- * a {@code Scheduled} method that exception becomes a skipped call; any other caller still receives
- * it.
+ * Counts the {@code @SchedulerLock} calls that do not get their lock. A shutdown starts no more
+ * scheduled runs. During an outage the lock provider throws, and Spring would log a stack trace at
+ * every scheduled run. For a {@code Scheduled} method that exception becomes a skipped call; any
+ * other caller still receives it.
  *
  * <p>One advice runs outside ShedLock's and one inside it, so the outer advice can determine
  * whether the method itself has begun. The inner advice also opens the lock's {@link GrantScope}.
@@ -75,6 +76,10 @@ public final class SchedulerLockSkips {
     call.setUserAttribute(BEGUN, begun);
     String reason = "it did not get its lock";
     try {
+      if (beans.getBean(GracefulShutdown.class).hasBegun() && isScheduled(call.getMethod())) {
+        reason = "the application is shutting down";
+        return null;
+      }
       return call.proceed();
     } catch (LocksUnavailableException e) {
       reason = String.valueOf(e.getMessage());

@@ -74,9 +74,7 @@ final class JobsLifecycle implements SmartLifecycle, DisposableBean {
     startPending();
   }
 
-  /**
-   * Stops the jobs without waiting, because closing the agent has already waited for their runs.
-   */
+  /** Stops the jobs without waiting, because the handover has already waited for their runs. */
   void onClosed() {
     stop();
   }

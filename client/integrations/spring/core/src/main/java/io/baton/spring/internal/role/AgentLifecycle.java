@@ -39,7 +39,7 @@ public final class AgentLifecycle
    * Creates the lifecycle bean.
    *
    * @param afterReady runs each time the member has become a candidate
-   * @param shutdown closes the agent
+   * @param shutdown hands over the roles
    */
   public AgentLifecycle(
       Agent agent,

@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -29,7 +28,7 @@ import org.springframework.context.SmartLifecycle;
  * Holds the role listener of each group. It starts in the earliest lifecycle phase, so it finds the
  * role methods and message listeners before any listener has received a message.
  */
-public final class ApplicationRoles implements SmartLifecycle, DisposableBean {
+public final class ApplicationRoles implements SmartLifecycle, AutoCloseable {
   private final ConfiguredGroups groups;
   private final RoleUsage usage;
   private final ConfigurableListableBeanFactory beans;
@@ -123,7 +122,7 @@ public final class ApplicationRoles implements SmartLifecycle, DisposableBean {
   }
 
   @Override
-  public void destroy() {
+  public void close() {
     destroyed.countDown();
   }
 
