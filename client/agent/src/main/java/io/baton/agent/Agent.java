@@ -95,6 +95,15 @@ public interface Agent extends AutoCloseable {
   boolean isConnected();
 
   /**
+   * Returns whether an {@link Error} has damaged the agent for good, so that the process needs a
+   * restart. Use it in a liveness probe; {@link #problem} has the cause. The agent recovers from a
+   * full heap by itself, unless a class failed to initialize meanwhile.
+   */
+  default boolean isBroken() {
+    return false;
+  }
+
+  /**
    * Returns a human-readable description of what prevents the agent from working, or its members
    * from becoming active. For example, no coordinator responds, {@link GroupHandle#ready} was not
    * called, a check fails, {@code onActive} threw, or an operator has drained the member. The same

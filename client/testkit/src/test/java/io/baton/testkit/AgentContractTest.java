@@ -360,6 +360,38 @@ final class AgentContractTest {
     }
 
     @Test
+    void handOverEndsTheRoleAndWaitsForEarlierWorkButStillGrantsLocks() throws Exception {
+      activate();
+      Future<Status> job = threads.submit(() -> runJob(run -> work()));
+      expect("started");
+      HeldLock earlier = agent.group().locks().tryLock("earlier").orElseThrow();
+
+      CompletableFuture<Void> handedOver = agent.handOver(TIMEOUT);
+
+      try (HeldLock later = agent.group().locks().tryLock("later").orElseThrow()) {
+        assertThat(agent.group().awaitActive(Duration.ofDays(1))).isEmpty();
+        assertThat(earlier.isReleaseRequested()).isTrue();
+        earlier.close();
+        assertThat(handedOver).isNotDone();
+        mayReturn.countDown();
+        handedOver.get();
+        assertThat(job.get()).isEqualTo(Status.SUCCEEDED);
+        assertThat(later.isReleaseRequested()).isFalse();
+        assertThat(agent.isConnected()).isTrue();
+      }
+    }
+
+    @Test
+    void handOverLimitsTheWaitForALockThatIsTaken() {
+      try (HeldLock taken = agent.group().locks().tryLock("taken").orElseThrow()) {
+        var unused = agent.handOver(Duration.ZERO);
+
+        assertThatThrownBy(agent.group().locks().lock(taken.name())::lock)
+            .isInstanceOf(LocksUnavailableException.class);
+      }
+    }
+
+    @Test
     void closeAsyncWaitsForARunningJobAndAdmitsNoNewWork() throws Exception {
       Future<Status> job = threads.submit(() -> runJob(run -> work()));
       expect("started");

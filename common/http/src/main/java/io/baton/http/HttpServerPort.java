@@ -6,12 +6,9 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInitializer;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
-import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
-import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerCodec;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
-import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -59,9 +56,7 @@ public final class HttpServerPort implements AutoCloseable {
     }
   }
 
-  private final MultiThreadIoEventLoopGroup thread =
-      new MultiThreadIoEventLoopGroup(
-          1, new DefaultThreadFactory("baton-http", true), NioIoHandler.newFactory());
+  private final EventLoopGroup thread = ResilientEventLoops.create(1, "baton-http", error -> {});
 
   private final HttpConnections openConnections;
   private final Pages pages;
@@ -86,7 +81,7 @@ public final class HttpServerPort implements AutoCloseable {
     ChannelFuture bound =
         new ServerBootstrap()
             .group(thread)
-            .channel(NioServerSocketChannel.class)
+            .channel(ResilientServerChannel.class)
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .childHandler(connectionInitializer())
             .bind(bind)

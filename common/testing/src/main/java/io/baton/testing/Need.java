@@ -134,6 +134,7 @@ public enum Need {
   REDIS(debian("redis-server", "redis-server")),
 
   RABBITMQ(debian("rabbitmq-server", "rabbitmq-server")),
+  SPRING_WEB(MavenJars.SPRING_WEB),
   KAFKA(MavenJars.KAFKA),
   ARTEMIS(MavenJars.ARTEMIS),
   SPRING_EXAMPLE(new SpringExample()),

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
@@ -242,7 +243,7 @@ public final class Credentials implements AutoCloseable {
    */
   public Credentials startReloading(Consumer<String> info, Consumer<String> warning) {
     if (!equals(NONE)) {
-      Thread thread = new Thread(() -> reloadLoop(info, warning), "baton-credentials");
+      Thread thread = new Thread(() -> keepReloading(info, warning), "baton-credentials");
       thread.setDaemon(true);
       thread.start();
     }
@@ -282,6 +283,18 @@ public final class Credentials implements AutoCloseable {
   public void onChange(Runnable listener) {
     if (!equals(NONE)) {
       changeListener = listener;
+    }
+  }
+
+  private void keepReloading(Consumer<String> info, Consumer<String> warning) {
+    LockSupport.parkNanos(0); // links the class while there is memory
+    while (true) {
+      try {
+        reloadLoop(info, warning);
+        return;
+      } catch (OutOfMemoryError e) {
+        LockSupport.parkNanos(1_000_000_000);
+      }
     }
   }
 

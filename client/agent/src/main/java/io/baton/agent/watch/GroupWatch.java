@@ -59,6 +59,15 @@ public interface GroupWatch extends AutoCloseable {
   boolean isConnected();
 
   /**
+   * Returns whether an {@link Error} has damaged the watch for good, so that the process needs a
+   * restart. Use it in a liveness probe; {@link #problem} has the cause. The watch recovers from a
+   * full heap by itself, unless a class failed to initialize meanwhile.
+   */
+  default boolean isBroken() {
+    return false;
+  }
+
+  /**
    * Returns a human-readable description of why the watch is not connected, or reports that the
    * group does not exist. Returns empty if no problem is known.
    */

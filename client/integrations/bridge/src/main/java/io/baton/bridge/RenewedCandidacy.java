@@ -60,6 +60,8 @@ final class RenewedCandidacy implements Candidacy {
     } catch (RuntimeException e) {
       LOG.warn(
           "failed to acquire or renew leadership in the old election; retrying: {}", e.toString());
+    } catch (OutOfMemoryError e) {
+      // Throwing would cancel all later renewals.
     }
   }
 

@@ -54,10 +54,12 @@ final class DeadNodeMonitor {
   }
 
   private void run() {
+    Runnable maintain = this::maintainOwnName;
+    Runnable check = () -> detector.checkAllExcept(name.getName());
     try {
       while (!scheduler.getSchedulerState().isShuttingDown()) {
-        attempt(this::maintainOwnName);
-        attempt(() -> detector.checkAllExcept(name.getName()));
+        attempt(maintain);
+        attempt(check);
         TimeUnit.SECONDS.sleep(1);
       }
       retire();
@@ -76,12 +78,16 @@ final class DeadNodeMonitor {
   private void watchForExpiry() {
     try {
       while (!stopped) {
-        List<HeldLock> expired =
-            Stream.concat(name.lock().stream(), formerLocks.stream())
-                .filter(lock -> !lock.isValid())
-                .toList();
-        attempt(() -> expired.forEach(this::moveToPlainName));
-        TimeUnit.MILLISECONDS.sleep(expired.isEmpty() ? WATCH_MILLIS : REPEAT_MILLIS);
+        try {
+          List<HeldLock> expired =
+              Stream.concat(name.lock().stream(), formerLocks.stream())
+                  .filter(lock -> !lock.isValid())
+                  .toList();
+          attempt(() -> expired.forEach(this::moveToPlainName));
+          TimeUnit.MILLISECONDS.sleep(expired.isEmpty() ? WATCH_MILLIS : REPEAT_MILLIS);
+        } catch (OutOfMemoryError e) {
+          TimeUnit.MILLISECONDS.sleep(WATCH_MILLIS);
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -144,6 +150,8 @@ final class DeadNodeMonitor {
             "dead node detection through Baton failed; relying on heartbeats until it recovers: {}",
             e.toString());
       }
+      return false;
+    } catch (OutOfMemoryError e) {
       return false;
     }
   }

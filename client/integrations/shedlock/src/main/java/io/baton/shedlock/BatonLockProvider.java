@@ -2,9 +2,10 @@ package io.baton.shedlock;
 
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.Locks;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -26,9 +27,12 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * <p>This class is thread-safe.
  */
 public final class BatonLockProvider implements ExtensibleLockProvider {
-  /** The unreleased locks that each thread took, latest first. Another thread may release one. */
-  private static final ThreadLocal<Deque<HeldLock>> TAKEN =
-      ThreadLocal.withInitial(ConcurrentLinkedDeque::new);
+  /**
+   * The unreleased locks that each thread took, latest first. Another thread may release one.
+   * Removing a lock needs no memory.
+   */
+  private static final ThreadLocal<List<HeldLock>> TAKEN =
+      ThreadLocal.withInitial(() -> Collections.synchronizedList(new ArrayList<>()));
 
   private final Locks locks;
 
@@ -42,22 +46,31 @@ public final class BatonLockProvider implements ExtensibleLockProvider {
    * released. A lock that has been lost is still returned, so that its epoch can be rejected.
    */
   public static Optional<HeldLock> currentLock() {
-    return Optional.ofNullable(TAKEN.get().peekFirst());
+    return List.copyOf(TAKEN.get()).stream().findFirst();
   }
 
   @Override
   public Optional<SimpleLock> lock(LockConfiguration wanted) {
     Optional<HeldLock> held =
         locks.tryLock(wanted.getName(), wanted.getLockAtMostFor(), wanted.getLockAtLeastFor());
-    held.ifPresent(TAKEN.get()::addFirst);
-    return held.map(lock -> new TakenLock(wanted, lock, TAKEN.get()));
+    if (held.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      Optional<SimpleLock> taken = Optional.of(new TakenLock(wanted, held.get(), TAKEN.get()));
+      TAKEN.get().add(0, held.get());
+      return taken;
+    } catch (Error e) {
+      held.get().close();
+      throw e;
+    }
   }
 
   private static final class TakenLock extends AbstractSimpleLock {
     private final HeldLock held;
-    private final Deque<HeldLock> threadsLocks;
+    private final List<HeldLock> threadsLocks;
 
-    TakenLock(LockConfiguration configuration, HeldLock held, Deque<HeldLock> threadsLocks) {
+    TakenLock(LockConfiguration configuration, HeldLock held, List<HeldLock> threadsLocks) {
       super(configuration);
       this.held = held;
       this.threadsLocks = threadsLocks;

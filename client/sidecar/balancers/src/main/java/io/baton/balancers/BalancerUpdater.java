@@ -112,7 +112,9 @@ public final class BalancerUpdater implements AutoCloseable {
 
   /** Returns false if the update thread has ended or hangs. Failing updates do not count. */
   public boolean isLive() {
-    return thread.isAlive() && System.nanoTime() - progressNanos < STALL_TIMEOUT_NANOS;
+    return thread.isAlive()
+        && !watch.isBroken()
+        && System.nanoTime() - progressNanos < STALL_TIMEOUT_NANOS;
   }
 
   /** Stops updating. The external system keeps its current state. */

@@ -90,6 +90,11 @@ final class MultiCoordinatorWatch implements GroupWatch {
     return watches.stream().anyMatch(GroupWatch::isConnected);
   }
 
+  @Override
+  public boolean isBroken() {
+    return watches.stream().anyMatch(GroupWatch::isBroken);
+  }
+
   /**
    * Returns a problem only if all connected watches have one, or all watches if none is connected.
    * One working coordinator is enough.

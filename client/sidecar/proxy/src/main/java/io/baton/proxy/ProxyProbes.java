@@ -19,6 +19,9 @@ final class ProxyProbes implements ProbePort.Subject {
 
   @Override
   public String liveness() {
+    if (watch.isBroken()) {
+      return "broken";
+    }
     return listener.isOpen() ? ProbePort.OK : "not listening";
   }
 

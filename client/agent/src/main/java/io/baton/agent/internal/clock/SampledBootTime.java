@@ -1,5 +1,6 @@
 package io.baton.agent.internal.clock;
 
+import io.baton.agent.internal.concurrent.InternalErrors;
 import java.io.IOException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +68,12 @@ final class SampledBootTime implements BootTime, Runnable {
   public void run() {
     try {
       while (!closed) {
-        Thread.sleep(SAMPLE_INTERVAL_MILLIS);
-        latest = sample();
+        try {
+          Thread.sleep(SAMPLE_INTERVAL_MILLIS);
+          latest = sample();
+        } catch (OutOfMemoryError e) {
+          InternalErrors.pause();
+        }
       }
     } catch (Throwable e) {
       failure = e;

@@ -1,7 +1,7 @@
 package io.baton.agent.internal.concurrent;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.AbstractExecutorService;
@@ -22,7 +22,8 @@ final class OnDemandPool extends AbstractExecutorService {
   private final ThreadFactory factory;
 
   /** Also the lock of the other fields. Only idle threads wait on it. */
-  private final Queue<Runnable> tasks = new ArrayDeque<>();
+  @SuppressWarnings("JdkObsolete") // an ArrayDeque that fails to grow loses its elements
+  private final Queue<Runnable> tasks = new LinkedList<>();
 
   private final CountDownLatch terminated = new CountDownLatch(1);
   private int threads;
@@ -85,8 +86,8 @@ final class OnDemandPool extends AbstractExecutorService {
       while (tasks.isEmpty() && !shutdown && end - System.nanoTime() > 0) {
         try {
           TimeUnit.NANOSECONDS.timedWait(tasks, end - System.nanoTime());
-        } catch (InterruptedException late) {
-          // It was meant for a task that has ended.
+        } catch (InterruptedException | OutOfMemoryError late) {
+          // The interrupt was meant for a task that has ended. Its exception needs memory.
         }
       }
       idleThreads--;

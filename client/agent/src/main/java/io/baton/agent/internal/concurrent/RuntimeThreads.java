@@ -4,12 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -34,17 +32,10 @@ public record RuntimeThreads(
   private static final Duration IDLE_TIME = Duration.ofSeconds(5);
 
   public static RuntimeThreads start(int callbackThreads) {
-    ScheduledThreadPoolExecutor io = new ScheduledThreadPoolExecutor(IO_THREADS, named("baton-io"));
+    ScheduledThreadPoolExecutor io = new TimerPool(IO_THREADS, "baton-io");
     io.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     int unused = io.prestartAllCoreThreads();
-    ThreadPoolExecutor spare =
-        new ThreadPoolExecutor(
-            SPARE_THREADS,
-            SPARE_THREADS,
-            0,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            named("baton-spare"));
+    ThreadPoolExecutor spare = new TimerPool(SPARE_THREADS, "baton-spare");
     int unusedToo = spare.prestartAllCoreThreads();
     return new RuntimeThreads(
         io,

@@ -1,6 +1,6 @@
 package io.baton.agent.internal.concurrent;
 
-import java.util.ArrayDeque;
+import java.util.LinkedList;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 public final class SerialExecutor implements Executor {
   private final Executor pool;
   private final AsyncLog log;
-  private final Queue<Runnable> tasks = new ArrayDeque<>();
+
+  @SuppressWarnings("JdkObsolete") // an ArrayDeque that fails to grow loses its elements
+  private final Queue<Runnable> tasks = new LinkedList<>();
+
   private int slowTasks;
   private boolean running;
 
@@ -116,7 +119,11 @@ public final class SerialExecutor implements Executor {
     try {
       task.run();
     } catch (Throwable e) {
-      log.error("an internal task of the agent failed", e);
+      try {
+        log.error("an internal task of the agent failed", e);
+      } catch (OutOfMemoryError noMemory) {
+        // The next tasks must run even if the message cannot be created.
+      }
     }
   }
 

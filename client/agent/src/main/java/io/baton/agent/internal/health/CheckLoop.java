@@ -4,7 +4,9 @@ import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckResultCounter;
 import io.baton.agent.health.CheckSettings;
 import io.baton.agent.health.Verdict;
+import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.internal.runtime.CallbackRun;
+import io.baton.agent.internal.runtime.SharedRuntime;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -21,32 +23,30 @@ final class CheckLoop {
   private final CheckResultCounter counter;
   private final ScheduledExecutorService timer;
   private final Executor threads;
+  private final InternalErrors errors;
   private final Runnable onResult;
   private volatile Verdict verdict;
   private volatile @Nullable Throwable cause;
   private @Nullable CheckRun currentRun;
   private boolean closed;
 
+  /** Identifies the timer that may start the next run, since a repeated step can set several. */
+  private @Nullable Object currentTimer;
+
   /**
    * Creates a loop, which does nothing until {@link #start}.
    *
-   * @param timer schedules the runs and their timeouts; its tasks never block
-   * @param threads executes the runs, which may block
    * @param onResult called after each run, on an arbitrary thread
    */
   CheckLoop(
-      String name,
-      Check check,
-      CheckSettings settings,
-      ScheduledExecutorService timer,
-      Executor threads,
-      Runnable onResult) {
+      String name, Check check, CheckSettings settings, SharedRuntime runtime, Runnable onResult) {
     this.check = check;
     this.settings = settings;
     this.counter = new CheckResultCounter(name, settings);
     this.verdict = counter.verdict();
-    this.timer = timer;
-    this.threads = threads;
+    this.timer = runtime.io();
+    this.threads = runtime.observers();
+    this.errors = runtime.errors();
     this.onResult = onResult;
   }
 
@@ -75,6 +75,15 @@ final class CheckLoop {
     }
   }
 
+  private void onTimer(Object id) {
+    synchronized (this) {
+      if (!id.equals(currentTimer)) {
+        return;
+      }
+    }
+    runOnce();
+  }
+
   private void runOnce() {
     String failure = startRun();
     if (failure != null) {
@@ -96,7 +105,8 @@ final class CheckLoop {
       threads.execute(checkRun);
       long timeoutNanos = TimeUnit.NANOSECONDS.convert(settings.timeout());
       checkRun.timeoutTask =
-          timer.schedule(checkRun::onTimeout, timeoutNanos, TimeUnit.NANOSECONDS);
+          timer.schedule(
+              errors.persistent(checkRun::onTimeout), timeoutNanos, TimeUnit.NANOSECONDS);
       return null;
     } catch (RuntimeException | Error e) {
       currentRun = null;
@@ -124,7 +134,10 @@ final class CheckLoop {
         verdict = next;
       }
       long intervalNanos = TimeUnit.NANOSECONDS.convert(settings.interval());
-      var unused = timer.schedule(this::runOnce, intervalNanos, TimeUnit.NANOSECONDS);
+      Object id = new Object();
+      var unused =
+          timer.schedule(errors.persistent(() -> onTimer(id)), intervalNanos, TimeUnit.NANOSECONDS);
+      currentTimer = id;
     }
     onResult.run();
   }
@@ -143,22 +156,26 @@ final class CheckLoop {
   private final class CheckRun implements Runnable {
     private @Nullable Thread thread;
     private @Nullable ScheduledFuture<?> timeoutTask;
-    private boolean recorded;
+    private @Nullable Throwable thrown;
+    private final Runnable recordReturn =
+        errors.persistent(() -> recordOnce(thrown == null ? null : messageOf(thrown), thrown));
+
+    /** The thread that records the result. It may need several attempts. */
+    private @Nullable Thread recorder;
 
     @Override
     public void run() {
-      String failure = null;
-      Throwable thrown = null;
+
       synchronized (this) {
         thread = Thread.currentThread();
-        if (recorded) {
+        if (recorder != null) {
           thread.interrupt();
         }
       }
       try {
         check.run();
       } catch (Throwable e) {
-        failure = messageOf(e);
+
         thrown = e;
       }
       synchronized (this) {
@@ -166,7 +183,7 @@ final class CheckLoop {
         Thread.interrupted();
       }
       onRunFinished(this);
-      recordOnce(failure, thrown);
+      recordReturn.run();
     }
 
     private String messageOf(Throwable e) {
@@ -181,10 +198,10 @@ final class CheckLoop {
 
     private void recordOnce(@Nullable String failure, @Nullable Throwable thrown) {
       synchronized (this) {
-        if (recorded) {
+        if (recorder != null && recorder != Thread.currentThread()) {
           return;
         }
-        recorded = true;
+        recorder = Thread.currentThread();
       }
       ScheduledFuture<?> scheduled = timeoutTask;
       if (scheduled != null) {

@@ -2,6 +2,7 @@ package io.baton.agent.internal.health;
 
 import io.baton.agent.Resync;
 import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.internal.runtime.SharedRuntime;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -28,6 +29,7 @@ final class ResyncLoop implements AutoCloseable {
   private final ScheduledExecutorService timer;
   private final Executor threads;
   private final AsyncLog log;
+  private final InternalErrors errors;
   private final SuccessListener listener;
   private @Nullable Thread worker;
   private boolean busy;
@@ -49,6 +51,7 @@ final class ResyncLoop implements AutoCloseable {
     this.timer = runtime.io();
     this.threads = runtime.observers();
     this.log = runtime.log();
+    this.errors = runtime.errors();
     this.listener = listener;
   }
 
@@ -71,14 +74,14 @@ final class ResyncLoop implements AutoCloseable {
   /** Starts a resync unless one is in progress. Never blocks. */
   synchronized void run() {
     if (!busy && !closed) {
-      busy = true;
       submit();
+      busy = true;
     }
   }
 
   private void submit() {
     try {
-      threads.execute(this::attempt);
+      threads.execute(errors.persistent(this::attempt));
     } catch (RuntimeException | Error e) {
       scheduleRetry("could not be scheduled", e);
     }
@@ -103,7 +106,7 @@ final class ResyncLoop implements AutoCloseable {
   }
 
   private synchronized boolean enter() {
-    if (closed) {
+    if (closed || worker != null) {
       return false;
     }
     worker = Thread.currentThread();
@@ -141,7 +144,8 @@ final class ResyncLoop implements AutoCloseable {
     log.warn(
         "group " + group + ": resync " + outcome + "; retrying in " + backoffMillis + " ms",
         failure);
-    var unused = timer.schedule(this::submit, backoffMillis, TimeUnit.MILLISECONDS);
+    var unused =
+        timer.schedule(errors.persistent(this::submit), backoffMillis, TimeUnit.MILLISECONDS);
     backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
   }
 

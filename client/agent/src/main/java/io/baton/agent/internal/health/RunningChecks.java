@@ -65,8 +65,7 @@ final class RunningChecks implements HealthChecks {
   }
 
   private CheckLoop loop(HealthSettings.NamedCheck check) {
-    return new CheckLoop(
-        check.name(), check.check(), check.settings(), runtime.io(), runtime.observers(), onResult);
+    return new CheckLoop(check.name(), check.check(), check.settings(), runtime, onResult);
   }
 
   private static CheckSettings stallCheckSettings(Duration maxAge) {

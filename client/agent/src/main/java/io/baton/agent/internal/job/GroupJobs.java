@@ -1,6 +1,8 @@
 package io.baton.agent.internal.job;
 
+import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
+import io.baton.agent.internal.concurrent.TimerPool;
 import io.baton.agent.job.Job;
 import io.baton.agent.job.JobTask;
 import io.baton.agent.job.Jobs;
@@ -13,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
@@ -27,10 +28,11 @@ public final class GroupJobs implements Jobs {
   private final Set<ScheduleLoop> loops = ConcurrentHashMap.newKeySet();
   private final JobLog log = new JobLog();
   private final ExecutorService workers = RuntimeThreads.onDemand(MAX_THREADS, "baton-job");
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(RuntimeThreads.named("baton-job-timer"));
+  private final ScheduledExecutorService timer = new TimerPool(1, "baton-job-timer");
+  private final InternalErrors errors;
 
-  public GroupJobs(JobStore store) {
+  public GroupJobs(JobStore store, InternalErrors errors) {
+    this.errors = errors;
     this.store = store;
   }
 
@@ -41,7 +43,7 @@ public final class GroupJobs implements Jobs {
 
   @Override
   public ScheduledJob schedule(Job job, Schedule schedule, JobTask task, Executor executor) {
-    ScheduleLoop loop = new ScheduleLoop(driver(job, task), schedule, log, timer, executor);
+    ScheduleLoop loop = new ScheduleLoop(driver(job, task), schedule, log, timer, executor, errors);
     loops.add(loop);
     loop.whenStopped(() -> loops.remove(loop));
     loop.scheduleStep(0);

@@ -24,6 +24,9 @@ public final class JobDriver {
   private static final AgentProblem NOT_GRANTED =
       new AgentProblem(ProblemCode.UNAVAILABLE, "the claim was not granted");
 
+  /** The result if the task's exception cannot even be described. */
+  private static final JobResult FAILED = new JobResult(JobOutcome.FAILED, "", true);
+
   private final JobStore store;
   private final JobLog log;
   private final Job job;
@@ -77,6 +80,21 @@ public final class JobDriver {
     JobRequest assessed = admission.assess(request);
     long sentMillis = job.clock().millis();
     JobStore.Response response = store.send(job, assessed);
+    ClaimedRun run;
+    try {
+      run = onResponse(request, response, sentMillis);
+    } catch (RuntimeException | Error e) {
+      JobStore.Claim claim = response.claim();
+      if (claim != null) {
+        claim.finish(JobResult.NOT_STARTED);
+      }
+      throw e;
+    }
+    return run == null ? null : run(run);
+  }
+
+  private @Nullable ClaimedRun onResponse(
+      JobRequest request, JobStore.Response response, long sentMillis) {
     JobStatus status = response.status();
     problem = Objects.requireNonNullElse(response.problem(), NOT_GRANTED);
     if (status == null) {
@@ -92,16 +110,14 @@ public final class JobDriver {
     if (claim == null) {
       return null;
     }
-    return run(
-        request.requested()
-            ? new ClaimedRun(job.name(), request, status.unfinishedMillis(), 1, claim)
-            : new ClaimedRun(job.name(), request, 0, status.lastRun().attempts(), claim));
+    return request.requested()
+        ? new ClaimedRun(job.name(), request, status.unfinishedMillis(), 1, claim)
+        : new ClaimedRun(job.name(), request, 0, status.lastRun().attempts(), claim);
   }
 
   private @Nullable Attempt run(ClaimedRun run) {
     stage = Stage.CLAIMED;
-    // This result stands if the task's exception cannot even be described.
-    JobResult result = new JobResult(JobOutcome.FAILED, "", true);
+    JobResult result = FAILED;
     try {
       result = run.claim().supervise(() -> work(run), job.haltWhenStuck());
       return new Attempt(run, null);
@@ -115,8 +131,12 @@ public final class JobDriver {
       }
       return result.started() ? new Attempt(run, e) : null;
     } finally {
-      boolean held = run.isValid();
-      run.claim().finish(result);
+      boolean held;
+      try {
+        held = run.isValid();
+      } finally {
+        run.claim().finish(result);
+      }
       view.onRunEnded(run.request(), result, job.clock().millis());
       if (result.started()) {
         log.ended(run, held);

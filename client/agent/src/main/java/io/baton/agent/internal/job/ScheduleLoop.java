@@ -1,5 +1,6 @@
 package io.baton.agent.internal.job;
 
+import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.job.Schedule;
 import io.baton.agent.job.ScheduledJob;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +24,8 @@ final class ScheduleLoop implements ScheduledJob {
   private final JobLog log;
   private final ScheduledExecutorService timer;
   private final Executor executor;
+  private final InternalErrors errors;
+  private final Runnable retryLater;
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private boolean stopping;
   private boolean inStep;
@@ -38,7 +41,10 @@ final class ScheduleLoop implements ScheduledJob {
       Schedule schedule,
       JobLog log,
       ScheduledExecutorService timer,
-      Executor executor) {
+      Executor executor,
+      InternalErrors errors) {
+    this.errors = errors;
+    this.retryLater = errors.persistent(() -> scheduleStep(RETRY_MILLIS));
     this.driver = driver;
     this.planner = new SchedulePlanner(driver.job(), schedule, driver.view());
     this.log = log;
@@ -52,14 +58,14 @@ final class ScheduleLoop implements ScheduledJob {
 
   /** Reads the job's record again as soon as possible, because a run waits to be claimed. */
   void wake() {
+    long number;
     synchronized (this) {
       woken = true;
-      if (timerNumber == 0) {
-        return;
-      }
-      timerNumber = 0;
+      number = timerNumber;
     }
-    scheduleStep(0);
+    if (number != 0) {
+      schedule(number, 0); // Whichever timer fires first starts the step.
+    }
   }
 
   void scheduleStep(long delayMillis) {
@@ -99,7 +105,7 @@ final class ScheduleLoop implements ScheduledJob {
     try {
       executor.execute(this::runStep);
     } catch (RuntimeException | Error e) {
-      scheduleStep(RETRY_MILLIS);
+      retryLater.run();
       log.schedulingFailed(driver.job(), e);
     }
   }
@@ -115,9 +121,16 @@ final class ScheduleLoop implements ScheduledJob {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) { // thrown by the application's schedule or clock
       log.schedulingFailed(driver.job(), e);
+    } catch (LinkageError e) {
+      errors.record(e);
+      throw e;
     } finally {
       if (setInStep(false)) {
-        scheduleStep(Math.min(delayMillis, MAX_SLEEP_MILLIS));
+        try {
+          scheduleStep(Math.min(delayMillis, MAX_SLEEP_MILLIS));
+        } catch (OutOfMemoryError e) {
+          retryLater.run();
+        }
       } else {
         stopped.complete(null);
       }

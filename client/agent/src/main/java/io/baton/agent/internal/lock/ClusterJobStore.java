@@ -57,8 +57,9 @@ public final class ClusterJobStore implements JobStore {
       }
       grant.reportResponse();
       if (phase == LockClaim.Phase.HELD) {
+        Response response = new Response(status, new GrantedClaim(grant), null);
         granted = true;
-        return new Response(status, new GrantedClaim(grant), null);
+        return response;
       }
       if (status != null && phase == LockClaim.Phase.OVER && claim.epoch() == 0) {
         return new Response(status, null, refusal == null ? null : grant.failure());

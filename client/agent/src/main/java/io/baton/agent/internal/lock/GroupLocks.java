@@ -51,7 +51,12 @@ public final class GroupLocks implements Locks {
       }
       LockGrant grant = new LockGrant(engine, group, request);
       if (awaitGrant(grant, startNanos, timeoutNanos)) {
-        return Optional.of(grant);
+        try {
+          return Optional.of(grant);
+        } catch (Error e) {
+          grant.releaseAsync();
+          throw e;
+        }
       }
       LockClaim claim = grant.claim();
       LockClaim.Refusal refusal = claim.refusal();

@@ -11,6 +11,7 @@ import io.baton.agent.lock.LockLostException;
 import io.baton.agent.lock.LockRequest;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -18,6 +19,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /** Implements {@link HeldLock} on top of a claim. Only one thread at a time may wait on it. */
@@ -53,8 +55,19 @@ final class LockGrant implements HeldLock {
   LockGrant(AgentEngine engine, String group, LockClaim.Terms terms) {
     this.engine = engine;
     this.group = group;
-    this.claim = engine.driveAndGet((core, now) -> core.claim(now, group, terms, changes::release));
-    SUBMITTED.get().add(this);
+    AtomicReference<LockClaim> submitted = new AtomicReference<>();
+    try {
+      engine.drive((core, now) -> submitted.set(core.claim(now, group, terms, changes::release)));
+      this.claim = Objects.requireNonNull(submitted.get());
+      SUBMITTED.get().add(this);
+    } catch (Error e) {
+      LockClaim lost = submitted.get();
+      if (lost != null) {
+        lost.abandon();
+      }
+      engine.errors().record(e);
+      throw e;
+    }
   }
 
   /** Returns a valid grant of the lock that the calling thread has claimed. */
@@ -152,7 +165,13 @@ final class LockGrant implements HeldLock {
   /** Releases or withdraws the claim, without waiting for the cluster. */
   void releaseAsync() {
     if (claim.phase() != LockClaim.Phase.OVER) {
-      engine.drive((core, now) -> core.release(now, group, claim));
+      try {
+        engine.drive((core, now) -> core.release(now, group, claim));
+      } catch (Error e) {
+        claim.abandon();
+        engine.errors().record(e);
+        throw e;
+      }
     }
   }
 
@@ -197,8 +216,9 @@ final class LockGrant implements HeldLock {
    */
   <T> T supervise(Callable<T> work, boolean haltWhenStuck) throws Exception {
     TaskGate gate = new TaskGate();
+    AtomicBoolean unreported = new AtomicBoolean();
     SupervisedWork supervised =
-        new SupervisedWork(claim, haltWhenStuck, () -> gate.interruptAll(this));
+        new SupervisedWork(claim, haltWhenStuck, () -> gate.interruptAll(this), unreported::get);
     TaskGate.Task task = gate.enter(this);
     try {
       if (!engine.driveAndGet((core, now) -> core.supervise(now, group, supervised))) {
@@ -213,7 +233,16 @@ final class LockGrant implements HeldLock {
       throw task.isInterrupted() ? lost(e) : e;
     } finally {
       boolean unused = gate.exit(task);
-      engine.drive((core, now) -> core.endSupervision(now, group, supervised));
+      endSupervision(supervised, unreported);
+    }
+  }
+
+  private void endSupervision(SupervisedWork work, AtomicBoolean unreported) {
+    try {
+      engine.drive((core, now) -> core.endSupervision(now, group, work));
+    } catch (Error e) {
+      unreported.set(true);
+      engine.errors().record(e);
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the locks of a group reentrant, by tracking which thread holds which lock and how many
@@ -18,29 +19,27 @@ import java.util.concurrent.locks.Condition;
  * those of other processes.
  */
 final class ThreadLocks {
-  private record Owner(Thread thread, String name) {}
 
   /** One thread's hold on a lock. Only that thread accesses it. */
   private static final class Hold {
     final HeldLock grant;
     final int permits;
 
-    /**
-     * How many times the thread has acquired the lock in each mode. A mode is identified by its
-     * number of permits, which is the maximum number of concurrent holders: 1 for a write lock, and
-     * {@link LockRequest#SHARED} for a read lock.
-     */
-    final Map<Integer, Integer> holdCounts = new HashMap<>();
+    /** How many times the thread has acquired the lock, for writing and for reading. */
+    final int[] counts = new int[2];
 
     Hold(HeldLock grant, int permits) {
       this.grant = grant;
       this.permits = permits;
-      holdCounts.put(permits, 1);
     }
   }
 
   private final GroupLocks locks;
-  private final Map<Owner, Hold> holds = new ConcurrentHashMap<>();
+
+  /**
+   * Each thread's holds by name. Unlocking does not allocate, so a full heap leaves no hold behind.
+   */
+  private final Map<Thread, Map<String, Hold>> holds = new ConcurrentHashMap<>();
 
   ThreadLocks(GroupLocks locks) {
     this.locks = locks;
@@ -52,9 +51,11 @@ final class ThreadLocks {
 
   private final class Reentrant implements NamedLock {
     private final LockRequest request;
+    private final int mode;
 
     Reentrant(LockRequest request) {
       this.request = request;
+      this.mode = request.permits() == 1 ? 0 : 1;
     }
 
     @Override
@@ -87,7 +88,7 @@ final class ThreadLocks {
     }
 
     private boolean reenter() {
-      Hold hold = holds.get(owner());
+      Hold hold = hold();
       if (hold == null) {
         return false;
       }
@@ -98,24 +99,36 @@ final class ThreadLocks {
                 + " to a write lock; release it first");
       }
       hold.grant.assertValid();
-      hold.holdCounts.merge(request.permits(), 1, Integer::sum);
+      hold.counts[mode]++;
       return true;
     }
 
     private boolean enter(Optional<HeldLock> grant) {
-      grant.ifPresent(held -> holds.put(owner(), new Hold(held, request.permits())));
-      return grant.isPresent();
+      if (grant.isEmpty()) {
+        return false;
+      }
+      try {
+        Hold hold = new Hold(grant.get(), request.permits());
+        hold.counts[mode] = 1;
+        holds
+            .computeIfAbsent(Thread.currentThread(), first -> new HashMap<>())
+            .put(request.name(), hold);
+        return true;
+      } catch (Error e) {
+        forgetHold();
+        grant.get().close();
+        throw e;
+      }
     }
 
     @Override
     public void unlock() {
       Hold hold = requireHold();
-      hold.holdCounts.computeIfPresent(
-          request.permits(), (any, count) -> count > 1 ? count - 1 : null);
-      if (!hold.holdCounts.isEmpty()) {
+      hold.counts[mode]--;
+      if (hold.counts[0] + hold.counts[1] > 0) {
         return;
       }
-      holds.remove(owner());
+      forgetHold();
       boolean lost = !hold.grant.isValid();
       hold.grant.close();
       if (lost) {
@@ -135,16 +148,27 @@ final class ThreadLocks {
     }
 
     private Hold requireHold() {
-      Hold hold = holds.get(owner());
-      if (hold == null || !hold.holdCounts.containsKey(request.permits())) {
+      Hold hold = hold();
+      if (hold == null || hold.counts[mode] == 0) {
         throw new IllegalMonitorStateException(
             "lock " + request.name() + " is not held by the current thread");
       }
       return hold;
     }
 
-    private Owner owner() {
-      return new Owner(Thread.currentThread(), request.name());
+    private @Nullable Hold hold() {
+      Map<String, Hold> own = holds.get(Thread.currentThread());
+      return own == null ? null : own.get(request.name());
+    }
+
+    private void forgetHold() {
+      Map<String, Hold> own = holds.get(Thread.currentThread());
+      if (own != null) {
+        own.remove(request.name());
+        if (own.isEmpty()) {
+          holds.remove(Thread.currentThread());
+        }
+      }
     }
   }
 }

@@ -4,6 +4,8 @@ import io.baton.agent.InvalidSettingException;
 import io.baton.agent.internal.identity.SettingFailures;
 import io.baton.agent.internal.protocol.PromiseRequest;
 import io.baton.agent.internal.protocol.PromiseResponse;
+import io.baton.http.ResilientEventLoops;
+import io.baton.http.ResilientServerChannel;
 import io.baton.proto.v1.AgreeRequest;
 import io.baton.proto.v1.AgreeResponse;
 import io.baton.proto.v1.PeerServiceGrpc;
@@ -12,6 +14,7 @@ import io.baton.tls.HostPort;
 import io.baton.tls.TlsOrPlain;
 import io.grpc.Server;
 import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,7 +33,10 @@ final class PeerServer implements AutoCloseable {
 
   private final Server server;
 
-  private PeerServer(Server server) {
+  private final EventLoopGroup network;
+
+  private PeerServer(EventLoopGroup network, Server server) {
+    this.network = network;
     this.server = server;
   }
 
@@ -56,10 +62,15 @@ final class PeerServer implements AutoCloseable {
       settings.requirePlaintextAllowed();
     }
     HostPort bind = HostPort.parse(settings.bind());
+    EventLoopGroup network = ResilientEventLoops.create(2, "baton-peers", error -> {});
     try {
       return new PeerServer(
+          network,
           TlsOrPlain.at(
                   new InetSocketAddress(bind.host(), bind.port()), credentials, connections::admit)
+              .bossEventLoopGroup(network)
+              .workerEventLoopGroup(network)
+              .channelType(ResilientServerChannel.class)
               .intercept(authorizer)
               .intercept(connections)
               .maxConnectionIdle(IDLE_SECONDS, TimeUnit.SECONDS)
@@ -72,6 +83,7 @@ final class PeerServer implements AutoCloseable {
               .build()
               .start());
     } catch (IOException e) {
+      var unused = network.shutdownGracefully(100, 1_000, TimeUnit.MILLISECONDS);
       throw SettingFailures.ioError("peers", "cannot listen on " + settings.bind(), e);
     }
   }
@@ -115,5 +127,6 @@ final class PeerServer implements AutoCloseable {
   @Override
   public void close() {
     server.shutdownNow();
+    var unused = network.shutdownGracefully(100, 1_000, TimeUnit.MILLISECONDS);
   }
 }

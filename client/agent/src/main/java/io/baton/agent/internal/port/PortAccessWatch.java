@@ -42,6 +42,7 @@ public final class PortAccessWatch implements AutoCloseable {
   private final AtomicInteger denials = new AtomicInteger();
   private final AtomicInteger failures = new AtomicInteger();
   private volatile @Nullable Future<?> timer;
+  private volatile long requestedAt = System.nanoTime();
 
   /**
    * Creates a watch that does not poll yet.
@@ -69,7 +70,10 @@ public final class PortAccessWatch implements AutoCloseable {
           runtime
               .io()
               .scheduleWithFixedDelay(
-                  this::poll, POLL_INTERVAL_SECONDS, POLL_INTERVAL_SECONDS, TimeUnit.SECONDS);
+                  runtime.errors().persistent(this::poll),
+                  POLL_INTERVAL_SECONDS,
+                  POLL_INTERVAL_SECONDS,
+                  TimeUnit.SECONDS);
     }
   }
 
@@ -83,9 +87,13 @@ public final class PortAccessWatch implements AutoCloseable {
    * timer.
    */
   public void poll() {
-    if (!requestInFlight.compareAndSet(false, true)) {
+    // An error can swallow the end of a request.
+    if (requestInFlight.getAndSet(true)
+        && System.nanoTime() - requestedAt
+            < TimeUnit.SECONDS.toNanos(2 * REQUEST_TIMEOUT_SECONDS)) {
       return;
     }
+    requestedAt = System.nanoTime();
     try {
       leader.get().ifPresentOrElse(this::requestPolicy, () -> requestInFlight.set(false));
     } catch (RuntimeException | Error e) {

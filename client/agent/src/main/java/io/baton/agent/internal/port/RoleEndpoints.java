@@ -91,7 +91,7 @@ public final class RoleEndpoints {
       case "/passive", "/replica" ->
           response(snapshot.isReady() && !snapshot.isActive() && !snapshot.stopping(), snapshot);
       case "/ready", "/readyz" -> response(snapshot.isReady(), snapshot);
-      case "/live", "/livez" -> response(!snapshot.stuck(), snapshot);
+      case "/live", "/livez" -> response(!snapshot.stuck() && !snapshot.broken(), snapshot);
       case "/healthy" -> health(snapshot.defect());
       case "/role" -> response(OK, snapshot);
       default -> new JsonResponse(NOT_FOUND, "{\"error\":\"no such page\"}\n");

@@ -15,6 +15,7 @@ import java.util.Optional;
  *     now
  * @param stuck whether a callback is still running after it was interrupted, so that only a restart
  *     helps
+ * @param broken whether the agent cannot recover from an error
  * @param crashLooping whether the service fails soon after each start
  * @param reason the reason for the readiness
  * @param activeMembers all active members of the group
@@ -28,6 +29,7 @@ public record RoleSnapshot(
     boolean joined,
     boolean connected,
     boolean stuck,
+    boolean broken,
     boolean crashLooping,
     Readiness readiness,
     String reason,
@@ -46,7 +48,9 @@ public record RoleSnapshot(
    * for reasons that no replacement cures, and all at once, so only a stuck callback counts then.
    */
   Optional<String> defect() {
-    if (stuck) {
+    if (broken) {
+      return Optional.of("the agent cannot recover from an error");
+    } else if (stuck) {
       return Optional.of("a callback has not returned although it was interrupted");
     } else if (!connected) {
       return Optional.empty();

@@ -109,6 +109,20 @@ public final class AgentCore {
     evaluate();
   }
 
+  /**
+   * Recovers from an {@link Error}: releases abandoned claims, and replaces the stream, on which a
+   * message may have been lost. The session continues.
+   */
+  public void repair(AgentInstant at) {
+    groups.markAll();
+    beginInput(at);
+    groups.forEachMarked(member -> member.claims().releaseAbandoned());
+    if (stream.isSynced()) {
+      stream.restartSession(at.nanos());
+    }
+    evaluate();
+  }
+
   /** Handles a leader hint, which may arrive on any connection. */
   public void onLeaderHint(AgentInstant at, KnownLeader hint) {
     beginInput(at);
@@ -245,6 +259,7 @@ public final class AgentCore {
       evaluate();
     } catch (RuntimeException | Error e) {
       // The caller does not get the claim, so it could never release it.
+      claim.abandon();
       claims.release(claim);
       throw e;
     }

@@ -107,8 +107,7 @@ final class CallbackQueue {
     }
     Cause cause = stopping.get(0).requireCause();
     stopping.removeIf(lease -> lease.cause() != cause);
-    markRunning(stopping, CallbackType.ON_PASSIVE);
-    dispatch(() -> effects.runOnPassive(running, cause));
+    dispatch(stopping, CallbackType.ON_PASSIVE, () -> effects.runOnPassive(running, cause));
     return true;
   }
 
@@ -120,8 +119,7 @@ final class CallbackQueue {
     if (starting.isEmpty()) {
       return;
     }
-    markRunning(starting, CallbackType.ON_ACTIVE);
-    dispatch(() -> effects.runOnActive(running));
+    dispatch(starting, CallbackType.ON_ACTIVE, () -> effects.runOnActive(running));
     for (LeaseLifecycle lease : running) {
       membership.start(lease, now);
     }
@@ -131,7 +129,8 @@ final class CallbackQueue {
    * Dispatches a call. If dispatching fails, the listener was not called and no return will arrive,
    * so the queue becomes idle and the next evaluation retries.
    */
-  private void dispatch(Runnable effect) {
+  private void dispatch(List<LeaseLifecycle> leases, CallbackType callback, Runnable effect) {
+    markRunning(leases, callback);
     try {
       effect.run();
     } catch (RuntimeException | Error e) {

@@ -250,7 +250,7 @@ public final class LeaseLifecycle {
   }
 
   /** Returns whether the lease is STARTING or ACTIVE. */
-  boolean isStartingOrActive() {
+  public boolean isStartingOrActive() {
     return phase == Phase.STARTING || phase == Phase.ACTIVE;
   }
 

@@ -73,6 +73,7 @@ public final class LockClaim {
   private final Terms terms;
   private final Runnable onChange;
   private volatile boolean releaseRequested;
+  private volatile boolean abandoned;
   private volatile Phase phase = Phase.OPEN;
   private volatile boolean queued;
   private volatile boolean reachedMaxHoldTime;
@@ -251,5 +252,16 @@ public final class LockClaim {
   /** Returns whether a shutdown is waiting for this claim. */
   public boolean isReleaseRequested() {
     return releaseRequested;
+  }
+
+  /**
+   * Marks the claim for release by {@link AgentCore#repair}. Thread-safe, and does not allocate.
+   */
+  public void abandon() {
+    abandoned = true;
+  }
+
+  boolean isAbandoned() {
+    return abandoned;
   }
 }

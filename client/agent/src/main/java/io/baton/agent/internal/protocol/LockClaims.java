@@ -68,8 +68,13 @@ final class LockClaims {
     if (closing) {
       claim.markOver(LockClaim.Refusal.CLOSED);
     } else {
-      byNumber.put(claim.number(), claim);
-      unsent.add(claim);
+      try {
+        byNumber.put(claim.number(), claim);
+        unsent.add(claim);
+      } catch (Error e) {
+        claim.abandon();
+        throw e;
+      }
     }
     return claim;
   }
@@ -125,8 +130,8 @@ final class LockClaims {
     overrun.remove(claim);
     unconfirmed.remove(claim);
     supervised.onChanged(claim);
-    claim.markReleasing();
     unsent.add(claim);
+    claim.markReleasing();
   }
 
   private void discard(LockClaim claim, LockClaim.@Nullable Refusal refusal) {
@@ -148,6 +153,11 @@ final class LockClaims {
       closing = true;
       all().stream().filter(claim -> claim.phase() == Phase.OPEN).forEach(this::release);
     }
+  }
+
+  /** Releases the claims that their callers could not release. */
+  void releaseAbandoned() {
+    all().stream().filter(LockClaim::isAbandoned).forEach(this::release);
   }
 
   /** Asks the holders of the current locks and runs to finish. */

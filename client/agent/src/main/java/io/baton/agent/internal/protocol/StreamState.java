@@ -297,7 +297,7 @@ final class StreamState {
     }
   }
 
-  /** Reconnects to open a new session, after the coordinator has ended the old one. */
+  /** Reconnects to the same coordinator. That opens a new session if the old one has ended. */
   void restartSession(long now) {
     recordWorking(now);
     context.effects().closeStream(streamNumber);

@@ -72,7 +72,7 @@ final class SupervisedClaims {
   void evaluate(long now, CoreEffects effects, Consumer<LockClaim> givenUp) {
     agenda.markDue(now);
     for (Supervised each : List.copyOf(agenda.marked())) {
-      if (each.escalate(now, effects)) {
+      if (each.work.hasReturned().getAsBoolean() || each.escalate(now, effects)) {
         remove(each.work);
         givenUp.accept(each.work.claim());
       }

@@ -3,6 +3,7 @@ package io.baton.agent.internal.replication;
 import io.baton.agent.Lease;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
@@ -37,6 +38,7 @@ public final class ReplicaDriver {
   private final ReplicaOperations operations;
   private final ReplicaTracker tracker;
   private final AsyncLog log;
+  private final InternalErrors errors;
   private final Runnable onChange;
   private @Nullable ServiceCall<?> step;
   private @Nullable ServiceCall<?> follow;
@@ -49,7 +51,13 @@ public final class ReplicaDriver {
    * @param onChange called when the {@link #snapshot} may have changed
    */
   public ReplicaDriver(
-      String group, String member, ReplicatedService service, AsyncLog log, Runnable onChange) {
+      String group,
+      String member,
+      ReplicatedService service,
+      AsyncLog log,
+      InternalErrors errors,
+      Runnable onChange) {
+    this.errors = errors;
     this.group = group;
     this.service = service;
     this.operations = service.replicaOperations();
@@ -65,8 +73,12 @@ public final class ReplicaDriver {
   }
 
   public void start() {
-    RuntimeThreads.named("baton-probe-" + group).newThread(() -> repeat(this::runStep)).start();
-    RuntimeThreads.named("baton-follow-" + group).newThread(() -> repeat(this::runFollow)).start();
+    RuntimeThreads.named("baton-probe-" + group)
+        .newThread(errors.persistent(() -> repeat(this::runStep)))
+        .start();
+    RuntimeThreads.named("baton-follow-" + group)
+        .newThread(errors.persistent(() -> repeat(this::runFollow)))
+        .start();
   }
 
   /** Handles an assignment. {@link #publish} must follow, outside the agent's lock. */
@@ -183,6 +195,7 @@ public final class ReplicaDriver {
       try {
         iteration.run();
       } catch (InterruptedException | RuntimeException | Error e) {
+        errors.record(e);
         log.error("group " + group + ": unexpected error while driving the replicated service", e);
         LockSupport.parkNanos(RETRY_DELAY_NANOS);
       }

@@ -1,8 +1,8 @@
 package io.baton.agent.internal.runtime;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ final class ActiveLeases {
    */
   private static final long RECHECK_MILLIS = 5;
 
-  private final List<HeldLease> leases = new ArrayList<>();
+  private final Set<HeldLease> leases = new LinkedHashSet<>();
   private boolean closed;
 
   synchronized void add(HeldLease lease) {

@@ -4,6 +4,7 @@ import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.internal.concurrent.SerialExecutor;
 import io.baton.agent.internal.health.MemberHealth;
 import io.baton.agent.internal.health.ProgressRules;
@@ -95,6 +96,7 @@ public final class AgentEngine {
   private final AgentMeters meters;
   private final MemberPorts ports;
   private final WitnessLink witness;
+  private final ErrorRecovery recovery;
   private final Consumer<KnownLeader> hintListener = this::onLeaderHint;
   private Set<String> coordinators = Set.of();
   private Runnable afterInput = () -> {};
@@ -114,6 +116,7 @@ public final class AgentEngine {
   AgentEngine(AgentSettings settings, SharedRuntime runtime, @Nullable StateDirectory directory) {
     this.runtime = runtime;
     this.directory = directory;
+    this.recovery = new ErrorRecovery(runtime.errors(), runtime.log());
     this.locksFailFast = settings.locksFailFast();
     this.local = settings.isLocal();
     this.housekeeping = new SerialExecutor(runtime.blocking(), runtime.log());
@@ -129,6 +132,7 @@ public final class AgentEngine {
                 group.member(),
                 group.replicatedService(),
                 runtime.log(),
+                runtime.errors(),
                 () -> updateReplica(group.group())));
       }
       GroupRuntime groupRuntime =
@@ -198,6 +202,7 @@ public final class AgentEngine {
         !unjoined.contains(group),
         core.isConnected(),
         groupRuntime.isStuck(),
+        errors().isBroken(),
         groupRuntime.crashLoop().isLooping(),
         effective.readiness(),
         effective.detail(),
@@ -266,6 +271,15 @@ public final class AgentEngine {
   }
 
   private synchronized void driveLocked(BiConsumer<AgentCore, AgentInstant> input) {
+    try {
+      apply(input);
+    } catch (RuntimeException | Error e) {
+      recovery.onInputFailed(e);
+      throw e;
+    }
+  }
+
+  private void apply(BiConsumer<AgentCore, AgentInstant> input) {
     AgentInstant now = runtime.clock().reading();
     boolean failed = true;
     try {
@@ -276,6 +290,9 @@ public final class AgentEngine {
         closeAccepted = true;
       }
       input.accept(core, now);
+      if (recovery.onInputSucceeded(now.nanos())) {
+        repair(now);
+      }
       failed = false;
     } finally {
       endInput(now.nanos(), failed);
@@ -283,6 +300,14 @@ public final class AgentEngine {
     listenToCoordinators();
     witness.afterInput(core, coordinators);
     afterInput.run();
+  }
+
+  /** Rebuilds what an {@link Error} may have left half done. */
+  private void repair(AgentInstant now) {
+    core.leases().forEach(lease -> groupRuntimes.get(lease.group()).repair(lease));
+    core.repair(now);
+    coordinators = Set.of();
+    housekeeping.execute(runtime.leaderWatches()::repair);
   }
 
   /** Starts the pending calls and sends, and sets the alarm, even if that fails. */
@@ -473,11 +498,14 @@ public final class AgentEngine {
   }
 
   public synchronized Optional<String> problem() {
-    return effects.problems().text();
+    return errors().problem().or(effects.problems()::text);
   }
 
   synchronized List<AgentProblem> problems() {
-    return effects.problems().list(this::notReadyCode);
+    return errors()
+        .problem()
+        .map(text -> List.of(new AgentProblem(ProblemCode.UNAVAILABLE, text)))
+        .orElseGet(() -> effects.problems().list(this::notReadyCode));
   }
 
   private ProblemCode notReadyCode(String group) {
@@ -498,6 +526,10 @@ public final class AgentEngine {
   /** Records why the group's latest claim was rejected, or null if it was not. Takes no lock. */
   public void claimResponded(String group, @Nullable AgentProblem rejection) {
     effects.problems().claimResponded(group, rejection);
+  }
+
+  public InternalErrors errors() {
+    return runtime.errors();
   }
 
   AsyncLog log() {
@@ -626,6 +658,7 @@ public final class AgentEngine {
 
     @Override
     public void closedWith(Status status) {
+      errors().record(status.getCause());
       accessWatch.clearIfDenied(status);
     }
 

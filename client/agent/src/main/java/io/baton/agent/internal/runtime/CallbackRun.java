@@ -94,8 +94,7 @@ public final class CallbackRun implements Runnable {
   private void complete(@Nullable Throwable error) {
     if (completed.compareAndSet(false, true)) {
       thrown = error;
-      String text = error == null ? null : describe(error);
-      while (!tryDeliver(text)) {
+      while (!tryDeliver(error)) {
         LockSupport.parkNanos(RETRY_DELAY_NANOS);
       }
     }
@@ -105,9 +104,9 @@ public final class CallbackRun implements Runnable {
    * Delivers the result. Returns false if the receiver throws, for example because it is out of
    * memory. The caller retries, because the core makes no progress without the result.
    */
-  private boolean tryDeliver(@Nullable String text) {
+  private boolean tryDeliver(@Nullable Throwable error) {
     try {
-      onResult.accept(text);
+      onResult.accept(error == null ? null : describe(error));
       return true;
     } catch (Throwable e) {
       return false;

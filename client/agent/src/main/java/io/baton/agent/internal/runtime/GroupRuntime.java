@@ -374,11 +374,26 @@ final class GroupRuntime {
       stopAdmittingWork(lease);
       return;
     }
+    admitWork(lifecycle);
+    deferred.accept(() -> health.get().onResumed(heldLeases::isEmpty));
+  }
+
+  /** Repeats the effects of a lease's latest change, which an error may have cut short. */
+  void repair(LeaseLifecycle lifecycle) {
+    if (lifecycle.isStartingOrActive() && !lifecycle.isReleaseRequested()) {
+      admitWork(lifecycle);
+    } else if (lifecycle.isStartingOrActive()
+        || lifecycle.phase() == LeaseLifecycle.Phase.STOPPING) {
+      stopAdmittingWork(lease(lifecycle));
+    }
+  }
+
+  private void admitWork(LeaseLifecycle lifecycle) {
+    HeldLease lease = lease(lifecycle);
     heldLeases.put(lifecycle.slot(), lease);
     if (lifecycle.phase() == LeaseLifecycle.Phase.ACTIVE) {
       active.add(lease);
     }
-    deferred.accept(() -> health.get().onResumed(heldLeases::isEmpty));
   }
 
   private void stopAdmittingWork(HeldLease lease) {

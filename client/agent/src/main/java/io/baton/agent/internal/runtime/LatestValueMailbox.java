@@ -1,9 +1,12 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.concurrent.InternalErrors;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param <V> the type of a group's view
  */
 public final class LatestValueMailbox<V> {
+  private static final long REDELIVERY_NANOS = 1_000_000_000;
+
   private final String description;
   private final BiConsumer<String, V> receiver;
   private final Executor threads;
@@ -77,9 +82,40 @@ public final class LatestValueMailbox<V> {
   }
 
   private void deliver() {
+    while (true) {
+      try {
+        deliverPending();
+        return;
+      } catch (OutOfMemoryError e) {
+        InternalErrors.pause();
+      }
+    }
+  }
+
+  /**
+   * Repeats a call that runs out of memory, because no later change may come to correct the
+   * receiver.
+   */
+  private void deliver(String group, V view) {
+    while (true) {
+      try {
+        receiver.accept(group, view);
+        return;
+      } catch (OutOfMemoryError e) {
+        LockSupport.parkNanos(REDELIVERY_NANOS);
+        synchronized (pending) {
+          if (closed || pending.containsKey(group)) {
+            throw e;
+          }
+        }
+      }
+    }
+  }
+
+  private void deliverPending() {
     for (Map.Entry<String, V> view = next(); view != null; view = next()) {
       try {
-        receiver.accept(view.getKey(), view.getValue());
+        deliver(view.getKey(), view.getValue());
       } catch (Throwable e) { // Kotlin and Scala can throw undeclared checked exceptions
         log.error(
             description + " of group " + view.getKey() + " failed: " + CallbackRun.describe(e), e);
@@ -94,7 +130,9 @@ public final class LatestValueMailbox<V> {
         return null;
       }
       String group = pending.keySet().iterator().next();
-      return Map.entry(group, pending.remove(group));
+      Map.Entry<String, V> view = Map.entry(group, Objects.requireNonNull(pending.get(group)));
+      pending.remove(group);
+      return view;
     }
   }
 }

@@ -112,6 +112,11 @@ public final class RunningAgent extends AbstractAgent {
   }
 
   @Override
+  public boolean isBroken() {
+    return engine.errors().isBroken();
+  }
+
+  @Override
   public Optional<String> problem() {
     return engine.problem();
   }

@@ -178,7 +178,7 @@ final class RunningGroup implements GroupHandle {
   @Override
   public synchronized Jobs jobs() {
     if (jobs == null) {
-      GroupJobs created = new GroupJobs(new ClusterJobStore(engine, name));
+      GroupJobs created = new GroupJobs(new ClusterJobStore(engine, name), engine.errors());
       engine.effects().observeRequestedJobs(name, created::onRequested);
       shutdown.whenClosed(created::shutDown);
       jobs = created;

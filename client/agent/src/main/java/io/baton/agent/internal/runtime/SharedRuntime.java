@@ -4,6 +4,7 @@ import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.clock.SuspendAwareClock;
 import io.baton.agent.internal.clock.TestClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
 import io.baton.agent.internal.transport.CoordinatorChannels;
 import io.baton.agent.internal.transport.LeaderWatches;
@@ -163,6 +164,10 @@ public class SharedRuntime implements AutoCloseable {
 
   public CoordinatorChannels channels() {
     return channels;
+  }
+
+  public InternalErrors errors() {
+    return channels.errors();
   }
 
   LeaderWatches leaderWatches() {

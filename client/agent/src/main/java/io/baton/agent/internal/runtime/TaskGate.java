@@ -135,7 +135,7 @@ public final class TaskGate {
     while (hasTask(endedLease)) {
       try {
         wait();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException | OutOfMemoryError e) { // the exception needs memory
         interruptTasks(endedLease, false);
       }
     }

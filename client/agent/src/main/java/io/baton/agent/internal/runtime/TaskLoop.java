@@ -4,6 +4,7 @@ import io.baton.agent.ActiveTask;
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.concurrent.InternalErrors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,10 +33,17 @@ final class TaskLoop {
   void run(String group, ActiveTask task) throws InterruptedException {
     groupRuntime.gate().reserve(group);
     try {
-      HeldLease lease = groupRuntime.active().awaitAfter(0);
-      while (lease != null) {
-        boolean done = runUnder(lease, task);
-        lease = groupRuntime.active().awaitAfter(done ? lease.epoch() : lease.epoch() - 1);
+      long doneEpoch = 0;
+      while (true) {
+        try {
+          HeldLease lease = groupRuntime.active().awaitAfter(doneEpoch);
+          if (lease == null) {
+            return;
+          }
+          doneEpoch = runUnder(lease, task) ? lease.epoch() : lease.epoch() - 1;
+        } catch (OutOfMemoryError e) {
+          InternalErrors.pause();
+        }
       }
     } finally {
       groupRuntime.gate().unreserve();
@@ -82,13 +90,27 @@ final class TaskLoop {
       throws InterruptedException {
     boolean interrupted = thrown instanceof InterruptedException;
     boolean failed = thrown != null && isFailure(thrown);
-    String detail = thrown == null ? "the task returned" : CallbackRun.describe(thrown);
-    resignation.resign(lease, failed, detail);
+    String detail = resign(lease, failed, thrown);
     if (thrown != null && failed) {
       log.warn(lease + ": the task failed; releasing the lease: " + detail, thrown);
     }
     if (interrupted) {
       throw new InterruptedException("interrupted while active in group " + lease.group());
+    }
+  }
+
+  /**
+   * Waits for memory if necessary, because the lease would otherwise be renewed without its task.
+   */
+  private String resign(HeldLease lease, boolean failed, @Nullable Throwable thrown) {
+    while (true) {
+      try {
+        String detail = thrown == null ? "the task returned" : CallbackRun.describe(thrown);
+        resignation.resign(lease, failed, detail);
+        return detail;
+      } catch (OutOfMemoryError e) {
+        InternalErrors.pause();
+      }
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.baton.agent.internal.transport;
 
+import io.baton.agent.internal.concurrent.InternalErrors;
+import io.baton.http.ResilientEventLoops;
 import io.baton.tls.Credentials;
 import io.baton.tls.Dialer;
 import io.baton.tls.HostPort;
@@ -11,11 +13,8 @@ import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.buffer.UnpooledByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.PreferHeapByteBufAllocator;
-import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
-import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -58,11 +57,18 @@ public class CoordinatorChannels implements AutoCloseable {
   private static final ByteBufAllocator BUFFERS =
       new PreferHeapByteBufAllocator(new UnpooledByteBufAllocator(false));
 
+  /** The age from which an unresponsive channel is replaced. Any handshake takes less. */
+  private static final long REPLACE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+  /** The time and the {@link InternalErrors#count} at which a channel was created. */
+  private record Origin(long nanos, long errors) {}
+
   private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
   private final Set<ManagedChannel> dropped = ConcurrentHashMap.newKeySet();
+  private final InternalErrors errors = new InternalErrors();
   private final EventLoopGroup network =
-      new MultiThreadIoEventLoopGroup(
-          NETWORK_THREADS, new DefaultThreadFactory("baton-net", true), NioIoHandler.newFactory());
+      ResilientEventLoops.create(NETWORK_THREADS, "baton-net", errors::record);
+  private final Map<String, Origin> origins = new ConcurrentHashMap<>();
   private final Map<String, Long> lastReconnectAt = new ConcurrentHashMap<>();
   private final Executor executor;
   private final Executor resolverExecutor;
@@ -91,16 +97,25 @@ public class CoordinatorChannels implements AutoCloseable {
     this.resolverExecutor = resolverExecutor;
   }
 
+  public InternalErrors errors() {
+    return errors;
+  }
+
   public Credentials credentials() {
     return credentials;
   }
 
   /**
    * Returns the channel to the address, ready to connect immediately. A channel that is backing off
-   * after a failure is reset. After {@link #close}, calls on the returned channel fail, because
-   * there are no threads to connect it.
+   * after a failure is reset. One that has been exposed to an {@link Error} is replaced, because
+   * gRPC does not recover from those. After {@link #close}, calls on the returned channel fail,
+   * because there are no threads to connect it.
    */
   public ManagedChannel channelTo(String address) {
+    Origin origin = origins.get(address);
+    if (origin != null && origin.errors() != errors.count()) {
+      drop(address);
+    }
     ManagedChannel channel = channels.computeIfAbsent(address, this::open);
     if (credentials.isSecure() && plaintextChannels.remove(channel)) {
       drop(address);
@@ -135,6 +150,7 @@ public class CoordinatorChannels implements AutoCloseable {
    * they get a single new connection, because the coordinator may merely be overloaded by them.
    */
   void reconnectAfterTimeout(String address, long now) {
+    replaceIfOld(address);
     ManagedChannel channel = channels.get(address);
     if (channel == null
         || (credentials.isSecure() && channel.getState(false) == ConnectivityState.CONNECTING)) {
@@ -145,6 +161,14 @@ public class CoordinatorChannels implements AutoCloseable {
             address, now, (last, next) -> next - last < MIN_RECONNECT_INTERVAL_NANOS ? last : next)
         == now) {
       resetConnection(address);
+    }
+  }
+
+  /** Replaces an unresponsive channel, in case gRPC or Netty has swallowed an {@link Error}. */
+  public void replaceIfOld(String address) {
+    Origin origin = origins.get(address);
+    if (origin != null && System.nanoTime() - origin.nanos() > REPLACE_AFTER_NANOS) {
+      drop(address);
     }
   }
 
@@ -191,6 +215,7 @@ public class CoordinatorChannels implements AutoCloseable {
   void drop(String address) {
     lastReconnectAt.remove(address);
     dropped.removeIf(ManagedChannel::isTerminated);
+    origins.remove(address);
     ManagedChannel channel = channels.remove(address);
     if (channel != null) {
       plaintextChannels.remove(channel);
@@ -200,6 +225,7 @@ public class CoordinatorChannels implements AutoCloseable {
   }
 
   private ManagedChannel open(String address) {
+    origins.put(address, new Origin(System.nanoTime(), errors.count()));
     HostPort endpoint = HostPort.parse(address);
     boolean secure = credentials.isSecure();
     NettyChannelBuilder builder =

@@ -17,17 +17,28 @@ public final class GrpcTransport implements SessionTransport {
 
   @Override
   public void open(long number, String address, OutboundMessage.Open open) {
-    closeCurrent();
-    stream =
-        SessionStream.open(number, channels.channelTo(address), channels.agentHeaders(), receiver);
-    streamAddress = address;
-    stream.send(open);
+    try {
+      closeCurrent();
+      stream =
+          SessionStream.open(
+              number, channels.channelTo(address), channels.agentHeaders(), receiver);
+      streamAddress = address;
+      stream.send(open);
+    } catch (Error e) {
+      channels.errors().record(e);
+      throw e;
+    }
   }
 
   @Override
   public void send(long number, OutboundMessage message) {
     if (stream != null && stream.number() == number) {
-      stream.send(message);
+      try {
+        stream.send(message);
+      } catch (Error e) {
+        channels.errors().record(e);
+        throw e;
+      }
     }
   }
 
@@ -47,9 +58,10 @@ public final class GrpcTransport implements SessionTransport {
   }
 
   private void closeCurrent() {
-    if (stream != null) {
-      stream.close();
-      stream = null;
+    SessionStream current = stream;
+    stream = null;
+    if (current != null) {
+      current.close();
     }
   }
 }

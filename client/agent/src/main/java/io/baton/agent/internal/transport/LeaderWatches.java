@@ -38,6 +38,7 @@ public final class LeaderWatches implements AutoCloseable {
   private final ScheduledExecutorService io;
   private final Map<String, Watch> watches = new HashMap<>();
   private boolean closed;
+  private long repairedErrors;
 
   public LeaderWatches(CoordinatorChannels channels, ScheduledExecutorService io) {
     this.channels = channels;
@@ -81,6 +82,15 @@ public final class LeaderWatches implements AutoCloseable {
   public synchronized void reconnect() {
     for (Watch watch : watches.values()) {
       channels.onNewConnection(watch.address, watch::reopen);
+    }
+  }
+
+  /** Restarts every watch if an {@link Error} may have ended it since the last call. */
+  public synchronized void repair() {
+    long errors = channels.errors().count();
+    if (errors != repairedErrors) {
+      watches.values().forEach(Watch::reopen);
+      repairedErrors = errors;
     }
   }
 
@@ -176,7 +186,8 @@ public final class LeaderWatches implements AutoCloseable {
       recipients.forEach(listener -> listener.accept(hint));
     }
 
-    private void onFailure(ClientCall<?, ?> failedCall) {
+    private void onFailure(ClientCall<?, ?> failedCall, Status status) {
+      channels.errors().record(status.getCause());
       synchronized (LeaderWatches.this) {
         if (call == failedCall && !closed) {
           channels.stopReconnecting(address);
@@ -230,7 +241,7 @@ public final class LeaderWatches implements AutoCloseable {
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-      watch.onFailure(call);
+      watch.onFailure(call, status);
     }
   }
 }

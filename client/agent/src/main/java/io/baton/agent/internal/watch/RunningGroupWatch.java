@@ -68,6 +68,11 @@ public final class RunningGroupWatch implements GroupWatch {
   private boolean unpublished;
 
   private long lastProgressNanos;
+
+  /** When the next stream is due, while there is none. */
+  private long connectAtNanos = System.nanoTime();
+
+  private boolean responded;
   private boolean confirmed;
   private boolean closed;
   private volatile GroupSnapshot latest;
@@ -91,7 +96,10 @@ public final class RunningGroupWatch implements GroupWatch {
         runtime
             .io()
             .scheduleWithFixedDelay(
-                this::checkForStall, STALL_CHECK_MILLIS, STALL_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+                runtime.errors().persistent(this::checkForStall),
+                STALL_CHECK_MILLIS,
+                STALL_CHECK_MILLIS,
+                TimeUnit.MILLISECONDS);
   }
 
   /** Opens a watch, which connects in the background. */
@@ -112,9 +120,17 @@ public final class RunningGroupWatch implements GroupWatch {
   // ------------------------------------------------------------------ the stream
 
   private synchronized void connect() {
-    if (closed) {
-      return;
+    if (!closed && call == null) {
+      try {
+        openStream();
+      } catch (Error e) {
+        runtime.errors().record(e);
+      }
     }
+  }
+
+  private void openStream() {
+    responded = false;
     String address = endpoints.get(endpointIndex);
     ClientCall<WatchGroupRequest, WatchGroupResponse> next =
         runtime
@@ -142,15 +158,23 @@ public final class RunningGroupWatch implements GroupWatch {
     if (call != source) {
       return;
     }
+    responded = true;
     if (!cluster.admit(message.getSnapshot().getClusterId())) {
       switchCoordinator(endpoints.get(endpointIndex) + " belongs to another cluster");
       source.cancel("the coordinator belongs to another cluster", null);
       return;
     }
     boolean fresh = !message.getMore() && message.getRevision() >= highestRevision;
-    if (assembler.accept(message)) {
-      needsSnapshot = false;
-      unpublished = true;
+    try {
+      if (assembler.accept(message)) {
+        needsSnapshot = false;
+        unpublished = true;
+      }
+    } catch (Error e) {
+      needsSnapshot = true; // the view may be half updated
+      unpublished = false;
+      call = null;
+      throw e;
     }
     if (fresh) {
       highestRevision = message.getRevision();
@@ -168,24 +192,32 @@ public final class RunningGroupWatch implements GroupWatch {
 
   private void publish() {
     if (unpublished) {
-      unpublished = false;
       latest = assembler.snapshot();
       firstView.countDown();
       mailbox.changed(latest.group(), latest);
+      unpublished = false;
     }
   }
 
-  /** Abandons the stream if it has delivered nothing useful for too long. */
+  /**
+   * Abandons the stream if it has delivered nothing useful for too long. Also reconnects if an
+   * error has prevented that.
+   */
   private synchronized void checkForStall() {
     mailbox.retry();
     ClientCall<?, ?> current = call;
     if (current != null && System.nanoTime() - lastProgressNanos > STALL_TIMEOUT_NANOS) {
+      if (!responded) {
+        runtime.channels().replaceIfOld(endpoints.get(endpointIndex));
+      }
       String reason = problem;
       switchCoordinator(
           reason == null
               ? endpoints.get(endpointIndex) + " has stopped sending current updates"
               : reason);
       current.cancel("no current updates within the timeout", null);
+    } else if (current == null && System.nanoTime() - connectAtNanos > STALL_TIMEOUT_NANOS) {
+      switchCoordinator("an error has interrupted the watch");
     }
   }
 
@@ -205,8 +237,10 @@ public final class RunningGroupWatch implements GroupWatch {
     assembler.discardBuffered();
     endpointIndex = (endpointIndex + 1) % endpoints.size();
     if (!closed) {
+      long delayNanos = backoff.next();
+      connectAtNanos = System.nanoTime() + delayNanos;
       ScheduledFuture<?> unused =
-          runtime.io().schedule(this::connect, backoff.next(), TimeUnit.NANOSECONDS);
+          runtime.io().schedule(this::connect, delayNanos, TimeUnit.NANOSECONDS);
     }
   }
 
@@ -228,6 +262,7 @@ public final class RunningGroupWatch implements GroupWatch {
 
     @Override
     public void onClose(Status status, Metadata trailers) {
+      runtime.errors().record(status.getCause());
       ErrorDetail detail = InboundCodec.detail(trailers);
       boolean compacted = detail != null && detail.getCode() == ErrorCode.ERROR_CODE_COMPACTED;
       String description =
@@ -258,8 +293,13 @@ public final class RunningGroupWatch implements GroupWatch {
   }
 
   @Override
+  public boolean isBroken() {
+    return runtime.errors().isBroken();
+  }
+
+  @Override
   public Optional<String> problem() {
-    String known = problem;
+    String known = runtime.errors().problem().orElse(problem);
     GroupSnapshot current = latest;
     return known == null && current.revision() > 0 && !current.exists()
         ? Optional.of("there is no group " + settings.group())

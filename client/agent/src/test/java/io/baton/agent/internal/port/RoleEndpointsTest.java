@@ -122,6 +122,7 @@ final class RoleEndpointsTest {
         joined,
         stuck,
         false,
+        false,
         readiness,
         "it says \"hi\"",
         epoch == 0 ? List.of() : List.of(new ActiveMember(0, 17, "a", "a:80", Map.of(), true)));

@@ -25,6 +25,7 @@ import io.baton.spring.internal.listeners.MessageListenersConfiguration;
 import io.baton.spring.internal.role.AgentLifecycle;
 import io.baton.spring.internal.role.ApplicationRoles;
 import io.baton.spring.internal.role.GracefulShutdown;
+import io.baton.spring.internal.role.LivenessReporter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.concurrent.atomic.AtomicLong;
@@ -183,6 +184,11 @@ public final class BatonAutoConfiguration {
         context.containsLocalBean("batonAgent") ? () -> coordination.afterReady(agent) : () -> {};
     return new AgentLifecycle(
         agent, groups, context, roles, afterReady, () -> shutdown.begin(agent));
+  }
+
+  @Bean
+  LivenessReporter batonLiveness(ApplicationContext context) {
+    return new LivenessReporter(context);
   }
 
   @Bean

@@ -1,6 +1,7 @@
 package io.baton.spring.internal;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -68,7 +69,12 @@ public final class EnclosingTransaction {
 
     @Override
     public void beforeCommit(boolean readOnly) {
-      scope = FenceScope.enter(token);
+      scope =
+          ThreadScope.open(
+              new FenceScope(token),
+              frame ->
+                  PlatformTransactionManager.class.isAssignableFrom(frame.getDeclaringClass())
+                      && frame.getMethodName().equals("commit"));
     }
 
     @Override

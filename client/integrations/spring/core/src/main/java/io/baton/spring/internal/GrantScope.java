@@ -2,34 +2,24 @@ package io.baton.spring.internal;
 
 import io.baton.agent.Grant;
 import io.baton.agent.Lease;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Marks the current thread as working under a lease, a lock or a run, until the scope is closed.
- * Scopes can be nested. An open scope includes a {@link FenceScope} for its grant.
+ * Scopes can be nested.
  */
-public final class GrantScope implements AutoCloseable {
-  private static final ThreadLocal<GrantScope> INNERMOST = new ThreadLocal<>();
-
+public class GrantScope extends FenceScope {
   private final Grant grant;
-  private final FencingToken token;
-  private final @Nullable GrantScope outer = INNERMOST.get();
-  private final FenceScope fenceScope;
 
-  private GrantScope(Grant grant, FencingToken token) {
+  GrantScope(Grant grant, FencingToken token) {
+    super(token);
     this.grant = grant;
-    this.token = token;
-    this.fenceScope = FenceScope.enter(token);
   }
 
-  /** Opens a scope. The same thread must close it. */
+  /** Opens a scope. The calling method must close it. */
   public static GrantScope enter(Grant grant, FencingToken token) {
-    GrantScope scope = new GrantScope(grant, token);
-    INNERMOST.set(scope);
-    return scope;
+    return open(new GrantScope(grant, token));
   }
 
   /** Opens a scope for a lease. */
@@ -39,7 +29,10 @@ public final class GrantScope implements AutoCloseable {
 
   /** Returns this thread's grants of one kind, innermost first. */
   public static <G extends Grant> Stream<G> grants(Class<G> kind) {
-    return open().map(scope -> scope.grant).filter(kind::isInstance).map(kind::cast);
+    return scopes(GrantScope.class)
+        .map(scope -> scope.grant)
+        .filter(kind::isInstance)
+        .map(kind::cast);
   }
 
   /** Returns this thread's innermost lease of one group. */
@@ -49,20 +42,6 @@ public final class GrantScope implements AutoCloseable {
 
   /** Returns whether this thread works under a grant of the resource. */
   public static boolean covers(String resource) {
-    return open().anyMatch(scope -> scope.token.resource().equals(resource));
-  }
-
-  private static Stream<GrantScope> open() {
-    return Stream.iterate(INNERMOST.get(), Objects::nonNull, scope -> scope.outer);
-  }
-
-  @Override
-  public void close() {
-    fenceScope.close();
-    if (outer == null) {
-      INNERMOST.remove();
-    } else {
-      INNERMOST.set(outer);
-    }
+    return scopes(GrantScope.class).anyMatch(scope -> scope.token().resource().equals(resource));
   }
 }

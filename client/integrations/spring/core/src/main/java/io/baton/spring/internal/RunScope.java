@@ -3,48 +3,34 @@ package io.baton.spring.internal;
 import io.baton.agent.job.JobRun;
 import java.lang.reflect.Method;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Marks the current thread as running a job, until the scope is closed. An open scope includes a
- * {@link GrantScope} for the run. Only the thread that opened a scope may use it.
- */
-public final class RunScope implements AutoCloseable {
-  private static final ThreadLocal<RunScope> CURRENT = new ThreadLocal<>();
+/** Marks the current thread as running a job, until the scope is closed. */
+public final class RunScope extends GrantScope {
 
   private final JobRun run;
   private final Method method;
-  private final GrantScope grantScope;
-  private final FencingToken token;
-  private final @Nullable RunScope outer = CURRENT.get();
+
   private boolean inMethod;
   private boolean dueTimeStored;
 
   private RunScope(JobRun run, Method method, FencingToken token) {
+    super(run, token);
     this.run = run;
     this.method = method;
-    this.token = token;
-    this.grantScope = GrantScope.enter(run, token);
   }
 
   /** Opens a scope for a run of the given method. */
   public static RunScope enter(JobRun run, Method method, FencingToken token) {
-    RunScope scope = new RunScope(run, method, token);
-    CURRENT.set(scope);
-    return scope;
+    return open(new RunScope(run, method, token));
   }
 
   /** Returns this thread's scope. */
   public static Optional<RunScope> current() {
-    return Optional.ofNullable(CURRENT.get());
+    return scopes(RunScope.class).findFirst();
   }
 
   public JobRun run() {
     return run;
-  }
-
-  public FencingToken token() {
-    return token;
   }
 
   /** Marks the start of the job's method. Returns false for a call that the job itself makes. */
@@ -68,15 +54,5 @@ public final class RunScope implements AutoCloseable {
 
   public boolean isDueTimeStored() {
     return dueTimeStored;
-  }
-
-  @Override
-  public void close() {
-    grantScope.close();
-    if (outer == null) {
-      CURRENT.remove();
-    } else {
-      CURRENT.set(outer);
-    }
   }
 }

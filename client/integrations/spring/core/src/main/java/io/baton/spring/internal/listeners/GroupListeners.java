@@ -94,10 +94,12 @@ public final class GroupListeners {
       lease = null;
       all = List.copyOf(runners.values());
       earlierRunners.putAll(runners);
-      runners.clear();
     }
     all.forEach(ListenerRunner::requestStop);
     all.forEach(ListenerRunner::awaitStop);
+    synchronized (this) {
+      runners.clear(); // last, so that a failed stop can be repeated
+    }
     Thread.interrupted();
   }
 

@@ -85,27 +85,43 @@ final class ListenerRunner {
   private void followLease(CountDownLatch mayBegin) {
     try {
       mayBegin.await();
-      long restartMillis = FIRST_RESTART_MILLIS;
-      long pauseMillis = 0;
-      while (!stopRequested.await(pauseMillis, TimeUnit.MILLISECONDS)) {
-        pauseMillis = POLL_MILLIS;
-        if (isLeaseUsable()) {
-          ContainerRun run = listener.beginRun(lease);
-          if (!runUntilLeaseChanges(run)) {
-            restartMillis = run.hasProcessedAny() ? FIRST_RESTART_MILLIS : restartMillis;
-            pauseMillis = restartMillis;
-            restartMillis = Math.min(2 * restartMillis, MAX_RESTART_MILLIS);
+      boolean failed = false;
+      while (true) {
+        try {
+          if (failed) {
+            listener.stop().awaitStopped();
           }
+          runUntilStopRequested();
+          return;
+        } catch (OutOfMemoryError e) {
+          failed = true;
+          Thread.sleep(POLL_MILLIS);
         }
-        started.complete(false);
       }
-      listener.stop().awaitStopped();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
       started.complete(false);
       finished.countDown();
     }
+  }
+
+  private void runUntilStopRequested() throws InterruptedException {
+    long restartMillis = FIRST_RESTART_MILLIS;
+    long pauseMillis = 0;
+    while (!stopRequested.await(pauseMillis, TimeUnit.MILLISECONDS)) {
+      pauseMillis = POLL_MILLIS;
+      if (isLeaseUsable()) {
+        ContainerRun run = listener.beginRun(lease);
+        if (!runUntilLeaseChanges(run)) {
+          restartMillis = run.hasProcessedAny() ? FIRST_RESTART_MILLIS : restartMillis;
+          pauseMillis = restartMillis;
+          restartMillis = Math.min(2 * restartMillis, MAX_RESTART_MILLIS);
+        }
+      }
+      started.complete(false);
+    }
+    listener.stop().awaitStopped();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.baton.spring.internal.listeners;
 
+import io.baton.spring.internal.ThreadScope;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -8,17 +9,14 @@ import org.jspecify.annotations.Nullable;
  * object is closed. This lets an {@code @OnlyWhileActive} method detect that it was called from a
  * message listener.
  */
-public final class MessageDelivery implements AutoCloseable {
-  private static final ThreadLocal<MessageDelivery> CURRENT = new ThreadLocal<>();
+public final class MessageDelivery extends ThreadScope {
 
   private @Nullable String lastGroup;
 
   private MessageDelivery() {}
 
   static MessageDelivery begin() {
-    MessageDelivery delivery = new MessageDelivery();
-    CURRENT.set(delivery);
-    return delivery;
+    return open(new MessageDelivery());
   }
 
   /**
@@ -31,7 +29,7 @@ public final class MessageDelivery implements AutoCloseable {
    * acknowledge a message that was never processed.
    */
   public static boolean onGuardedCall(String group) {
-    MessageDelivery delivery = CURRENT.get();
+    MessageDelivery delivery = scopes(MessageDelivery.class).findFirst().orElse(null);
     if (delivery != null) {
       delivery.lastGroup = group;
     }
@@ -42,11 +40,6 @@ public final class MessageDelivery implements AutoCloseable {
    * Returns the group of the last guarded method that was called for the current thread's message.
    */
   static Optional<String> lastGuardedGroup() {
-    return Optional.ofNullable(CURRENT.get()).map(delivery -> delivery.lastGroup);
-  }
-
-  @Override
-  public void close() {
-    CURRENT.remove();
+    return scopes(MessageDelivery.class).findFirst().map(delivery -> delivery.lastGroup);
   }
 }

@@ -80,6 +80,7 @@ final class RabbitAdviceChain {
   }
 
   private @Nullable Object rethrowRefusal(MethodInvocation call) throws Throwable {
+    HIDDEN_REFUSAL.remove(); // An error may have left one behind.
     try {
       Object result = call.proceed();
       Throwable refusal = HIDDEN_REFUSAL.get();

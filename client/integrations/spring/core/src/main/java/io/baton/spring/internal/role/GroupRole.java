@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
@@ -37,12 +38,19 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
     }
   }
 
+  private static final long RETRY_NANOS = 50_000_000;
+
   private final ApplicationEventPublisher events;
   private final Supplier<TransactionFencing> fencing;
   private volatile @Nullable Participants participants;
   private volatile boolean roleWork;
   private volatile @Nullable Lease promoted;
   private volatile @Nullable Lease prepared;
+
+  /** The progress of the current demotion. Callbacks run one at a time. */
+  private int calledOnPassive;
+
+  private final List<String> failed = new ArrayList<>();
 
   GroupRole(ApplicationEventPublisher events, Supplier<TransactionFencing> fencing) {
     this.events = events;
@@ -87,7 +95,8 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
 
   /**
    * Carries out a demotion. Its database writes are fenced too, because another member may already
-   * be active if the lease was lost.
+   * be active if the lease was lost. A step that runs out of memory is repeated, because the
+   * application would otherwise keep working on a passive instance.
    */
   @Override
   public void onPassive(Cause cause) {
@@ -97,20 +106,32 @@ final class GroupRole implements RoleListener, OptionalRoleWork {
       return;
     }
     prepared = null;
+    calledOnPassive = 0;
+    failed.clear();
+    while (true) {
+      try {
+        demote(all, lease, cause);
+        break;
+      } catch (OutOfMemoryError e) {
+        LockSupport.parkNanos(RETRY_NANOS);
+      }
+    }
+    if (!failed.isEmpty()) {
+      throw new ForcedStopException("@OnPassive failed: " + String.join(", ", failed));
+    }
+  }
+
+  private void demote(Participants all, Lease lease, Cause cause) {
     all.listeners().stop();
-    List<String> failed = new ArrayList<>();
     FenceScope scope = FenceScope.enter(FencingToken.of(lease));
     try (scope) {
-      for (int i = all.onPassive().size() - 1; i >= 0; i--) {
-        RoleMethod method = all.onPassive().get(i);
+      for (; calledOnPassive < all.onPassive().size(); calledOnPassive++) {
+        RoleMethod method = all.onPassive().get(all.onPassive().size() - 1 - calledOnPassive);
         if (!SafeCallbacks.runAndLogFailure(() -> method.call(cause))) {
           failed.add(method.bean() + "." + method.method().getName());
         }
       }
       events.publishEvent(new BecamePassive(cause));
-    }
-    if (!failed.isEmpty()) {
-      throw new ForcedStopException("@OnPassive failed: " + String.join(", ", failed));
     }
   }
 

@@ -1,0 +1,69 @@
+package io.baton.spring.internal.role;
+
+import io.baton.agent.Agent;
+import io.baton.agent.watch.GroupWatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+
+/**
+ * Sets the application's liveness to BROKEN once an {@link Agent} or {@link GroupWatch} bean is
+ * broken. It polls on a thread of its own, because the agent's threads may be what is broken.
+ */
+public final class LivenessReporter
+    implements ApplicationListener<ApplicationReadyEvent>, AutoCloseable {
+  private static final long POLL_NANOS = 1_000_000_000;
+
+  private final ApplicationContext context;
+  private final Thread thread = new Thread(this::poll, "baton-liveness");
+  private final List<BooleanSupplier> broken = new ArrayList<>();
+  private volatile boolean closed;
+
+  /** Creates a reporter, which starts after Spring Boot has set the liveness to CORRECT. */
+  public LivenessReporter(ApplicationContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public void onApplicationEvent(ApplicationReadyEvent event) {
+    if (event.getApplicationContext().equals(context) && thread.getState() == Thread.State.NEW) {
+      realBeans(Agent.class).forEach(agent -> broken.add(agent::isBroken));
+      realBeans(GroupWatch.class).forEach(watch -> broken.add(watch::isBroken));
+      thread.setDaemon(true);
+      thread.start();
+    }
+  }
+
+  /** Omits mocks, because calls from another thread disturb their stubbing. */
+  private <T> List<T> realBeans(Class<T> type) {
+    return context.getBeansOfType(type, false, false).values().stream()
+        .filter(bean -> bean.getClass().getName().startsWith("io.baton.agent.internal."))
+        .toList();
+  }
+
+  private void poll() {
+    while (!closed) {
+      try {
+        if (broken.stream().anyMatch(BooleanSupplier::getAsBoolean)) {
+          AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
+          return;
+        }
+      } catch (OutOfMemoryError e) {
+        // The next round tries again.
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    LockSupport.unpark(thread);
+  }
+}
