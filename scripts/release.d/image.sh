@@ -2,6 +2,8 @@
 # shellcheck disable=SC2154 # Set by scripts/release and lib.sh.
 # Builds the OCI image without a container engine. Its layers are the system, Java and Baton, ordered from least to most
 # frequently changed. The system layer contains only what the other two need, copied from this machine's packages.
+# Jib cannot create a base image, so with it a release would depend on a registry. The cost of this script is that it
+# needs Debian or a derivative, and builds only for the architecture of this machine.
 
 # The programs that the launcher, baton-copy, "baton run" and "baton top" execute, and a few for debugging a container.
 image_tools=(base64 basename cat chmod cksum cp dash date df dirname env find grep head id ls mawk mkdir mv nice

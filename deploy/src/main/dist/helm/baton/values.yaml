@@ -10,6 +10,7 @@ fullnameOverride: ""
 cluster: prod
 
 # 3 or 5. A later change also requires "baton coordinator add" or "baton coordinator remove".
+# Removing an id is permanent, so a changed value or a rollback never does it.
 replicas: 3
 
 image:

@@ -46,6 +46,9 @@ import java.util.stream.Stream;
  * --min-lock-epoch=N} and {@code --vouched-by=NAME}, and the arguments of {@code baton server}. An
  * action that starts with {@code plan-} is a dry run: it prints what would happen and changes
  * nothing.
+ *
+ * <p>{@code --alone} is stored in the data directory. A server setting could stay in a
+ * configuration, and bootstrap a second cluster after a lost disk.
  */
 public final class RecoveryTool implements ToolProvider {
   private static final int EXIT_FAILURE = 1;

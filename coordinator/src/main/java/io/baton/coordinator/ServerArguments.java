@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parsed command line of {@code baton server}.
  *
+ * <p>picocli is not used, because it costs 90 ms of CPU time at every start, and the open-ended
+ * flags would still need a parser.
+ *
  * @param config the path of the configuration file, or null if none was given
  * @param devApi the API address of a development server
  * @param apiGiven whether {@code devApi} was set with {@code --api}

@@ -3,6 +3,9 @@ package io.baton.coordinator;
 /**
  * The mode in which the server was started. It depends only on the command line, never on stored
  * data.
+ *
+ * <p>A production cluster can be named {@code dev}, and a development server's data directory can
+ * later be used in production.
  */
 enum ServerMode {
   /** Started with {@code --config}. */

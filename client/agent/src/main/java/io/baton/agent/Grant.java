@@ -21,6 +21,9 @@ import java.time.Duration;
  * is suspended. No check can account for time that passes between the check and the action, as in a
  * long GC pause. To be safe against that too, the resource has to compare the {@link #epoch}, which
  * {@code GrantFence} does for a database.
+ *
+ * <p>Leases and locks throw different exceptions, because a common new one would pass by the
+ * handlers of existing programs.
  */
 public interface Grant {
   /**

@@ -26,6 +26,9 @@ import java.util.Optional;
  * </ul>
  *
  * <p>All methods are thread-safe.
+ *
+ * <p>Use the handle even if the agent has one group, so that the code keeps working when it joins
+ * another.
  */
 public interface GroupHandle {
   /** Returns the group's name. */

@@ -2,6 +2,10 @@ package io.baton.files;
 
 /**
  * Decides what happens to input that has a reading, but probably not the one that its author meant.
+ *
+ * <p>Such input is an error in a group file, whose author is present. In the coordinator's
+ * configuration it is a warning, because a coordinator that does not restart after an upgrade
+ * endangers the quorum.
  */
 @FunctionalInterface
 public interface Ambiguity {

@@ -4,6 +4,8 @@ package io.baton.health;
  * The codes by which Baton's own members describe their state to other programs. A code is the part
  * of a readiness detail before the first colon, which coordinators of every release store and
  * compare. The rest is for people. Codes are in recorded histories, so their values never change.
+ *
+ * <p>A field of its own would need a feature level.
  */
 public enum ReadinessCode {
   /** The member belongs to one invocation of {@code baton once} or {@code baton lock}. */

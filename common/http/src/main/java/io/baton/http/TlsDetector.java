@@ -13,6 +13,9 @@ import java.util.function.Supplier;
  * Enables TLS on a connection that starts with a TLS handshake. If the server has no certificate,
  * it responds immediately in plain HTTP, so that probes report the real problem ("server gave HTTP
  * response to HTTPS client") instead of timing out.
+ *
+ * <p>Netty's {@code OptionalSslHandler} needs a TLS context, which a port without a certificate
+ * does not have.
  */
 final class TlsDetector extends ChannelInboundHandlerAdapter {
   private final Credentials credentials;

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * form for the registry: {@code baton_lease_remaining_seconds} becomes {@code
  * baton.lease.remaining} with the base unit seconds. Labels are passed as alternating names and
  * values. Thread-safe.
+ *
+ * <p>Meters are not created at startup, because loading Micrometer costs 100 ms of CPU time even if
+ * nothing scrapes them.
  */
 public final class MeterGroup {
   private static final List<String> UNITS = List.of("seconds", "bytes");

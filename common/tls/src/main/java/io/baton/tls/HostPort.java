@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A host and a port.
  *
+ * <p>Guava's {@code HostAndPort} is not used, because it reads {@code ::1:7000} as a host without a
+ * port.
+ *
  * @param host a host name or an IP address; an IPv6 address has no brackets
  * @param port the port, from 1 to 65535
  */

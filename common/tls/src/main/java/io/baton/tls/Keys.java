@@ -30,7 +30,12 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** The trusted CAs of a process, and its own certificate and key if it has them. Immutable. */
+/**
+ * The trusted CAs of a process, and its own certificate and key if it has them. Immutable.
+ *
+ * <p>Names are not parsed with the JDK's {@code LdapName}, which would change identities: it
+ * unescapes values, and reorders multi-valued names.
+ */
 public final class Keys {
   /** The enabled TLS versions, in order of preference. */
   public static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");

@@ -35,6 +35,9 @@ import java.util.zip.GZIPOutputStream;
  * and the SHA-256 of both. The stream contains the cluster name, a timestamp, the entities and then
  * the events. Entities and events use their storage encoding with a length prefix, and a length of
  * 0 terminates each list.
+ *
+ * <p>The heap limits the size of a backup. A fixed limit could make a large cluster's own backup
+ * unreadable.
  */
 public final class BackupFile {
   private static final byte[] HEADER = "baton backup 1\n".getBytes(UTF_8);

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  * Keeps a data directory usable for the user who owns it, if root writes to it. Closing gives that
  * user the files that belong to root. It must happen last, because it releases this process's file
  * locks.
+ *
+ * <p>Root is not refused, because containers run that way.
  */
 public final class DirectoryOwner implements Closeable {
   private static final String ROOT = "root";

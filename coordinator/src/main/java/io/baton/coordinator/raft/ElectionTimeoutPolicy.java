@@ -15,6 +15,9 @@ import java.util.Arrays;
  *       time at the start of its term.
  * </ul>
  *
+ * <p>A backoff after failed elections would also slow the recovery from a partition, on machines
+ * that are not slow at all.
+ *
  * <p>Not thread-safe.
  */
 final class ElectionTimeoutPolicy {

@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
  * <p>One coordinator's observation may be wrong, so a majority of the voters must confirm it. Raft
  * still grants votes by term and log, so a wrong conclusion costs only an unnecessary leader
  * change.
+ *
+ * <p>A frozen leader is left to Ratis's timer, which can take two election timeouts. An exact timer
+ * would also replace more leaders that only pause for a garbage collection.
  */
 final class FastElection implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FastElection.class);

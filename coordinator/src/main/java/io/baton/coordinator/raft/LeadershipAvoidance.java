@@ -14,6 +14,9 @@ import org.slf4j.LoggerFactory;
  * Hands leadership on as soon as a fitter coordinator can take it: if {@code node.avoid-leadership}
  * is set, or if this coordinator's disk is full, slow, stalled or failing. The coordinator still
  * campaigns, because it may be the only survivor with the latest entries.
+ *
+ * <p>Ratis's peer priorities are not used, because they are replicated, and this concerns one
+ * machine.
  */
 public final class LeadershipAvoidance implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LeadershipAvoidance.class);

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Restricts the Raft port to the Raft protocol and to coordinators. Ratis also serves its client
  * and admin services on this port. They would let anyone who can reach it write entries, change the
  * membership, or delete the group and its files (Ratis pitfall 21). Baton uses neither service.
+ *
+ * <p>Binding those services to loopback instead would need two more ports, and would still let
+ * local processes write to the log.
  */
 final class RaftPortFilter implements ServerInterceptor {
   static final String COORDINATORS_ONLY = "this port requires a coordinator certificate";

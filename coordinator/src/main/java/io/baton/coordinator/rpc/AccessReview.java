@@ -26,6 +26,8 @@ import java.util.stream.Stream;
  * Reviews an access change on the leader: whom it harms, and whether to refuse it. A real change
  * and its dry run get the same review. It depends on who is connected, so it is not part of the
  * replicated decision, and applies at every feature level.
+ *
+ * <p>A revocation is not refused for its harm, because it is meant to lock someone out.
  */
 record AccessReview(
     AuthInterceptor auth, VoterChanges voterChanges, PeerWatchers peers, ApiOptions options) {

@@ -35,6 +35,10 @@ import java.util.function.Function;
 /**
  * Handles requests to change the coordinators or their leader. Each request begins with a
  * linearizable read, which fails unless this coordinator is the leader.
+ *
+ * <p>The address that an operator gives for a new coordinator is not trusted: that coordinator
+ * reports its own. Ratis keeps the first address of an id forever, so a mistyped one could not be
+ * corrected.
  */
 final class CoordinatorChanges {
   private final CoordinatorApi api;

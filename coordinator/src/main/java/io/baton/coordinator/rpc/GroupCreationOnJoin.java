@@ -21,6 +21,9 @@ import java.util.Optional;
  * Creates a missing group from the spec in a member's join. It submits the same command as the
  * admin service, which never changes an existing group. Agents retry a rejected join forever, so a
  * command that would be rejected is kept out of the Raft log. Owned by the core thread.
+ *
+ * <p>A deleted group leaves no tombstone, which would block the redeployment of an application, and
+ * would have to be kept forever.
  */
 record GroupCreationOnJoin(GroupLimit limit, SessionAuthorizer authorizer) {
   private static final String FIELD = "join.create_group";

@@ -34,6 +34,9 @@ import javax.net.ssl.SSLSession;
  * name. Calls fail with gRPC statuses, and their futures may complete on the core thread.
  *
  * <p>Thread-safe. No method blocks.
+ *
+ * <p>{@code grpc-inprocess} is not used, because its transport carries no TLS session, so each
+ * request would need its own channel and a filter.
  */
 public final class InProcessApi {
   private final AuthInterceptor auth;

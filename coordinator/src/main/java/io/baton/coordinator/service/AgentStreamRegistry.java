@@ -26,6 +26,9 @@ import java.util.function.Consumer;
  * Tracks the agent streams that are connected to the leader. Only the newest stream of a session is
  * valid, and it receives all assignments and acknowledgements. An assignment is always sent before
  * any acknowledgement or join response of the same or a later round (protocol rule 13).
+ *
+ * <p>Stream numbers are tracked only during one leadership. A re-elected leader may mistake an old
+ * stream for the newest, which is harmless, because the agent ignores messages on it.
  */
 final class AgentStreamRegistry {
   private final Core core;

@@ -24,6 +24,9 @@ import java.util.function.BiConsumer;
  * Runs the tasks that a ready leader performs on its own. It proposes a command for each deadline
  * that has passed, with at most one copy of each command in flight. If most sessions fall silent at
  * once, it tries to transfer leadership before the first of them is due to expire.
+ *
+ * <p>The search for due commands visits every silent session. It therefore runs at ticks, and after
+ * a round only if it found some before.
  */
 final class LeaderTasks {
   /** The maximum number of these commands in flight. More would crowd out client requests. */

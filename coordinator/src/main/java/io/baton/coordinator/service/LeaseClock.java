@@ -7,6 +7,9 @@ import java.util.concurrent.TimeUnit;
  * Measures lease time, which is this coordinator's monotonic time minus the time it lost to stalls
  * (protocol rule 6). A process pause, a stalled disk or a lost quorum makes lease time run slower
  * than real time, never faster. Leases can therefore only expire late, which is safe.
+ *
+ * <p>The clock stops at the first failed round. Checking only for rounds in flight is not enough,
+ * because proposals that fail immediately leave none.
  */
 final class LeaseClock {
   /**

@@ -7,7 +7,12 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.files.internal.LeaseFormulas;
 import java.util.concurrent.TimeUnit;
 
-/** Computes the durations that are derived from a TTL. */
+/**
+ * Computes the durations that are derived from a TTL.
+ *
+ * <p>Members without a lease renew less often, because renewals are most of an idle cluster's work.
+ * The cost is a longer wait for a restarted member that cannot prove its predecessor dead.
+ */
 final class LeaseTiming {
   /** How long a claim that will only join a lock's queue may wait to be batched. */
   static final long QUEUED_CLAIM_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * that a lost message is made up for by the next one (protocol rule 14). Entries that the state
  * already reflects, or that refer to a lease that the session no longer holds, therefore produce no
  * command.
+ *
+ * <p>Agents report forced stops and their support for release requests at every feature level. The
+ * level can be raised while a report is in flight, and a later leader has not seen the join.
  */
 final class ReportedCommands {
   private final @Nullable Group group;

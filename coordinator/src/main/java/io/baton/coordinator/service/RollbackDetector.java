@@ -22,6 +22,9 @@ import java.util.function.Predicate;
  * linearizable read is needed, because this coordinator may only be lagging. The response is true
  * if the cluster's data was rolled back, in which case grants have been blocked.
  *
+ * <p>Such a cluster does not restore itself. It may be the old half of a cluster that was restored
+ * elsewhere, whose epochs it must not overtake.
+ *
  * @param revision the revision that the reporter has seen
  */
 public record RollbackDetector(

@@ -10,6 +10,10 @@ import java.util.function.Predicate;
  * has no contact with a majority, or if a majority has written entries that its own disk has not.
  * If the disks of all coordinators stall, the leader stays, because no other leader would do
  * better.
+ *
+ * <p>An idle leader does not test the log in every tick. Heartbeats reveal a lost majority, and the
+ * next renewal reveals a stalled disk. The worst case for a lease is a fault just before a renewal,
+ * in which empty rounds would not help.
  */
 final class StepDownPolicy {
   private final long electionMillisMax;

@@ -15,7 +15,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Applies {@link LockEvent}s to the state during one round. */
+/**
+ * Applies {@link LockEvent}s to the state during one round.
+ *
+ * <p>An operator's release reaches the holder as an ordinary ended claim, which agents of every
+ * release obey. The price is that the lock stays taken for one TTL, even if the holder stops
+ * sooner.
+ */
 final class LockChanges {
   private final ClusterState state;
   private final RoundChanges changes;

@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * Caches the responses to accepted commands, oldest first, so that a retry gets the original
  * response (protocol rule 4). Commands that had nothing to do are cached too, because running them
  * again could undo a later change.
+ *
+ * <p>At 5,000 commands per second, half a minute is 150,000 responses. Clients therefore report
+ * which ones they have received, and a response stores a spec's revision instead of the whole
+ * group.
  */
 final class ResponseCache {
   private static final Comparator<StoredResponse> OLDEST_FIRST =

@@ -33,6 +33,10 @@ import org.jspecify.annotations.Nullable;
  * group then waits only for its own, which still outlasts the leases and locks of surviving
  * members. A group that is created later waits in full, because the old cluster may have had it
  * with any TTL.
+ *
+ * <p>The first revision comes from the wall clock unless that is behind. With a fixed increment,
+ * two restores of one backup could start at the same revision. The wait does not count from the
+ * outage, because safety would then depend on a time that an operator types.
  */
 public final class StateRestorer {
   /** The number of the cluster-wide delay that blocks only the groups created after it began. */

@@ -17,6 +17,9 @@ import org.rocksdb.RocksIterator;
  * Stores the retained history, which outlives the compaction of recent events. Each event is stored
  * under its revision, and has an index entry under its group and revision. The value of the entry
  * is the code of the event's lane, or empty for the general lane.
+ *
+ * <p>This history is separate from the recent events, which watches need without gaps, so that one
+ * group's history can be read and expired independently of the others.
  */
 final class RetainedEvents {
   private static final byte BY_REVISION = 1;

@@ -22,6 +22,9 @@ import org.rocksdb.SstFileReader;
  *
  * <p>The MANIFEST is checked without RocksDB, which loops forever if a bit flip has changed a
  * record's type.
+ *
+ * <p>Checksums cannot reveal a missing file, so a copy of a snapshot must also be opened before the
+ * snapshot is accepted.
  */
 final class SnapshotCheck {
   private static final Pattern MANIFEST = Pattern.compile("MANIFEST-\\d+\n");

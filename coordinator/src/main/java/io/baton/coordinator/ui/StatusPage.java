@@ -23,6 +23,9 @@ import java.util.function.Supplier;
 /**
  * Serves everything under {@code /ui}. Requests run on a small dedicated thread pool, whose threads
  * exist only while the page is in use. Thread-safe.
+ *
+ * <p>A problem of the cluster has its own row. If it colored the groups, it would hide which of
+ * them has a problem of its own.
  */
 public final class StatusPage implements Route, AutoCloseable {
   /** The paths to route to the page. The root only redirects to it. */

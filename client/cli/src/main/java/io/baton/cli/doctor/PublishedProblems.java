@@ -14,7 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Derives the problems that every display shows, from what the doctor has learned. */
+/**
+ * Derives the problems that every display shows, from what the doctor has learned.
+ *
+ * <p>Other problems are the doctor's alone. They are measured from the caller's machine, or are
+ * normal during a rolling upgrade, which scripts pace with {@code status --check}.
+ */
 final class PublishedProblems {
 
   private PublishedProblems() {}

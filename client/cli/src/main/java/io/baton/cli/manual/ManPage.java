@@ -15,7 +15,11 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Renders one subcommand's help as a man page in roff. Does no I/O. */
+/**
+ * Renders one subcommand's help as a man page in roff. Does no I/O.
+ *
+ * <p>picocli's generator writes AsciiDoc, so a release would also need Asciidoctor.
+ */
 final class ManPage {
   /**
    * A help width at which picocli does not wrap lines, because man wraps them to the reader's

@@ -11,7 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** Parses a group file. Each YAML document is one group or a list of groups. */
+/**
+ * Parses a group file. Each YAML document is one group or a list of groups.
+ *
+ * <p>The cluster validates the values. If the CLI did too, an older CLI would enforce outdated
+ * limits.
+ */
 public final class SpecFile {
   private SpecFile() {}
 

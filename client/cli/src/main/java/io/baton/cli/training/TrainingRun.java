@@ -25,6 +25,9 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The launcher's {@code lib/archive.sh} starts this program in an empty working directory, with
  * {@code BATON_CREDENTIALS=admin} as its only setting, and has the JVM record the loaded classes.
+ *
+ * <p>A committed list of classes would go stale with every rename. One that the build records would
+ * depend on thread timing, so releases would not be reproducible.
  */
 public final class TrainingRun {
   private static final String LOOPBACK = "127.0.0.1";

@@ -36,6 +36,9 @@ import javax.sql.DataSource;
  * not fenced. If a framework manages the transactions, call {@link #check} on its connection.
  *
  * <p>This class is thread-safe.
+ *
+ * <p>An equal epoch from the same holder is accepted, because it is the same lease on a new
+ * connection.
  */
 public final class Fence {
   /** The default grace period before terminating a transaction of an earlier epoch. */

@@ -35,6 +35,8 @@ import javax.sql.DataSource;
  * holders would supersede the earlier ones.
  *
  * <p>This class is thread-safe.
+ *
+ * <p>This is a separate class so that programs without the agent library can use {@link Fence}.
  */
 public final class GrantFence {
   /** Lock names are unbounded. An evicted fence is created again, as after a restart. */

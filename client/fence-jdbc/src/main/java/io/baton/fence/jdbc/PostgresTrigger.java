@@ -10,6 +10,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * The trigger that takes the fence key of {@link PostgresLocks} for every statement that raises an
  * epoch. A claim in plain SQL thus waits for transactions that have not locked the row. Without the
  * trigger, transactions have to lock the row. Thread-safe.
+ *
+ * <p>A table lock would block other resources, and a check at the commit is impossible if a
+ * framework commits.
  */
 final class PostgresTrigger {
   /**

@@ -16,6 +16,9 @@ import io.grpc.Status;
 /**
  * Registers a channel's calls with {@link OpenCalls}. Each call gets its own context, because a
  * context can be cancelled from any thread and with any status, unlike a {@link ClientCall}.
+ *
+ * <p>The interceptor is opt-in, because a resolver can install an interceptor only through an
+ * internal API, with a service config that would replace the application's own.
  */
 final class FailoverInterceptor implements ClientInterceptor {
   private final OpenCalls calls;

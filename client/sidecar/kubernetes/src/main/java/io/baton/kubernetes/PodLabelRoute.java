@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
  * Keeps a label on the active member's pod, for a Service that selects by that label. Members must
  * have the same names as their pods. A pod keeps its label when its node is partitioned away, so
  * the old pod's label is set to {@code passive} before the new pod is labelled.
+ *
+ * <p>The same label on another application's pod is only a warning, because the Service may select
+ * further labels, which this process cannot see.
  */
 final class PodLabelRoute implements ActiveRoute {
   private static final int MAX_PODS_IN_WARNING = 5;

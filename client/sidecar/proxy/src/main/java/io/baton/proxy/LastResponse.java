@@ -8,6 +8,8 @@ import java.util.concurrent.TimeUnit;
  * once, so that a pool drops it before it sends a request on it. One that seems to expect a
  * response stays open until that has been delivered. The proxy does not know the protocol, so it
  * judges by which side has sent last. Owned by the connection's event loop.
+ *
+ * <p>A half-close towards the member would make a truncated upload look complete.
  */
 final class LastResponse {
   /** A response counts as complete once no more of it has arrived for this long. */

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The agent calls {@link #probe} and {@link #setStandbys} even while the {@link CommandKeeper}
  * restarts a primary that has crashed.
+ *
+ * <p>A crashed primary restarts in place if its data is intact, because an asynchronous failover
+ * would lose commits that are still on its disk.
  */
 final class RecipeMode implements CommandMode {
   private static final Duration EMPTY_RECHECK = Duration.ofSeconds(5);

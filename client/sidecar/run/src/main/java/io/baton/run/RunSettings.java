@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The command that the supervisor runs, and the settings for starting and stopping it.
  *
+ * <p>A command that daemonizes must be declared as forking, because a job that exits with 0 and
+ * leaves an {@code ssh-agent} behind has finished.
+ *
  * @param command the program and its arguments, or empty if the supervisor only has units or
  *     addresses
  * @param units the systemd units to run in place of a command

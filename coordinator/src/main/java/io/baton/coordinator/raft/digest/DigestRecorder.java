@@ -15,6 +15,8 @@ import java.util.stream.Stream;
  * Wraps a log listener, and keeps its progress and the recent digests of its state. The core thread
  * only collects the immutable entities, as it does for a snapshot. Another thread sorts, encodes
  * and hashes them.
+ *
+ * <p>An incremental hash would be cheaper, but would miss a change that is not reported as one.
  */
 final class DigestRecorder implements LogListener {
   static final int KEPT_DIGESTS = 16;

@@ -6,6 +6,8 @@ import java.util.List;
  * The coordinators' reports on their own condition, which travel with the leader's polls and never
  * through the log. The Raft layer treats a report as opaque bytes. Any thread may call any method,
  * and none blocks.
+ *
+ * <p>The reports change too often for the log, and a full disk could not write them there.
  */
 public interface ConditionExchange {
 

@@ -9,6 +9,8 @@ import java.util.List;
 /**
  * Finds the accounts with an old token whose time has passed by the leader's wall clock. It runs at
  * every tick, so it reads all accounts only after they have changed. Owned by the core thread.
+ *
+ * <p>The lease clock is not used, because it would start over with every leader.
  */
 public final class TokenExpiryScanner {
   private AccessControl scanned = AccessControl.NONE;

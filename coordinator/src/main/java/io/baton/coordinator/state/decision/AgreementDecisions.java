@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which peers an active member may rely on, and when its {@link PeerAgreement} ends. Reads
  * the state but does not change it.
+ *
+ * <p>An expired lease is not revived for a holder that its peers kept active. That costs one pause
+ * after a partition, but keeps one rule for all groups.
  */
 final class AgreementDecisions {
   private final ClusterState state;

@@ -10,7 +10,12 @@ import io.baton.coordinator.state.spec.ReplicationMode;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Decides a holder's proposal of an in-sync set. Reads the state but does not change it. */
+/**
+ * Decides a holder's proposal of an in-sync set. Reads the state but does not change it.
+ *
+ * <p>A grant keeps the set, and the new primary shrinks it after its promotion. If the grant shrank
+ * it, a failed promotion would leave no candidate.
+ */
 final class InSyncDecisions {
   private InSyncDecisions() {}
 

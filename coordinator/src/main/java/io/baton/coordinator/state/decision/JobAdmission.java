@@ -14,6 +14,8 @@ import io.baton.coordinator.state.policy.MemberRules;
  * Leaves a run to a fit member for a bounded time. The time counts from the first claim that was
  * deferred, across due times, so a slow member also wins a job that is due every second. The rule
  * applies from feature level 4 on.
+ *
+ * <p>Counting from the due time would let an unfit member win after an outage.
  */
 final class JobAdmission {
   /** The readiness detail by which a member of {@code baton once} before 0.4.0 is recognized. */

@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>From feature level 4 on, a claim that is not granted can still change the record. Such a claim
  * is accepted without a lock. Deciding it again then yields the rejection for the member.
+ *
+ * <p>A report of a missed run does not block a later claim, or a leader whose clock is ahead would
+ * stop every job. A requested run repeats an unfinished due time, because jobs derive their work
+ * from that time.
  */
 final class JobRequestDecision {
   /** The assumed time between due times if a job has no schedule. */

@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides how a {@link GracefulRelease} proceeds when the holder reports on it, and when its
  * deadline passes. Reads the state but does not change it.
+ *
+ * <p>If the holder fails during a release, the handover keeps its target, and does not become a
+ * failover. After an abort, the lease stays until an operator moves it: the reason for the move
+ * still exists, and would start another release in the same round.
  */
 final class ReleaseDecisions {
   private final ClusterState state;

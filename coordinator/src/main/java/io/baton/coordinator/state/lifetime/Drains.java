@@ -22,7 +22,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the drains of members, hosts and zones in one way, and creates their events. */
+/**
+ * Reads the drains of members, hosts and zones in one way, and creates their events.
+ *
+ * <p>A drain without a duration does not lapse, because a machine in repair must return drained. At
+ * the limit, only a name that has long been absent makes room.
+ */
 public final class Drains {
   private Drains() {}
 

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Tells which of a group's jobs have been renamed or removed. Silence alone proves nothing, because
  * a job whose scheduler is down is silent too, and must stay overdue. An overdue job is therefore
  * retired only if something works in its place. An instance is valid until the state changes.
+ *
+ * <p>A retired job leaves its last due time behind, because the coordinators do not know how late a
+ * member may claim it.
  */
 final class RetiredJobs {
 

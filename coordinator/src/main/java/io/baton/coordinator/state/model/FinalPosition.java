@@ -6,6 +6,9 @@ import java.util.OptionalLong;
  * Where a primary stopped that gave up its lease on purpose. It is kept until a successor has
  * started.
  *
+ * <p>A promotion can fail after its lineage was committed. If that commit voided the position, a
+ * stale copy could beat a drained former holder.
+ *
  * @param lease the ended lease, with the pin that it gets if it returns to its holder
  * @param offset the offset that covers all of the holder's writes, or empty after a forced stop
  */

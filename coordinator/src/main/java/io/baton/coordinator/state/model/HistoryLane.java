@@ -3,6 +3,10 @@ package io.baton.coordinator.state.model;
 /**
  * A part of a group's retained history that has a size limit of its own, so that frequent events
  * displace only events of their own kind. An event is stored with its lane.
+ *
+ * <p>The rules for lanes can therefore change without moving stored events. A lane per job would
+ * have no useful bound. A sharded group retains aborts, but not release requests, because those of
+ * one drain could displace its whole history.
  */
 public enum HistoryLane {
   /** Operators' actions, every type without another lane, and all events below feature level 4. */

@@ -10,6 +10,10 @@ import java.util.function.LongPredicate;
 /**
  * The tree of a group's lineages, which tells how much of the log two copies have in common.
  *
+ * <p>An unconfirmed copy that is longer than a primary's log has none of its writes, once that
+ * primary and all later ones have reported where they ended. The excess is from an abandoned
+ * branch.
+ *
  * @param all the lineages, oldest first
  */
 public record LineageHistory(List<Lineage> all) {

@@ -3,6 +3,9 @@ package io.baton.coordinator.state.model;
 /**
  * The epoch of the most recent lock claim. Locks create no history events, so they cannot use
  * revisions as epochs.
+ *
+ * <p>Epochs follow even a large jump of the clock, because the correct clock looks like such a jump
+ * after an undetected rollback.
  */
 public record LockEpoch(long last) implements Entity {
   /** The value before the first claim. It is omitted from snapshots. */

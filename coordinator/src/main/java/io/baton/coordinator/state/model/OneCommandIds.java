@@ -5,6 +5,9 @@ package io.baton.coordinator.state.model;
  * baton once}. Other sessions and memberships are identified by the revision of their first event.
  * These have no events, so each takes a {@link LockEpoch}, shifted into a range that revisions do
  * not reach. Available from feature level 4.
+ *
+ * <p>Using revisions without storing their events would leave gaps in the revisions of a watch.
+ * Such a member is never READY, because the history would not know the holder of its lease.
  */
 public final class OneCommandIds {
   private static final long FIRST = 1L << 62;

@@ -8,7 +8,12 @@ import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.ReplicaRecord;
 import io.baton.coordinator.state.model.ReplicatedData;
 
-/** Tells for which absent members a primary retains its log, and which can be forgotten. */
+/**
+ * Tells for which absent members a primary retains its log, and which can be forgotten.
+ *
+ * <p>An expired copy keeps its record, which may be the only evidence that an empty copy must not
+ * win.
+ */
 public final class AbsentCopies {
   private AbsentCopies() {}
 

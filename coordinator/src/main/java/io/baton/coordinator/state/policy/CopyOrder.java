@@ -19,6 +19,10 @@ import java.util.stream.Stream;
  *
  * <p>Copies without a lineage come first. Among them, the lineage that a copy has lost still tells
  * which is more recent, unless the copy is empty.
+ *
+ * <p>Waiting for an operator in open cases would keep asynchronous groups down after ordinary
+ * double failures. The latest primary does not win outright, because its snapshot may be older than
+ * its replica's.
  */
 final class CopyOrder implements Comparator<ReplicaRecord> {
   private static final SharedLog UNKNOWN = new SharedLog(-2, -2);

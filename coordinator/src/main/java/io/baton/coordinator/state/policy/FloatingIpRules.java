@@ -9,6 +9,8 @@ import io.baton.coordinator.state.spec.GroupSpec;
  * Decides which group settings are safe for a floating IP address. The kernel removes the address
  * shortly before the holder's deadline, so the lease must be the only one in its group, and must
  * neither move before that deadline nor be used after it.
+ *
+ * <p>The verdict is part of the assignment, so a member cannot see a lease without it.
  */
 public final class FloatingIpRules {
   private static final String METADATA_KEY = "baton.floating-ip";

@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Determines the {@link HomeZone} of a slot. Slots have one only if cross-zone failover is manual.
+ *
+ * <p>A slot stores its zone, because former members are evicted, and a member id can return in
+ * another zone. The zone changes at the grant, because a promotion that fails may already have
+ * changed data.
  */
 public final class HomeZones {
   private HomeZones() {}

@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Automatic moves in a group happen one at a time, so that no member is planned as the next
  * holder of two slots. Moves also respect {@code min-active}: a lease is taken only if another
  * member can take over, or if enough other members are active.
+ *
+ * <p>Candidates are compared with all slots that need a new holder. If one standby counted for two
+ * slots, each move would look safe, but the group would stay below {@code min-active}. A member
+ * that has failed to start gets no failback, which would stop a working holder again and again.
  */
 public final class LeaseMoves {
   private final GroupRules rules;

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * excluded each member. Candidates are ranked by replication position first, and then by the
  * group's preferences. Equal candidates take turns: the one that gave up a lease least recently
  * comes first, so a member that has failed to start comes last.
+ *
+ * <p>Failures rank before the number of leases. Otherwise two members that crash in turns would
+ * pass a lease back and forth, and a healthy but busy member would never get it.
  */
 public final class Placement {
   private final GroupRules rules;

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The floor is the final position while {@link #isFinalPositionRequired}. Otherwise it is the
  * in-sync set, or the log of the last primary that served minus {@code max-lag}.
+ *
+ * <p>The floor is derived, because a stored one could disagree with the records that it follows
+ * from.
  */
 final class SafeCopies extends ReplicaRules {
   SafeCopies(

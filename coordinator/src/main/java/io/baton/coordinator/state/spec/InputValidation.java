@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Validates names, specs and joins. The deciders call these methods, so that no path into the log
  * can bypass the validation.
+ *
+ * <p>Oversized metadata is an invalid argument, and not an exhausted resource, because retrying
+ * later cannot succeed.
  */
 public final class InputValidation {
   private InputValidation() {}

@@ -16,7 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The database of one run: the example's tables, and a journal of writes. Not thread-safe. */
+/**
+ * The database of one run: the example's tables, and a journal of writes. Not thread-safe.
+ *
+ * <p>The evidence comes from PostgreSQL alone, so the example needs no test code, and a control run
+ * can work without a lease.
+ */
 final class BillingDatabase implements AutoCloseable {
   /** The number of accounts that each broker's payments go to. */
   static final int ACCOUNTS_PER_BROKER = 500;

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * IncarnationRecord} to a file. Its successor examines both with a {@link PredecessorCheck}. A
  * record counts only under the file's current {@linkplain FileIdentity identity}, so nothing is
  * proved with a copy, after a reboot, or on a network file system.
+ *
+ * <p>If a close times out while a lock is held, no record is left, because a restart must not free
+ * a lock whose job may still be running.
  */
 public final class StateDirectory implements AutoCloseable {
   private static final String FILE = "incarnations";

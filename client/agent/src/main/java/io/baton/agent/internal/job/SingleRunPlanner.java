@@ -11,7 +11,12 @@ import java.time.Instant;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Decides one member's next step for a single due time that the caller has computed. */
+/**
+ * Decides one member's next step for a single due time that the caller has computed.
+ *
+ * <p>A member that may have to retry polls the record. A place in the lock's queue would be granted
+ * without checking the due time, the attempts and the retry delay.
+ */
 public final class SingleRunPlanner {
   private final Job job;
   private final @Nullable DueTimes dueTimes;

@@ -13,6 +13,10 @@ import java.util.stream.Collectors;
  * Serves the HTTP endpoints that load balancers and orchestrators use to probe a member. Being
  * active and being ready are separate probes: a rollout waits for members to be ready, and would
  * wait forever if only the active member were.
+ *
+ * <p>{@code /healthy} passes without coordinators, or an outage would get all machines replaced by
+ * ones that cannot join. {@code /ready} does not suit that purpose: it passes between the crashes
+ * of a crash loop, and fails while a member catches up.
  */
 public final class RoleEndpoints {
   private static final int OK = 200;

@@ -3,6 +3,10 @@ package io.baton.agent.internal.protocol;
 /**
  * The time between the end of a released lease's validity and the interrupt of its tasks, in which
  * a task that polls the lease can stop by itself. It never delays an {@link OverrunEscalation}.
+ *
+ * <p>The period follows a forced handover instead of preceding it, because the handover might be
+ * aborted, and an invalid lease never becomes valid again. {@code runWhileActive} gets none,
+ * because its task may wait for nothing but the interrupt.
  */
 final class GracePeriod {
   static final long MAX_NANOS = NanoTimes.SECOND;

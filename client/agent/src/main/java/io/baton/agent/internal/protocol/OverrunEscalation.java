@@ -7,6 +7,10 @@ package io.baton.agent.internal.protocol;
  * there are three more steps, at 0.4, 0.6 and 0.8 of the margin: an interrupt, the emergency hook
  * and, if configured, a halt of the process. The leader may grant it again only after the whole
  * margin. If a step runs late, the next one still waits for a fifth of the margin.
+ *
+ * <p>The spacing keeps a process that resumes late from being halted before its callback could run.
+ * Only work that the agent has started is interrupted, because the owner of a bare lock may be any
+ * thread.
  */
 final class OverrunEscalation {
   static final String OVERRUN_REASON = "the work was interrupted because it did not stop in time";

@@ -9,6 +9,9 @@ import java.util.random.RandomGenerator;
  * <p>The delay is at most one keepalive interval. A new leader waits for more than two before it
  * expires a session (protocol rule 9). A busy coordinator can ask for a longer window, which the
  * new leader adds to that time.
+ *
+ * <p>A long window delays a failover that coincides with the leader change, so a coordinator asks
+ * for it only while its CPUs are contended.
  */
 final class ReconnectStagger {
   /** A new leader accepts this many sessions without a noticeable delay. */

@@ -9,6 +9,10 @@ import java.util.List;
  * timeout of a release that it requested. The agent enforces the timeout of a release that it
  * started itself: the demote deadline after a resignation, or the close timeout during shutdown.
  * The {@link GracePeriod} precedes these two timeouts, and follows a revocation.
+ *
+ * <p>The lease becomes invalid when {@code onPassive} begins, although it is still renewed, because
+ * that callback may wait for a loop on {@code isValid()}. An {@code onPassive} that begins after a
+ * forced handover is neither skipped nor interrupted, because it has to clean up.
  */
 final class ReleaseDriver {
   private static final String RESIGN_TIMED_OUT = "the work did not stop within demote-deadline";

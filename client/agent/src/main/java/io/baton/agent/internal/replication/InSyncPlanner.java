@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The set never shrinks below {@code min-in-sync}, so writes then wait for a standby that has
  * failed, until it returns or another one replaces it.
+ *
+ * <p>If too few copies are in sync, the service waits for a standby that does not exist, so it
+ * needs no second way to block writes.
  */
 final class InSyncPlanner {
   /** Names no member, so a service that waits for it acknowledges no write. */

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The caller runs the {@linkplain #takeStep steps} one at a time, and {@linkplain #takeFollow
  * follow calls} beside them. After every input, it passes {@link #update} and {@link #verdict} to
  * the protocol core together. It runs the listener in the phases PROMOTING and DEMOTING.
+ *
+ * <p>A replica follows a holder only once that has started. Following earlier would discard
+ * complete copies for a holder that never serves.
  */
 public final class ReplicaTracker {
   /** The probe interval while a decision waits for the result. */

@@ -20,6 +20,8 @@ import java.util.function.Supplier;
  * Registers an agent's metrics, both on its own metrics page and in the service's registries. This
  * class references no Micrometer class, so it can be loaded without Micrometer. Guarded by its own
  * monitor, which the agent's threads acquire only at shutdown.
+ *
+ * <p>Micrometer is not shaded, because a shaded copy could not write to the service's registry.
  */
 public final class AgentMeters implements MetricsPage.Source {
   private final AgentEngine engine;

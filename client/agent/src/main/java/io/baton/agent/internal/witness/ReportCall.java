@@ -15,6 +15,9 @@ import java.nio.charset.StandardCharsets;
  * Calls {@code SessionService.ReportCrash} over plaintext HTTP/2, without a gRPC library, which
  * would take more memory than the rest of the witness. The request is a single write. The
  * response's headers are not decoded, because only a successful call has a response message.
+ *
+ * <p>The secret is revealed only after the death, so it needs no TLS. A private protocol would not
+ * be usable from other languages.
  */
 final class ReportCall {
   private static final int TIMEOUT_MILLIS = 2_000;

@@ -17,7 +17,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Implements {@code baton failover}, which triggers a failover manually. */
+/**
+ * Implements {@code baton failover}, which triggers a failover manually.
+ *
+ * <p>{@code --to} does not imply {@code --holder-is-dead}. An operator who names a member is
+ * thinking about who should become active, not about who might still be active.
+ */
 @Command(
     name = "failover",
     description = {

@@ -10,6 +10,9 @@ import java.util.List;
 /**
  * Verifies a host before and after {@code baton drain --host}. With {@code --skip-host-check} a
  * failed check is only a warning.
+ *
+ * <p>The CLI makes these checks, so that the API call keeps its meaning. The second one is needed
+ * because a lease can move to a member that reports no host.
  */
 final class HostDrainCheck {
   private static final String OVERRIDE = "to override this check, add --skip-host-check";

@@ -52,6 +52,9 @@ import org.springframework.util.function.SingletonSupplier;
 /**
  * Configures the agent and its supporting beans. Startup fails if a required property is missing,
  * because without an agent every instance would act as the active one.
+ *
+ * <p>{@code baton.local} is separate from {@code baton.enabled}, because applications may rely on
+ * the absence of Baton's beans to fall back to another lock provider.
  */
 @AutoConfiguration
 @ConditionalOnProperty(name = "baton.enabled", matchIfMissing = true)

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
  * that every descendant which was missed must be below a child of one of the holder's ancestors,
  * and that this child is no older than the holder. The kernel does not show which ancestors adopt
  * orphans, so a {@link ProcessMark} tells their own children from the holder's.
+ *
+ * <p>If an orphan cannot be attributed, the whole command is restarted. Killing only the suspects
+ * could remove a daemon that nothing restarts.
  */
 final class Holder {
   /** Programs that only relay a request, so that another process does the work. */

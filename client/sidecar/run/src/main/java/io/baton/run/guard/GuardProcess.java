@@ -21,6 +21,9 @@ import java.util.concurrent.locks.LockSupport;
  * <p>The supervisor can have unrelated children. It inherits the children of a shell that started
  * it with {@code exec}, and it adopts a container's orphans if it is PID 1. Unrelated children are
  * reaped, but never signalled. While the guard lives, every child but the guard is unrelated.
+ *
+ * <p>Children are listed once per second, so an unrelated one from the guard's last second may be
+ * killed too. Sparing every uncertain process could leave the command running.
  */
 final class GuardProcess {
   private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(2);

@@ -7,6 +7,9 @@ import java.time.Instant;
 /**
  * The two due times around the start of a process that another scheduler has started.
  *
+ * <p>The latest one is claimed, unless the next is seconds away. Claiming the nearest would let a
+ * slow start, or a run by hand, take a due time that has not come.
+ *
  * @param latest the latest due time that is not after {@code start}
  * @param next the first due time after {@code start}
  */

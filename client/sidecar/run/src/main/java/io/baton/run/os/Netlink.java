@@ -13,6 +13,10 @@ import java.util.Optional;
 /**
  * Reads network interfaces, and changes their addresses and routes. See rtnetlink(7) for the
  * messages. The kernel executes a request within the system call that sends it. Not thread-safe.
+ *
+ * <p>A child process such as {@code ip} could be frozen before its system call, and would not
+ * inherit the timer that bounds the step. The supervisor makes the calls, because a guard in a user
+ * namespace has no rights on the host's network.
  */
 public final class Netlink implements AutoCloseable {
   private static final int AF_NETLINK = 16;

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The actions of the PostgreSQL recipe. {@code baton run} calls them in its own process, and {@link
  * PostgresMain} offers them as an executable.
+ *
+ * <p>The recipe has too many decisions for Bash, and a JVM per probe would be too slow.
  */
 public final class PostgresRecipe implements BuiltInRecipe {
   private static final int NEEDS_STOP = 10;

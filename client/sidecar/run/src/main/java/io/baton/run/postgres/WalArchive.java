@@ -10,7 +10,12 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Map;
 
-/** Runs the user's {@code archive_command} and {@code restore_command}. Thread-safe. */
+/**
+ * Runs the user's {@code archive_command} and {@code restore_command}. Thread-safe.
+ *
+ * <p>The server never runs {@code restore_command}. Otherwise readiness would depend on the
+ * archive's latency, and the offset of a detached standby could grow.
+ */
 final class WalArchive {
   private static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(5);
 

@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * process only sleeps, and the supervisor sets its watchdog on that process's behalf. Unlike an
  * extended {@code RuntimeMaxSec=}, the watchdog's timeout survives a reload of systemd.
  * Thread-safe.
+ *
+ * <p>The supervisor's own watchdog is off while it stops, and {@code BindsTo=} stops a unit only
+ * gracefully. The timeout is not relayed through the main process, which could deliver an outdated
+ * one.
  */
 final class LeaseService {
   private static final String NOTIFY_SOCKET = "/run/systemd/notify";

@@ -9,11 +9,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Decides from successive samples whether the units of one lease work. It does no I/O. */
+/**
+ * Decides from successive samples whether the units of one lease work. It does no I/O.
+ *
+ * <p>An administrator's {@code systemctl stop} causes a failover. Starting the unit again would
+ * fight the administrator, and keeping the lease would leave the group without its service.
+ */
 public final class UnitWatch {
   static final String PROPERTIES =
       "Id,ActiveState,Job,Result,NRestarts,TriggeredBy,ControlGroup,Slice,"
- + "SubState,SourcePath,RemainAfterExit";
+          + "SubState,SourcePath,RemainAfterExit";
 
   /** The conditions of the units, from the best to the worst. */
   public enum Condition {

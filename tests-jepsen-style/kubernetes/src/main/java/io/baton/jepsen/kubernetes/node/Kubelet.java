@@ -17,6 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * A stand-in for the kubelets of all nodes. It runs each scheduled pod on a {@link Machine} with a
  * new IP address. It knows nothing about the programs in the pods.
+ *
+ * <p>kind and minikube would need a container engine and a registry.
  */
 final class Kubelet {
   private static final int NODES = 6;

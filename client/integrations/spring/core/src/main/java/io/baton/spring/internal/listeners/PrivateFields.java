@@ -6,7 +6,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
-/** Accesses the state of Spring's messaging classes that has no public accessor. */
+/**
+ * Accesses the state of Spring's messaging classes that has no public accessor.
+ *
+ * <p>Proxying the factories instead would change their types. A missing field fails at startup, so
+ * run {@code scripts/prove soak frameworks} after upgrading Spring.
+ */
 final class PrivateFields {
   private PrivateFields() {}
 
