@@ -27,6 +27,7 @@ jobs:
           - soak torture
           - soak fuzzing
           - soak coordinators
+          - soak power
           - soak members
           - soak programs
           - soak jobs

@@ -19,6 +19,9 @@ public final class Area {
   /** Raft, storage, recovery and security of the coordinators. */
   public static final String COORDINATORS = "coordinators";
 
+  /** Power cuts that drop the coordinators' unsynced data. */
+  public static final String POWER = "power";
+
   /** Failovers and handovers of embedded agents, in every group mode. */
   public static final String MEMBERS = "members";
 
@@ -60,6 +63,7 @@ public final class Area {
           TORTURE,
           FUZZING,
           COORDINATORS,
+          POWER,
           MEMBERS,
           PROGRAMS,
           JOBS,

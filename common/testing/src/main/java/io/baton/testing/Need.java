@@ -5,6 +5,7 @@ import static io.baton.testing.Prerequisite.debian;
 import static io.baton.testing.Prerequisite.given;
 
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Something that a test {@link Requires}, with the way to detect and to install it. */
@@ -30,6 +31,17 @@ public enum Need {
 
   /** A C compiler, which the clock and disk faults need. */
   C_COMPILER(debian("gcc", "gcc"), debian("/usr/include/stdio.h", "libc6-dev")),
+
+  /** Disks that lose unsynced data: FUSE, loop devices, ext4 and XFS, for the real root user. */
+  VOLATILE_DISKS(
+      debian("gcc", "gcc"),
+      debian("/usr/include/stdio.h", "libc6-dev"),
+      debian("/usr/include/fuse3/fuse.h", "libfuse3-dev"),
+      debian("mkfs.ext4", "e2fsprogs"),
+      debian("mkfs.xfs", "xfsprogs"),
+      given(Programs::isRoot),
+      given(() -> Files.exists(Path.of("/dev/fuse"))),
+      given(() -> Files.exists(Path.of("/dev/loop-control")))),
 
   /** The tools that {@code scripts/release} calls. */
   PACKAGING(

@@ -41,6 +41,7 @@ public final class Machine {
   private final MachineProcesses processes;
   private @Nullable ShimControl shim;
   private @Nullable SmallDisk smallDisk;
+  private @Nullable VolatileDisk volatileDisk;
   private @Nullable Path localMount;
   private volatile @Nullable Process unshare;
 
@@ -105,6 +106,18 @@ public final class Machine {
   public Machine withSmallDisk(int megabytes) {
     if (smallDisk == null) {
       smallDisk = SmallDisk.mount(directory, megabytes);
+    }
+    return this;
+  }
+
+  /**
+   * Replaces the disk by an empty one that loses unsynced data in {@link #powerOff}. Needs {@link
+   * Need#NAMESPACES} and {@link Need#VOLATILE_DISKS}. No other machine may use {@link #boot} or
+   * {@link #withLocalMount}, because its mount namespace would keep the disk mounted.
+   */
+  public Machine withVolatileDisk(FileSystemType type) {
+    if (volatileDisk == null) {
+      volatileDisk = new VolatileDisk(machines.powerSupply(), directory, type);
     }
     return this;
   }
@@ -289,6 +302,9 @@ public final class Machine {
   public void killAll() {
     Set<ProcessHandle> stopped = processes.stopAll();
     stopped.forEach(ProcessHandle::destroyForcibly);
+    if (volatileDisk != null) {
+      volatileDisk.release();
+    }
     long deadline = System.nanoTime() + COMMAND_TIMEOUT.toNanos();
     while (stopped.stream().anyMatch(MachineProcesses::isRunning)) {
       if (System.nanoTime() - deadline > 0) {
@@ -307,13 +323,32 @@ public final class Machine {
 
   /**
    * Kills all processes, and keeps the machine silent, so that its peers' connections are not even
-   * reset. The repair reconnects the machine, but starts no process. Unsynced writes survive.
+   * reset. The repair reconnects the machine, but starts no process. A {@linkplain
+   * #withVolatileDisk volatile disk} loses a random half of its unflushed sectors. On other disks,
+   * unsynced writes survive.
    */
   public FaultRepair powerOff() {
+    return powerOff(50);
+  }
+
+  /** Like {@link #powerOff()}, with the probability that an unflushed sector reaches the disk. */
+  public FaultRepair powerOff(int survivingPercent) {
     logFault("power off");
+    Optional<VolatileDisk> disk = Optional.ofNullable(volatileDisk);
+    disk.ifPresent(VolatileDisk::cut);
     FaultRepair reconnect = isolate();
     killAll();
+    disk.ifPresent(present -> present.restart(survivingPercent));
     return reconnect;
+  }
+
+  /**
+   * Cuts the power of the victims at one instant, while a process waits for a sync on this
+   * machine's disk. All of them need a volatile disk. Only one cut can be pending in a test.
+   */
+  public PowerCut cutPowerDuringSync(PowerCut.Plan plan, List<Machine> victims) {
+    logFault("cut the power of " + victims + " at " + plan);
+    return new PowerCut(machines.powerSupply(), this, plan, victims);
   }
 
   // ------------------------------------------------------------------ network faults
@@ -387,6 +422,18 @@ public final class Machine {
   /** Returns the machine's small disk, if it has one. */
   public Optional<SmallDisk> smallDisk() {
     return Optional.ofNullable(smallDisk);
+  }
+
+  VolatileDisk volatileDisk() {
+    if (volatileDisk == null) {
+      throw new IllegalStateException("call withVolatileDisk() on " + name);
+    }
+    return volatileDisk;
+  }
+
+  void unmountDisk() {
+    smallDisk().ifPresent(SmallDisk::close);
+    Optional.ofNullable(volatileDisk).ifPresent(VolatileDisk::close);
   }
 
   private void logFault(String fault) {

@@ -29,6 +29,7 @@ public final class Machines implements AutoCloseable {
   private final List<FaultRepair> repairs = new ArrayList<>();
   private final Map<String, String> variables = new ConcurrentHashMap<>();
   private @Nullable Shim shim;
+  private @Nullable PowerSupply powerSupply;
   private boolean ownsDirectory;
 
   /**
@@ -117,7 +118,7 @@ public final class Machines implements AutoCloseable {
   /** Kills the machine's processes, unmounts its disk, and removes it from the network. */
   public void remove(Machine machine) {
     machine.killAll();
-    machine.smallDisk().ifPresent(SmallDisk::close);
+    machine.unmountDisk();
     network.remove(machine.name());
     synchronized (this) {
       machines.remove(machine.name());
@@ -128,6 +129,13 @@ public final class Machines implements AutoCloseable {
     FaultRepair repair = FaultRepair.once(action);
     repairs.add(repair);
     return repair;
+  }
+
+  synchronized PowerSupply powerSupply() {
+    if (powerSupply == null) {
+      powerSupply = new PowerSupply(directory);
+    }
+    return powerSupply;
   }
 
   synchronized ShimControl shimFor(String name, Path disk) {
@@ -156,6 +164,9 @@ public final class Machines implements AutoCloseable {
   @Override
   public void close() {
     all().forEach(this::remove);
+    if (powerSupply != null) {
+      powerSupply.close();
+    }
     network.close();
     if (ownsDirectory) {
       TemporaryDirectories.delete(directory);
