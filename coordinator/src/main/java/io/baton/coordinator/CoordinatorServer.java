@@ -14,6 +14,7 @@ import io.baton.coordinator.disk.DirectoryOwner;
 import io.baton.coordinator.disk.DiskMonitor;
 import io.baton.coordinator.disk.DiskSpaceGuard;
 import io.baton.coordinator.disk.FileErrors;
+import io.baton.coordinator.disk.UnfinishedRestore;
 import io.baton.coordinator.disk.UnusableDirectoryException;
 import io.baton.coordinator.hook.FailoverHooks;
 import io.baton.coordinator.logs.LogLevelController;
@@ -132,6 +133,7 @@ final class CoordinatorServer {
     resources.add(trust.credentials().warningOfExpiry().startReloading(LOG::info, LOG::warn));
     RaftConfig raft = RaftWiring.of(config);
     Path data = raft.directory();
+    UnfinishedRestore.requireNone(data);
     DirectoryOwner directoryOwner = inDirectory(data, () -> DirectoryOwner.of(data));
     DataDirectory directory =
         resources.add(
@@ -151,8 +153,8 @@ final class CoordinatorServer {
     RocksStore store =
         resources.add(inDirectory(data, () -> new RocksStore(data.resolve("store"), disk, faults)));
     if (!directory.restoredFrom().isEmpty() && store.newest().isEmpty()) {
-      throw new UnusableDirectoryException(
-          "the restore into " + data + " did not finish; run it again");
+      // Releases up to 0.4.0 leave no other sign of an interrupted restore.
+      throw UnfinishedRestore.refusal(data);
     }
     Ticker ticker = System::nanoTime;
     CoreThread core =

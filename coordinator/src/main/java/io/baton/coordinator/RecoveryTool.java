@@ -11,6 +11,7 @@ import io.baton.coordinator.config.ServerConfig;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DirectoryOwner;
 import io.baton.coordinator.disk.FileErrors;
+import io.baton.coordinator.disk.UnfinishedRestore;
 import io.baton.coordinator.disk.UnusableDirectoryException;
 import io.baton.coordinator.raft.PeerClients;
 import io.baton.coordinator.raft.digest.Quarantine;
@@ -240,13 +241,15 @@ public final class RecoveryTool implements ToolProvider {
     requireSupported(backup, options);
     requireRestorable(backup, config);
     Path data = config.node().dataDir();
-    DirectoryOwner owner = DirectoryOwner.of(data);
+    DirectoryOwner owner = DirectoryOwner.creating(data);
     try (owner) {
+      UnfinishedRestore.begin(data, backup.checksum());
       if (DataDirectory.holdsData(data)) {
         out.println("Moved the previous contents to " + DataDirectory.setAside(data) + ".");
       }
       BackupRestorer.restore(backup, data, config.node().id(), options);
     }
+    UnfinishedRestore.finish(data);
     if (options.alone()) {
       printHowToGrow(config, out);
     } else {
@@ -296,15 +299,41 @@ public final class RecoveryTool implements ToolProvider {
     restore(file, config, options, out);
   }
 
+  /** Returns the contents for the file, which only an interrupted recovery may have written. */
   private static byte[] salvage(Path file, ServerConfig config, Consumer<String> output)
       throws IOException {
     Path data = config.node().dataDir();
+    if (wasSalvagedBefore(file, config)) {
+      output.accept("Continuing the interrupted recovery from " + file + ".");
+      return Files.readAllBytes(file);
+    }
     if (Files.exists(file) || file.startsWith(data)) {
       throw new UnusableDirectoryException(
           file
               + " already exists or is inside the data directory; choose another file with --to. If"
               + " an interrupted recovery wrote this file, continue with 'baton snapshot restore'");
     }
+    return readDirectory(config, output);
+  }
+
+  private static boolean wasSalvagedBefore(Path file, ServerConfig config) {
+    Path data = config.node().dataDir();
+    if (!Files.isRegularFile(file) || file.startsWith(data)) {
+      return false;
+    }
+    try {
+      String checksum = read(file).checksum();
+      return UnfinishedRestore.checksum(data).equals(Optional.of(checksum))
+          || BackupFile.read(readDirectory(config, line -> {})).checksum().equals(checksum);
+    } catch (IOException unreadable) {
+      return false;
+    }
+  }
+
+  private static byte[] readDirectory(ServerConfig config, Consumer<String> output)
+      throws IOException {
+    Path data = config.node().dataDir();
+    UnfinishedRestore.requireNone(data);
     if (!DataDirectory.wasUsed(data)) {
       throw new UnusableDirectoryException(
           data

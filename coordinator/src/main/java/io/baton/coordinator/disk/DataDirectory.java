@@ -1,6 +1,7 @@
 package io.baton.coordinator.disk;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
@@ -30,8 +31,15 @@ public final class DataDirectory implements Closeable {
   private static final String MARKER = "baton.marker";
   private static final String ORIGIN = "baton.restored";
   private static final String SET_ASIDE_PREFIX = "before-restore-";
+  private static final String PARTLY_SET_ASIDE = SET_ASIDE_PREFIX + "incomplete";
   private static final String LOCK = "baton.lock";
-  private static final Set<String> IGNORED_FILES = Set.of(LOCK, MARKER + ".tmp", "lost+found");
+  private static final Set<String> IGNORED_FILES =
+      Set.of(
+          LOCK,
+          MARKER + ".tmp",
+          UnfinishedRestore.FILE,
+          UnfinishedRestore.FILE + ".tmp",
+          "lost+found");
 
   private final Path path;
   private final FileChannel lock;
@@ -66,7 +74,8 @@ public final class DataDirectory implements Closeable {
 
   /** Returns whether the directory contains files that a restore would have to move aside. */
   public static boolean holdsData(Path path) throws IOException {
-    return Files.isDirectory(path) && !listData(path).isEmpty();
+    return Files.isDirectory(path)
+        && (!listData(path).isEmpty() || Files.exists(path.resolve(PARTLY_SET_ASIDE)));
   }
 
   /** Returns false if the directory has certainly never belonged to a Raft group. */
@@ -86,21 +95,25 @@ public final class DataDirectory implements Closeable {
 
   /**
    * Moves all data into a new subdirectory and returns its path. The marker is moved first, so that
-   * a coordinator cannot start from a partly moved directory.
+   * a coordinator cannot start from a partly moved directory. An interrupted move is continued, so
+   * that the old data stays together.
    */
   public static Path setAside(Path path) throws IOException {
     FileChannel lock = lock(path);
     try (lock) {
-      Path aside =
-          Files.createDirectory(path.resolve(SET_ASIDE_PREFIX + System.currentTimeMillis()));
+      Path aside = path.resolve(PARTLY_SET_ASIDE);
+      if (!Files.isDirectory(aside, NOFOLLOW_LINKS)) {
+        Files.createDirectory(aside);
+      }
       if (Files.exists(path.resolve(MARKER))) {
         DurableFiles.move(path.resolve(MARKER), aside.resolve(MARKER));
       }
       for (Path file : listData(path)) {
         DurableFiles.move(file, aside.resolve(path.relativize(file)));
       }
-      DurableFiles.sync(path);
-      return aside;
+      Path complete = path.resolve(SET_ASIDE_PREFIX + System.currentTimeMillis());
+      DurableFiles.move(aside, complete);
+      return complete;
     }
   }
 

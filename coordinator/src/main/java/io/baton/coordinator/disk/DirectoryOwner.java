@@ -5,6 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -14,6 +15,7 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -50,6 +52,20 @@ public final class DirectoryOwner implements Closeable {
         view == null || !ROOT.equals(System.getProperty("user.name"))
             ? Optional.empty()
             : Optional.of(view.readAttributes()).filter(each -> !belongsToRoot(each)));
+  }
+
+  /**
+   * Like {@link #of}, but creates a missing directory and hands it over at once. A command that is
+   * repeated after an interruption then finds the same owner.
+   */
+  public static DirectoryOwner creating(Path directory) throws IOException {
+    DirectoryOwner owner = of(directory);
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectories(directory);
+      owner.close();
+      DurableFiles.syncTree(owner.top);
+    }
+    return owner;
   }
 
   /** Returns the owner if this process runs as root, and the directory is another user's. */
@@ -90,7 +106,7 @@ public final class DirectoryOwner implements Closeable {
       try {
         PosixFileAttributes file = view.readAttributes();
         if (file.isRegularFile()) {
-          give(view, owner);
+          give(directory, name, owner);
         } else if (file.isDirectory() && !name.toString().equals(LOST_AND_FOUND)) {
           try (SecureDirectoryStream<Path> below =
               directory.newDirectoryStream(name, NOFOLLOW_LINKS)) {
@@ -101,14 +117,22 @@ public final class DirectoryOwner implements Closeable {
         // A file that is gone needs no owner.
       }
     }
-    give(directory.getFileAttributeView(PosixFileAttributeView.class), owner);
+    give(directory, Path.of("."), owner);
   }
 
-  private static void give(PosixFileAttributeView file, PosixFileAttributes owner)
+  /** Syncs the change, because the owner could not start after a power failure had undone it. */
+  private static void give(
+      SecureDirectoryStream<Path> directory, Path name, PosixFileAttributes owner)
       throws IOException {
+    PosixFileAttributeView file =
+        directory.getFileAttributeView(name, PosixFileAttributeView.class, NOFOLLOW_LINKS);
     if (belongsToRoot(file.readAttributes())) {
       file.setGroup(owner.group());
       file.setOwner(owner.owner());
+      try (FileChannel channel =
+          (FileChannel) directory.newByteChannel(name, Set.of(NOFOLLOW_LINKS))) {
+        channel.force(true);
+      }
     }
   }
 
