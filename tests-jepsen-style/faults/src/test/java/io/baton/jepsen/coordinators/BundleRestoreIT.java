@@ -82,7 +82,7 @@ final class BundleRestoreIT {
   void aRestoreFollowsEveryChangeOfTheCoordinatorsAndTheirHosts() throws Exception {
     startCluster(admin, "n1", "n2");
     join(admin, "n3", "");
-    admin.run("baton coordinator transfer n2" + PATIENT);
+    admin.run("baton coordinator transfer --to n2" + PATIENT);
     join(admin, "n4", " --replaces n2");
     admin.run("baton coordinator remove n3 --allow-shrink" + PATIENT);
     backUpAndStop();
@@ -124,9 +124,10 @@ final class BundleRestoreIT {
     String steps = shell.run("baton bundle coordinator" + newHost(id) + options + PATIENT);
     install(id, "");
     start(id);
+    String command = steps.replaceFirst("(?s).*(baton coordinator (add|replace) [^\n]*).*", "$1");
     admin.run("until grep -q 'baton coordinator add' " + id + ".log; do sleep 0.2; done");
-    shell.run(
-        steps.replaceFirst("(?s).*(baton coordinator (add|replace) [^\n]*).*", "$1") + PATIENT);
+    // On a busy machine, a coordinator that has just started can respond too late.
+    shell.run("until " + command + PATIENT + "; do sleep 1; done");
   }
 
   private void backUpAndStop() throws InterruptedException {
