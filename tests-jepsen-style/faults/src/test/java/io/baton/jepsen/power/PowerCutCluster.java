@@ -35,7 +35,6 @@ final class PowerCutCluster {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final List<Integer> NODES = List.of(0, 1, 2);
-  private static final int SNAPSHOT_ENTRIES = 40;
   private static final int KILLED = 137;
 
   private final Testbed testbed;
@@ -52,8 +51,9 @@ final class PowerCutCluster {
                     "--node.auto-rejoin=true",
                     "--lease.max-ttl=" + Workload.TTL.toSeconds() + "s",
                     "--lease.default-ttl=" + Workload.TTL.toSeconds() + "s",
-                    "--advanced.segment-size=64KB",
-                    "--advanced.snapshot-entries=" + SNAPSHOT_ENTRIES,
+                    // Only a write into preallocated space can leave a torn record.
+                    "--advanced.segment-size=512KB",
+                    "--advanced.snapshot-entries=40",
                     "--advanced.kept-entries=10"));
     workload = testbed.closeAfterwards(new Workload(testbed));
     workload.verify();
@@ -73,6 +73,9 @@ final class PowerCutCluster {
         NODES.forEach(each -> restores.put(each, startRestore(each)));
       } else if (activity == Activity.LARGE_APPEND) {
         workload.startLargeChanges();
+      } else if (activity == Activity.REJOIN) {
+        // Under load, the leader would purge its short log faster than a slow machine catches up.
+        cluster.start(node);
       } else {
         cluster.startAll();
         workload.start();
@@ -117,8 +120,7 @@ final class PowerCutCluster {
 
   private void prepare(Activity activity, int node) {
     if (activity == Activity.REJOIN) {
-      // Purges the start of the log, so that the rejoin needs a snapshot.
-      workload.changeUntil(2 * SNAPSHOT_ENTRIES);
+      NODES.forEach(this::purgeStartOfLog);
       cluster.kill9(node);
       machine(node).run("rm -r ./*; sync --file-system .");
     }
@@ -130,6 +132,21 @@ final class PowerCutCluster {
       List<ChildProcess> restores = NODES.stream().map(this::startRestore).toList();
       NODES.forEach(each -> assertRestored(each, restores.get(each)));
     }
+  }
+
+  /** Makes sure that a rejoin needs a snapshot. */
+  private void purgeStartOfLog(int node) {
+    await("a purged log")
+        .pollInSameThread()
+        .atMost(TIMEOUT)
+        .until(
+            () -> {
+              workload.makeLargeChange();
+              return machine(node)
+                  .run("ls raft/*/current")
+                  .lines()
+                  .noneMatch(file -> file.matches("log_(0-.*|inprogress_0)"));
+            });
   }
 
   private void verify() throws InterruptedException {

@@ -62,7 +62,7 @@ final class Workload implements AutoCloseable {
   /** Starts only a client whose commands all have the largest size. */
   void startLargeChanges() {
     running = true;
-    repeat(() -> change(Collections.max(PADDINGS)), Duration.ZERO);
+    repeat(this::makeLargeChange, Duration.ZERO);
   }
 
   private void repeat(Runnable step, Duration pause) {
@@ -76,11 +76,9 @@ final class Workload implements AutoCloseable {
     clients.add(CompletableFuture.runAsync(loop, task -> new Thread(task, "workload").start()));
   }
 
-  /** Makes changes until there are that many in total. The clients must be stopped. */
-  void changeUntil(int total) {
-    while (changes < total) {
-      change(Collections.max(PADDINGS));
-    }
+  /** Sends one command of the largest size. No other client may be making changes. */
+  void makeLargeChange() {
+    change(Collections.max(PADDINGS));
   }
 
   /** Creates a group, and replaces the spec of another. An unchanged spec would not be logged. */
