@@ -212,18 +212,30 @@ func hold(ctx context.Context, path string, work Work, options []Option) (err er
 	return ErrLost // Work that was told to stop may be incomplete.
 }
 
-// withDrain extends the work until the processes that its cancellation has orphaned are gone.
+// withDrain extends cancelled work until the processes that were orphaned during the grant are
+// gone. The work may have survived earlier timeouts, of which the client cannot know.
 func withDrain(id string, work Work) Work {
+	// This fails if the grant has ended, or if the supervisor is older than 0.5.0.
+	drain := func() { _ = call(context.Background(), "POST", "/v1/grants/"+id+"/drain", nil) }
 	return func(ctx context.Context, grant Grant) (err error) {
-		began, cancelled := time.Now(), make(chan time.Duration, 2)
-		note := func() { cancelled <- time.Since(began) }
-		defer context.AfterFunc(ctx, note)()
+		returned := make(chan struct{})
+		// Cmd.Output does not return while an orphan keeps the command's pipe open.
+		stop := context.AfterFunc(ctx, func() {
+			for {
+				select {
+				case <-returned:
+					return
+				case <-time.After(200 * time.Millisecond):
+					drain()
+				}
+			}
+		})
 		defer func() {
+			if !stop() {
+				returned <- struct{}{}
+			}
 			if ctx.Err() != nil || isCancellation(err) {
-				note()
-				query := url.Values{"after": {millis(<-cancelled)}}
-				// This fails if the grant has ended, or if the supervisor is older than 0.5.0.
-				_ = call(context.Background(), "POST", "/v1/grants/"+id+"/drain", query)
+				drain()
 			}
 		}()
 		return work(ctx, grant)

@@ -177,7 +177,11 @@ async function hold(path, query, work, { signal, wait, heartbeat = 10_000 }) {
  *
  * @typedef {import("node:child_process").ChildProcess} Child
  * @typedef {Child | import("node:worker_threads").Worker} Helper
- * @typedef {{ helpers: Set<Helper>, open: boolean, hadChildren: boolean }} Started
+ * @typedef {object} Started
+ * @property {Set<Helper>} helpers
+ * @property {boolean} open
+ * @property {boolean} hadChildren
+ * @property {number} killedAt when the first killed subprocess exited, which orphans its children
  */
 
 /** @type {AsyncLocalStorage<Started[]>} */
@@ -194,6 +198,9 @@ function track(helper) {
     let exited = false;
     const forget = () => {
       exited = true;
+      if ("kill" in helper && helper.killed) {
+        started.killedAt = Math.min(started.killedAt, performance.now());
+      }
       started.helpers.delete(helper);
     };
     started.helpers.add(helper);
@@ -219,7 +226,7 @@ function track(helper) {
  */
 async function runToEnd(work, grant, drain) {
   /** @type {Started} */
-  const started = { helpers: new Set(), open: true, hadChildren: false };
+  const started = { helpers: new Set(), open: true, hadChildren: false, killedAt: Infinity };
   const grantedAt = performance.now();
   /** @type {number | undefined} */
   let cancelledAt;
@@ -242,7 +249,8 @@ async function runToEnd(work, grant, drain) {
       await sleep(20);
     }
     started.open = false;
-    if (started.hadChildren && cancelledAt !== undefined) await drain(cancelledAt - grantedAt);
+    const since = Math.min(cancelledAt ?? Infinity, started.killedAt);
+    if (started.hadChildren && since < Infinity) await drain(since - grantedAt);
   }
 }
 

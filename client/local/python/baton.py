@@ -151,12 +151,13 @@ class Grant:
 
     def _drain(self) -> None:
         """Waits for the work that the block has stopped waiting for."""
-        started, cancelled_at = self._started, self._interrupted_at or time.monotonic()
+        started, ended_at = self._started, time.monotonic()
         if started.is_running():
             self.ending.set()
             started.stop(self.lost)
-        if started.had_children and (started.cancelled or self._interrupted_at):
-            after = _duration(max(0, cancelled_at - self._granted_at))
+        times = (self._interrupted_at, started.killed_at, ended_at if started.cancelled else None)
+        if started.had_children and any(times):
+            after = _duration(max(0, min(filter(None, times)) - self._granted_at))
             with suppress(Error):  # The grant has ended, or the supervisor is older than 0.5.0.
                 _call("POST", f"{self._url}/drain", after=after)
 
@@ -257,6 +258,7 @@ class _Started:
     def __init__(self) -> None:
         self.open = True
         self.cancelled = self.had_children = False
+        self.killed_at: float | None = None
         self.cancelled_calls: WeakSet[Future[Any]] = WeakSet()
         self._calls: set[Future[Any]] = set()
         self._children: dict[int, Any] = {}
@@ -277,6 +279,10 @@ class _Started:
     def add_child(self, child: Any) -> None:
         self._forget_exited()
         self._children[child.pid], self.had_children = child, True
+
+    def note_kill(self) -> None:
+        """A timeout kills a script but not its children, even if the block then carries on."""
+        self.killed_at = self.killed_at or time.monotonic()
 
     def is_running(self) -> bool:
         return self._has_calls() or bool(self._left_children())
@@ -330,6 +336,8 @@ def _observe_starts() -> None:
         after(executor, "submit", lambda block, _, call: block.add_call(call))
     for process in (subprocess.Popen, asyncio.subprocess.Process):  # uvloop does without Popen.
         after(process, "__init__", lambda block, child, _: block.add_child(child))
+        for name in ("kill", "terminate"):
+            after(process, name, lambda block, *_: block.note_kill())
 
 
 def active(

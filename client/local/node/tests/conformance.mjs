@@ -56,6 +56,9 @@ async function work({ signal }) {
     const worker = thread(who);
     signal.addEventListener("abort", () => worker.postMessage("finish"));
     await once(worker, "exit", { signal });
+  } else if (scenario === "timeout") {
+    await run("grandchild", who, AbortSignal.timeout(2000)).catch(() => {});
+    await sleep(3_600_000, null, { signal });
   } else {
     await run(scenario, who, signal);
   }

@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import subprocess
 import threading
 import time
 import uuid
@@ -63,6 +64,11 @@ async def work(grant: baton.Grant) -> None:
             await asyncio.to_thread(batch, who, grant.ending)
         case "executor":
             await asyncio.get_running_loop().run_in_executor(pool, batch, who, grant.ending)
+        case "timeout":
+            with suppress(subprocess.TimeoutExpired):
+                command = [os.environ["BATCH"], "grandchild", who]
+                await asyncio.to_thread(subprocess.run, command, timeout=2)
+            await asyncio.sleep(3600)
         case mode:
             await run(mode, who)
 

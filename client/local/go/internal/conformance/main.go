@@ -32,6 +32,14 @@ func work(ctx context.Context, _ baton.Grant) error {
 		<-ctx.Done()
 	case "thread":
 		batch(ctx, who)
+	case "output":
+		_, err := exec.CommandContext(ctx, os.Getenv("BATCH"), "grandchild", who).CombinedOutput()
+		return err
+	case "timeout":
+		limited, cancel := context.WithTimeout(ctx, 2*time.Second)
+		defer cancel()
+		_ = run(limited, "grandchild", who)
+		<-ctx.Done()
 	default:
 		return run(ctx, scenario, who)
 	}

@@ -1,51 +1,23 @@
 package io.baton.jepsen.clients;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.baton.jepsen.clients.ConformanceGroup.Client;
 import io.baton.jepsen.clients.WorkLog.Line;
-import io.baton.jepsen.cluster.ClusterPlan;
-import io.baton.jepsen.cluster.SupervisorProcess;
-import io.baton.jepsen.machine.Await;
-import io.baton.jepsen.machine.Machine;
-import io.baton.jepsen.server.Redis;
-import io.baton.jepsen.testbed.Member;
-import io.baton.jepsen.testbed.TestGroup;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
-import io.baton.proto.v1.GroupSpec;
-import io.baton.proto.v1.JobOutcome;
-import io.baton.proto.v1.JobRecord;
 import io.baton.testing.Area;
-import io.baton.testing.FreePorts;
 import io.baton.testing.Need;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import static io.baton.jepsen.clients.Languages.source;
-import static io.baton.jepsen.clients.Languages.tool;
-import static io.baton.jepsen.supervised.MemberPair.MEMBERS;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Checks for every client that a grant covers its work until the work has ended, and no longer.
@@ -73,7 +45,7 @@ final class ClientConformanceIT {
   @CsvSource({
     "PYTHON, thread", "NODE, thread", "GO, thread",
     "PYTHON, child", "NODE, child", "GO, child",
-    "PYTHON, executor"
+    "PYTHON, executor", "GO, output"
   })
   void aSwitchoverWaitsForTheWork(Client client, String scenario) throws Exception {
     ConformanceGroup group = GROUPS.get(client);
@@ -98,9 +70,25 @@ final class ClientConformanceIT {
     group.switchOver();
 
     assertThat(group.awaitSuccessor(work).detail()).isEqualTo("done");
-    for (String kind : List.of("thread", "child", "orphan")) {
+    // As the manual says, Go ends every process that was orphaned during the grant.
+    for (String kind :
+        client == Client.GO ? List.of("thread", "child") : List.of("thread", "child", "orphan")) {
       group.log.awaitNext("the unrelated " + kind, line -> line.kind().equals(kind));
     }
+  }
+
+  @ParameterizedTest(name = "{0} earlier timeout")
+  @EnumSource
+  void aSwitchoverWaitsForWhatAnEarlierTimeoutHasLeftRunning(Client client) throws Exception {
+    ConformanceGroup group = GROUPS.get(client);
+    Line work = group.begin("role", "timeout");
+    for (int i = 0; i < 40; i++) {
+      group.log.awaitNext("the orphan", line -> line.holder().equals(work.holder()));
+    }
+
+    group.switchOver();
+
+    assertThat(group.awaitSuccessor(work).detail()).isEqualTo("done");
   }
 
   @ParameterizedTest(name = "{0} sleep")
