@@ -1,5 +1,8 @@
 package io.baton.jepsen.units;
 
+import static io.baton.jepsen.units.UnitGroup.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.baton.jepsen.guest.Guest;
 import io.baton.jepsen.machine.CommandResult;
 import io.baton.jepsen.net.FaultRepair;
@@ -9,25 +12,11 @@ import io.baton.testing.Area;
 import io.baton.testing.Need;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static io.baton.jepsen.units.UnitGroup.SERVICE;
-import static io.baton.jepsen.units.UnitGroup.await;
-import static io.baton.jepsen.units.UnitGroup.freezeBaton;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
@@ -138,6 +127,18 @@ final class UnitKindsIT {
 
   @Test
   @Order(4)
+  void aUnitThatDoesNotStopOnAStandbyIsKilledAndStaysReported() throws Exception {
+    web.baton("group set web --demote-deadline 5s");
+
+    guest.run("touch /root/slow; systemctl start address");
+
+    await("the kill", () -> guest.run("systemctl show -P ActiveState address").equals("inactive"));
+    assertThat(guest.run("ls /run/baton-units/web/pending-stops")).isEqualTo("address.service");
+    awaitWarning(true);
+  }
+
+  @Test
+  @Order(5)
   void aRootDirectoryThatHidesTheLeaseIsRefusedBeforeTheAdoption() {
     guest.run("systemctl start blind");
 
