@@ -66,7 +66,12 @@ public final class LockClaim {
   public record Refusal(boolean taken, AgentProblem problem) {
     /** The response to every claim once the agent is closing. */
     public static final Refusal CLOSED =
-        new Refusal(false, new AgentProblem(ProblemCode.CLOSED, "the agent is closed"));
+        new Refusal(
+            false,
+            new AgentProblem(
+                ProblemCode.CLOSED,
+                "the agent is closed; to take locks during a shutdown, call Agent.handOver first,"
+                    + " and close the agent once the work has ended"));
   }
 
   private final long number;
