@@ -1,12 +1,12 @@
 package io.baton.run;
 
 import io.baton.agent.internal.runtime.GroupTimes;
+import io.baton.health.MemberWarning;
 import io.baton.run.unit.ManagedUnits;
 import io.baton.run.unit.UnitDeadline;
 import io.baton.run.unit.UnitWatch.Condition;
 import io.baton.run.unit.UnitWatch.Finding;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
-import io.baton.health.MemberWarning;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -20,8 +20,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks after systemd units between two role changes. On a standby it keeps them adopted and stopped. On the
- * active member it restarts them, and gives up if they fail too often or someone else stops them.
+ * Looks after systemd units between two role changes. On a standby it keeps them adopted and
+ * stopped. On the active member it restarts them, and gives up if they fail too often or someone
+ * else stops them.
  *
  * <p>This runs on a background thread. A role change first calls {@link #pause}, so only one thread
  * at a time acts on the units.

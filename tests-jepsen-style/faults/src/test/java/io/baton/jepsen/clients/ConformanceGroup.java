@@ -1,54 +1,22 @@
 package io.baton.jepsen.clients;
 
+import static io.baton.jepsen.clients.Languages.source;
+import static io.baton.jepsen.clients.Languages.tool;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.baton.jepsen.clients.WorkLog.Line;
-import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.SupervisorProcess;
-import io.baton.jepsen.machine.Await;
-import io.baton.jepsen.machine.Machine;
-import io.baton.jepsen.server.Redis;
-import io.baton.jepsen.testbed.Member;
 import io.baton.jepsen.testbed.TestGroup;
 import io.baton.jepsen.testbed.Testbed;
-import io.baton.jepsen.testbed.WithTestbed;
 import io.baton.proto.v1.GroupSpec;
-import io.baton.proto.v1.JobOutcome;
-import io.baton.proto.v1.JobRecord;
-import io.baton.testing.Area;
-import io.baton.testing.FreePorts;
-import io.baton.testing.Need;
-import io.baton.testing.Requires;
-import io.baton.testing.Tier;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.HashMap;
-import io.baton.jepsen.cluster.SupervisorProcess;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import static io.baton.jepsen.clients.Languages.source;
-import static io.baton.jepsen.clients.Languages.tool;
-import static io.baton.jepsen.supervised.MemberPair.MEMBERS;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Two members that run one client's conformance program, which takes its orders from files. */
 final class ConformanceGroup {
@@ -74,14 +42,15 @@ final class ConformanceGroup {
             name, GroupSpec.newBuilder().setTtlMillis(30_000).setDemoteMillis(3_600_000).build());
     List<String> command = command(client);
     for (String id : List.of("a", "b")) {
-      SupervisorProcess supervisor = testbed
-          .member(name, id)
-          .options("--api")
-          .variable("PYTHONPATH", Languages.pythonPath())
-          .variable("WORK_LOG", log.file().toString())
-          .variable("BATCH", source("tests/batch.sh").toString())
-          .variable("ORDERS", Files.createDirectory(directory.resolve(id)).toString())
-          .startReady(command);
+      SupervisorProcess supervisor =
+          testbed
+              .member(name, id)
+              .options("--api")
+              .variable("PYTHONPATH", Languages.pythonPath())
+              .variable("WORK_LOG", log.file().toString())
+              .variable("BATCH", source("tests/batch.sh").toString())
+              .variable("ORDERS", Files.createDirectory(directory.resolve(id)).toString())
+              .startReady(command);
       supervisors.put(id, supervisor);
       group.awaitActive(active);
     }
@@ -133,7 +102,9 @@ final class ConformanceGroup {
             log.lines().indexOf(work),
             "the successor of " + work,
             line -> line.kind().equals(work.kind()) && line.detail().equals("began"));
-    assertThat(supervisors.get(work.member()).descendant(work.pid())).as("the earlier holder's process").isPresent();
+    assertThat(supervisors.get(work.member()).descendant(work.pid()))
+        .as("the earlier holder's process")
+        .isPresent();
     return log.lines().stream()
         .takeWhile(line -> !line.equals(successor))
         .filter(line -> line.holder().equals(work.holder()))

@@ -28,7 +28,8 @@ final class GrantKeeper {
   private static final long STEP_MILLIS = 50;
 
   /** A grant that a process holds. The first ending counts. */
-  private record OpenGrant(CompletableFuture<Ending> ending, AtomicLong heartbeats, OrphanDrain drain) {}
+  private record OpenGrant(
+      CompletableFuture<Ending> ending, AtomicLong heartbeats, OrphanDrain drain) {}
 
   private final String group;
   private final GuardClient guard;

@@ -25,7 +25,7 @@ record UnitSet(Set<String> named, Set<String> started, Set<String> all, Set<Stri
       "Id,LoadState,UnitFileState,ConsistsOf,Triggers,TriggeredBy,Wants,Requires,BindsTo,Type,"
           + "RemainAfterExit,Accept,RefuseManualStart,RefuseManualStop,"
           + "ExecStartPre,ExecStart,ExecStartPost,ExecStop,ExecStopPost,"
- + "RootDirectory,RootImage,RootDirectoryStartOnly,BindPaths,BindReadOnlyPaths";
+          + "RootDirectory,RootImage,RootDirectoryStartOnly,BindPaths,BindReadOnlyPaths";
 
   private static final String TRIGGER = ".+\\.(socket|timer|path)";
   private static final String WORKING = ".+\\.(service|socket|timer|path)";
@@ -111,7 +111,8 @@ record UnitSet(Set<String> named, Set<String> started, Set<String> all, Set<Stri
       String script = line.replaceFirst("^\\S*sh -[a-z]*c ", "");
       require(
           !line.matches(CONTAINER_DAEMON)
-              && (line.matches(INIT_SCRIPT) || DelegatedWork.find(List.of("sh", "-c", script)).isEmpty()),
+              && (line.matches(INIT_SCRIPT)
+                  || DelegatedWork.find(List.of("sh", "-c", script)).isEmpty()),
           name,
           "hands its work to a daemon or to containers, which killing the unit would not stop"
               + " (%s); name the unit that does the work, or use baton run inside the container"

@@ -1,6 +1,5 @@
 package io.baton.agent.internal.protocol.mode;
 
-
 /**
  * Keeps a member whose work relies on being the only active one from taking the role in a group
  * that has several. The member stays in the group, so its locks and jobs work, and the status shows
