@@ -47,6 +47,7 @@ class InterruptedWriteTest {
    * @param during the bounds that a power failure can leave while the write is being synced
    * @param acknowledged those that it can leave once the write has been acknowledged
    */
+  @SuppressWarnings("ArrayRecordComponent") // Writes are never compared.
   private record Write(
       long previousIndex,
       int from,

@@ -47,13 +47,14 @@ public final class CommitIndexFile implements StoredBoundKeeper.BoundFile {
   private volatile long writes;
   private volatile long syncedWrites;
 
-  private CommitIndexFile(FileChannel file, UUID group, ByteBuffer content) {
+  private CommitIndexFile(FileChannel file, UUID group, byte[] bytes) {
+    ByteBuffer content = ByteBuffer.wrap(bytes);
     this.file = file;
     this.group = group;
-    this.committed = decode(group, Arrays.copyOf(content.array(), BYTES)).orElse(NOTHING);
+    this.committed = decode(group, Arrays.copyOf(bytes, BYTES)).orElse(NOTHING);
     StoredBound saved =
         new StoredBound(content.getLong(BYTES), content.get(BYTES + Long.BYTES) != 0);
-    this.bound = Arrays.equals(content.array(), withBound(saved)) ? saved : StoredBound.NONE;
+    this.bound = Arrays.equals(bytes, withBound(saved)) ? saved : StoredBound.NONE;
   }
 
   /** Reads the file, or creates it. */
@@ -65,7 +66,7 @@ public final class CommitIndexFile implements StoredBoundKeeper.BoundFile {
       if (file.read(content, 0) <= 0) {
         DurableFiles.sync(config.directory());
       }
-      return new CommitIndexFile(file, group, content);
+      return new CommitIndexFile(file, group, content.array());
     } catch (IOException e) {
       file.close();
       throw e;
