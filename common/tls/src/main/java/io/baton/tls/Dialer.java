@@ -36,6 +36,24 @@ public final class Dialer {
   public static final Metadata.Key<String> UNUSABLE_FILES =
       Metadata.Key.of("baton-unusable-files", Metadata.ASCII_STRING_MARSHALLER);
 
+  /**
+   * The request header with which a client asks a follower to relay the call to the leader, instead
+   * of redirecting it. Its value is {@code true}.
+   */
+  public static final Metadata.Key<String> RELAY =
+      Metadata.Key.of("baton-relay", Metadata.ASCII_STRING_MARSHALLER);
+
+  /**
+   * The response header with the ID of the coordinator that the client is connected to. A response
+   * without headers has it in its trailers.
+   */
+  public static final Metadata.Key<String> COORDINATOR =
+      Metadata.Key.of("baton-coordinator", Metadata.ASCII_STRING_MARSHALLER);
+
+  /** Accompanies {@link #COORDINATOR}, with the value {@code true}, if the call was relayed. */
+  public static final Metadata.Key<String> RELAYED =
+      Metadata.Key.of("baton-relayed", Metadata.ASCII_STRING_MARSHALLER);
+
   /** The prefix of a token in the {@link #AUTHORIZATION} header. */
   public static final String BEARER = "Bearer ";
 
