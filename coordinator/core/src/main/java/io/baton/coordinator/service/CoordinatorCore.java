@@ -1,5 +1,6 @@
 package io.baton.coordinator.service;
 
+import io.baton.coordinator.service.round.PeerPace;
 import io.baton.coordinator.service.expiry.ExpiryScanner;
 import io.baton.coordinator.service.expiry.HistoryRetentionScanner;
 import io.baton.coordinator.service.expiry.LeaseClock;
@@ -59,6 +60,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   private final RenewalTimes renewalTimes = new RenewalTimes();
   private final LockHoldTimes lockHoldTimes;
   private final RoundBatcher rounds;
+  private final PeerPace peerPace = new PeerPace();
   private final PendingTakeovers takeovers = new PendingTakeovers(renewalTimes);
   private final ExpiryScanner expiryScanner;
   private final LeaderTasks leaderTasks;
@@ -114,7 +116,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             settings.rounds(),
             () -> state.cluster().featureLevel());
     this.journalPublisher = new JournalPublisher(ports.log(), ports.journal());
-    this.expiryScanner = new ExpiryScanner(timing, renewalTimes, () -> shortestTtl.millis());
+    this.expiryScanner = new ExpiryScanner(timing, renewalTimes, () -> shortestTtl.millis(), this::slownessNanos);
     this.leaderTasks =
         new LeaderTasks(
             settings,
@@ -174,7 +176,11 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   }
 
   private long advanceLeaseClock(long now) {
-    return clock.advance(now, rounds.oldestUnappliedNanos(now) > LeaseClock.STALL_NANOS);
+    return clock.advance(now, rounds.oldestUnappliedNanos(now) > LeaseClock.STALL_NANOS + slownessNanos());
+  }
+
+  private long slownessNanos() {
+    return LeaseClock.slownessNanos(rounds.commitBoundNanos());
   }
 
   /**
@@ -261,8 +267,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     if (recently || !stepDown.isStalled(rounds.oldestUnappliedNanos(now))) {
       return;
     }
+    LogStatus log = ports.log().status();
     stepDown
-        .reason(ports.log().status(), rounds.oldestUnappliedNanos(now))
+        .reason(log, rounds.oldestUnappliedNanos(now), peerPace.observe(log, rounds, stepDown, now))
         .ifPresent(
             why -> {
               steppedDownNanos = now;
@@ -331,7 +338,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
    * round's acknowledgements and command responses (protocol rule 13).
    */
   private void sendResults(RoundResult result, long now) {
-    RoundBatcher.AppliedRound responses = rounds.applied(result);
+    RoundBatcher.AppliedRound responses = rounds.applied(result, now);
     if (responses != null) {
       responses.respondToReads();
     }

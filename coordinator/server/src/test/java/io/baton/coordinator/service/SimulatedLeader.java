@@ -83,7 +83,7 @@ final class SimulatedLeader implements AutoCloseable {
     tasks =
         new LeaderTasks(
             new CoreSettings("test", "n1", 600, 10),
-            new ExpiryScanner(new LeaseTiming(10), renewalTimes, () -> 5_000),
+            new ExpiryScanner(new LeaseTiming(10), renewalTimes, () -> 5_000, () -> 0),
             new HistoryRetentionScanner(this::wallMillis),
             holdTimes,
             (command, handler) -> {

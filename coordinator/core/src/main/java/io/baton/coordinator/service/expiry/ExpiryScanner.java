@@ -33,8 +33,12 @@ public final class ExpiryScanner {
   /** Supplies the shortest TTL by which any session can expire. */
   private final LongSupplier shortestTtlMillis;
 
+  /** Supplies the lease time by which a slow log may delay a renewal. */
+  private final LongSupplier slownessNanos;
+
   public ExpiryScanner(
-      LeaseTiming timing, RenewalTimes renewalTimes, LongSupplier shortestTtlMillis) {
+      LeaseTiming timing, RenewalTimes renewalTimes, LongSupplier shortestTtlMillis, LongSupplier slownessNanos) {
+    this.slownessNanos = slownessNanos;
     this.shortestTtlMillis = shortestTtlMillis;
     this.timing = timing;
     this.renewalTimes = renewalTimes;
@@ -202,7 +206,7 @@ public final class ExpiryScanner {
     long shortest = timing.expiryNanos(shortestTtlMillis.getAsLong()) / 2;
     for (Iterator<RenewalTimes.LastRenewal> i = renewalTimes.oldestRenewalsFirst(); i.hasNext(); ) {
       RenewalTimes.LastRenewal entry = i.next();
-      long age = leaseNanos - entry.atNanos;
+      long age = leaseNanos - entry.atNanos - slownessNanos.getAsLong();
       if (age <= shortest) {
         return atRiskSessions;
       }

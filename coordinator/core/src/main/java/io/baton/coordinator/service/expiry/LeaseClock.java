@@ -18,7 +18,7 @@ public final class LeaseClock {
    */
   public static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(LeaseFormulas.TICK_MILLIS);
 
-  /** The leader's clock is paused while its oldest round in flight is older than this. */
+  /** The age at which a round pauses the leader's clock, unless the log is known to be slow. */
   public static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private long leaseNanos;
@@ -30,10 +30,19 @@ public final class LeaseClock {
   }
 
   /**
+   * Returns how much longer than {@link #STALL_NANOS} a round may take on a slow log. Without this
+   * allowance, the clock would hardly run, and a lost holder would not be replaced. A live session
+   * does not expire meanwhile, because its renewal precedes the expiry in the log.
+   */
+  public static long slownessNanos(long commitBoundNanos) {
+    return Math.max(0, commitBoundNanos - STALL_NANOS);
+  }
+
+  /**
    * Advances the clock and returns the lease time. Lost time is never made up.
    *
    * @param stalled whether this coordinator is the leader and its oldest round in flight is older
-   *     than {@link #STALL_NANOS}
+   *     than {@link #STALL_NANOS} plus {@link #slownessNanos}
    */
   public long advance(long nowNanos, boolean stalled) {
     long elapsed = Math.max(0, nowNanos - lastNanos);

@@ -45,6 +45,7 @@ public final class RoundBatcher {
   private final List<Waiting> requests = new ArrayList<>();
   private final List<WaitingRead> reads = new ArrayList<>();
   private final PendingProgress progress = new PendingProgress();
+  private final CommitTime commitTime = new CommitTime();
 
   /** When the renewals and the commands that are in no hurry need a round of their own. */
   private long batchDueNanos = NEVER;
@@ -272,11 +273,12 @@ public final class RoundBatcher {
    *
    * @return the pending responses, or null if this batcher has no such round in flight
    */
-  public @Nullable AppliedRound applied(RoundResult result) {
+  public @Nullable AppliedRound applied(RoundResult result, long nowNanos) {
     InFlight flight = inFlight.remove(result.round().id());
     progress.applied(result);
     if (flight != null) {
       failingSinceNanos = NEVER;
+      commitTime.onApplied(flight.proposedNanos(), nowNanos);
     }
     return flight == null ? null : new AppliedRound(flight, result);
   }
@@ -311,6 +313,7 @@ public final class RoundBatcher {
     progress.failed(id);
     if (flight != null) {
       failingSinceNanos = Math.min(failingSinceNanos, flight.proposedNanos());
+      commitTime.reset();
       refuse(flight, hint);
     }
   }
@@ -324,6 +327,7 @@ public final class RoundBatcher {
     List<Waiting> untriedRequests = List.copyOf(requests);
     List<WaitingRead> untriedReads = List.copyOf(reads);
     inFlight.clear();
+    commitTime.reset();
     failingSinceNanos = NEVER;
     requests.clear();
     hasUrgentRequest = false;
@@ -350,6 +354,16 @@ public final class RoundBatcher {
     long since = inFlight.isEmpty() ? NEVER : inFlight.values().iterator().next().proposedNanos();
     long oldest = Math.min(since, failingSinceNanos);
     return oldest == NEVER ? 0 : nowNanos - oldest;
+  }
+
+  /** Returns the age of the round in flight that has so many older ones, or 0 if there is none. */
+  long ageInFlightNanos(long olderRounds, long nowNanos) {
+    return inFlight.values().stream().skip(olderRounds).mapToLong(flight -> nowNanos - flight.proposedNanos()).findFirst().orElse(0);
+  }
+
+  /** Returns the longest time that a round takes at the log's present pace, or 0 if unknown. */
+  public long commitBoundNanos() {
+    return commitTime.boundNanos();
   }
 
   /**

@@ -44,14 +44,16 @@ public final class StepDownPolicy {
   /**
    * Returns the reason to step down, if there is one. Call this only if {@link #isStalled} returned
    * true.
+   *
+   * @param slowPeers whether the peers' disks are no better, according to {@link PeerPace}
    */
-  public Optional<String> reason(LogStatus log, long oldestUnappliedNanos) {
+  public Optional<String> reason(LogStatus log, long oldestUnappliedNanos, boolean slowPeers) {
     if (log.role() != LogStatus.RaftRole.LEADER) {
       return Optional.empty();
     }
     boolean overdue = oldestUnappliedNanos > TimeUnit.MILLISECONDS.toNanos(electionMillisMax);
     return lostContact(log, electionMillisMax)
-        .or(() -> overdue ? stalledDisk(log) : Optional.empty());
+        .or(() -> overdue && !slowPeers ? stalledDisk(log) : Optional.empty());
   }
 
   private static Optional<String> lostContact(LogStatus log, long timeoutMillis) {
@@ -83,7 +85,7 @@ public final class StepDownPolicy {
         : Optional.empty();
   }
 
-  private static long voters(LogStatus log) {
+  static long voters(LogStatus log) {
     return 1 + log.peers().stream().filter(LogStatus.PeerStatus::voter).count();
   }
 }

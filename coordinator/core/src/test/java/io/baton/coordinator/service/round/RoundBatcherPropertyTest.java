@@ -146,7 +146,7 @@ final class RoundBatcherPropertyTest {
     private void apply(Round round) {
       long before = state.revision();
       applying = round.id().proposer().equals(new UUID(0, 1)) ? round.id().sequence() : -1;
-      RoundBatcher.AppliedRound appliedRound = rounds.applied(state.apply(round));
+      RoundBatcher.AppliedRound appliedRound = rounds.applied(state.apply(round), 0);
       assertThat(state.revision()).isEqualTo(before + round.requests().size());
       if (appliedRound != null) {
         appliedRound.respondToReads();

@@ -71,7 +71,7 @@ final class RoundBatcherTest {
   }
 
   private void apply(Round round) {
-    RoundBatcher.AppliedRound appliedRound = rounds.applied(state.apply(round));
+    RoundBatcher.AppliedRound appliedRound = rounds.applied(state.apply(round), 0);
     if (appliedRound != null) {
       appliedRound.respondToReads();
       appliedRound.respondToCommands();

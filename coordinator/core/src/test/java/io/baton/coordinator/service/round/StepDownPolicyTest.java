@@ -34,7 +34,7 @@ final class StepDownPolicyTest {
                 .reason(
                     new LogStatus(
                         LogStatus.RaftRole.LEADER, 1, "n1", 5, 5, 5, incoming, outgoing, Map.of()),
-                    Long.MAX_VALUE);
+                    Long.MAX_VALUE, false);
 
     assertThat(reason.apply(List.of(0L, 900L, 5_000L))).isPresent();
     assertThat(reason.apply(List.of(0L, 900L, 10L))).isEmpty();
@@ -101,6 +101,6 @@ final class StepDownPolicyTest {
   }
 
   private Optional<String> reason(LogStatus log) {
-    return stepDown.reason(log, TimeUnit.MILLISECONDS.toNanos(601));
+    return stepDown.reason(log, TimeUnit.MILLISECONDS.toNanos(601), false);
   }
 }
