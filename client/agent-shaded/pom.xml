@@ -153,6 +153,7 @@
                   <artifact>io.baton:baton-tls</artifact>
                   <includes>
                     <include>io/baton/tls/*.class</include>
+                    <include>io/baton/tls/internal/*.class</include>
                   </includes>
                 </filter>
                 <filter>

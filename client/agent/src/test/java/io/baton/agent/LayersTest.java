@@ -1,5 +1,6 @@
 package io.baton.agent;
 
+import io.baton.tls.internal.AddressSelector;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -33,7 +34,7 @@ class LayersTest {
                   .or(
                       belongToAnyOf(
                           ActiveMember.class,
-                          LeaseFormulas.class,
+                          LeaseFormulas.class, AddressSelector.class,
                           AgentProblem.class,
                           ProblemCode.class,
                           Cause.class,

@@ -9,7 +9,6 @@ import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
-import io.baton.agent.internal.protocol.stream.LeaderSelector;
 import io.baton.agent.internal.protocol.stream.ReconnectPolicy;
 import io.baton.agent.internal.protocol.stream.RevisionGate;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
@@ -66,7 +65,7 @@ public final class AgentCore {
             config.activeDuringRelease());
     RevisionGate gate = new RevisionGate();
     session = new SessionState(config.agentId(), config.forOneCommand(), gate);
-    stream = new StreamState(context, session, new LeaderSelector(config.endpoints(), random));
+    stream = new StreamState(context, session, config.endpoints());
     shutdown = new ShutdownTiming(config.closeNanos());
     groups = new GroupStates(config.members(), context);
     messages = new MessageHandler(context, session, gate, stream, shutdown, groups);
@@ -477,7 +476,7 @@ public final class AgentCore {
 
   /** Returns whether a stream is open and has delivered its complete set of assignments. */
   public boolean isConnected() {
-    return stream.isSynced();
+    return stream.isSynced() || stream.isReturningToLeader();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.internal.protocol.stream.Connections;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface CoreEffects {
   /**
-   * Opens a stream to a coordinator and sends {@code open} on it. Every earlier stream is closed.
+   * Opens a stream to a coordinator and sends {@code open} on it. Every earlier stream is ignored from now on, and is closed once the new one has been welcomed.
    */
   void openStream(long number, String address, OutboundMessage.Open open);
 
@@ -30,11 +31,15 @@ public interface CoreEffects {
   void closeStream(long number);
 
   /**
-   * Closes a stream that has stopped responding. The next stream to that coordinator must use a new
-   * connection, because the current one may be silently broken.
+   * Gives up a stream that has stopped responding. It may stay open until a later one is welcomed, so that a leader that is only slow does not start {@code disconnect-grace}.
    */
   default void abandonStream(long number) {
     closeStream(number);
+  }
+
+  /** Returns the state of the connections to the coordinators. */
+  default Connections connections() {
+    return Connections.UNKNOWN;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.baton.agent.internal.protocol;
 
+import io.baton.agent.internal.protocol.stream.Connections;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
@@ -50,6 +51,7 @@ public final class CoreScript implements CoreEffects {
   public long promoteMillis = 30_000;
   public long demoteMillis = 5_000;
   public long revision = JOIN_REVISION;
+  public Connections connections = Connections.UNKNOWN;
   public long stream;
   public String address = "";
   OutboundMessage.Open lastOpen = new OutboundMessage.Open("", 0, 0, "", 0, false);
@@ -228,7 +230,7 @@ public final class CoreScript implements CoreEffects {
     core.onMessage(now(), stream, message);
   }
 
-  void ack(long number) {
+  public void ack(long number) {
     receive(
         new InboundMessage.Ack(
             SESSION, revision, number, List.of(new Coverage(GROUP, JOIN_REVISION, ttlMillis))));
@@ -425,6 +427,11 @@ public final class CoreScript implements CoreEffects {
   @Override
   public void abandonStream(long number) {
     lines.add("give up stream " + number);
+  }
+
+  @Override
+  public Connections connections() {
+    return connections;
   }
 
   private void requireThread() {

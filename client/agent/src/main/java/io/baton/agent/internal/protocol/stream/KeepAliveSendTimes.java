@@ -8,7 +8,7 @@ import java.util.Arrays;
  * and the lease deadline counts from the send time (protocol rule 11).
  */
 final class KeepAliveSendTimes {
-  private static final int CAPACITY = 64;
+  static final int CAPACITY = 64;
 
   private final long[] numbers = new long[CAPACITY];
   private final long[] sentAt = new long[CAPACITY];

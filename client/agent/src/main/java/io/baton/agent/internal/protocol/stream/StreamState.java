@@ -1,5 +1,6 @@
 package io.baton.agent.internal.protocol.stream;
 
+import io.baton.tls.internal.AddressSelector;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.CoreContext;
@@ -23,9 +24,13 @@ import java.util.Map;
  * CLOSED    OPENING   the reconnect delay has passed
  * OPENING   WELCOMED  a Welcome arrived
  * WELCOMED  SYNCED    the complete set arrived
- * any       CLOSED    the stream was closed, two keepalive intervals passed without an
- *                     acknowledgement, or another coordinator became the leader
+ * SYNCED    OPENING   the stream is relayed, and the leader can be reached directly
+ * OPENING   CLOSED    its address has no working connection, but another one has
+ * any       CLOSED    the stream was closed or timed out, or another coordinator became the leader
  * </pre>
+ *
+ * <p>A stream times out after two keepalive intervals of silence. The {@link Connections} are tested
+ * before that. If the stream's connection works, the log is slow, and {@link CommitTimeout} applies.
  */
 public final class StreamState {
   private enum Phase {
@@ -41,12 +46,22 @@ public final class StreamState {
   /** A wake-up that is later than this shows that the process was paused. */
   private static final long PAUSE_THRESHOLD = 100 * NanoTimes.MILLI;
 
+  /** The minimum time by which a response must be late before the connections are tested. */
+  private static final long MIN_CHECK_INTERVAL = 250 * NanoTimes.MILLI;
+
+  /** The keepalive interval that keeps late acknowledgements within {@link KeepAliveSendTimes}. */
+  private static final long BACKLOG_KEEPALIVE = 500 * NanoTimes.MILLI;
+
+  private static final long MIN_RETURN_DELAY = NanoTimes.SECOND;
+  private static final long MAX_RETURN_DELAY = 60 * NanoTimes.SECOND;
+
   private final CoreContext context;
   private final SessionState session;
-  private final LeaderSelector leaders;
+  private final AddressSelector leaders;
   private final ReconnectPolicy retries;
   private final ReconnectStagger stagger;
   private final KeepAliveSendTimes sendTimes = new KeepAliveSendTimes();
+  private final CommitTimeout commitTimeout = new CommitTimeout();
   private Phase phase = Phase.CLOSED;
   private long streamNumber;
   private String address = "";
@@ -57,13 +72,22 @@ public final class StreamState {
   private int refusals;
   private long lastReceivedAt;
   private long lastWorkingAt;
+  private long checkedAt = NanoTimes.DISTANT_PAST;
+
+  /** Whether the stream's connection worked when a response was last overdue. */
+  private boolean connectionWorks;
+
+  private long welcomedAt;
+  private long returnDelay = MIN_RETURN_DELAY;
+  private boolean returnDue;
+  private boolean returning;
   private long wakeAt = NanoTimes.NEVER;
   private long openAt = NanoTimes.DISTANT_PAST;
 
-  public StreamState(CoreContext context, SessionState session, LeaderSelector leaders) {
+  public StreamState(CoreContext context, SessionState session, List<String> endpoints) {
     this.context = context;
     this.session = session;
-    this.leaders = leaders;
+    this.leaders = new AddressSelector(endpoints, context.random().nextInt(endpoints.size()), each -> connections().isConnected(each));
     this.stagger = new ReconnectStagger(context.random());
     this.retries = new ReconnectPolicy(context.random());
   }
@@ -76,13 +100,22 @@ public final class StreamState {
     return phase == Phase.SYNCED;
   }
 
+  /** Returns whether a direct stream is about to replace a relayed one that was working. */
+  public boolean isReturningToLeader() {
+    return returning && (phase == Phase.OPENING || phase == Phase.WELCOMED);
+  }
+
+  private Connections connections() {
+    return context.effects().connections();
+  }
+
   /** Returns when a stream was last known to work, or when the first one was opened. */
   public long lastWorkingAt() {
     return lastWorkingAt;
   }
 
   public List<String> coordinators() {
-    return leaders.endpoints();
+    return leaders.known();
   }
 
   public String address() {
@@ -94,16 +127,35 @@ public final class StreamState {
   /** Abandons the stream if it has timed out, and opens a new one if that is due. */
   public void evaluate(long now, SessionTiming timing, ReconnectPolicy.LossAtRisk stake) {
     discountLocalPause(now);
+    boolean overdue = phase != Phase.CLOSED && now >= Math.min(checkAt(timing), timeoutAt(timing));
+    if (overdue) {
+      checkedAt = now;
+      connections().check(timing.keepAlive() * 9 / 10);
+      connectionWorks = connections().isConnected(address);
+    }
     if (isSynced() || streamNumber == 0) {
       lastWorkingAt = isSynced() && now >= timeoutAt(timing) ? lastReceivedAt : now;
     }
     if (phase != Phase.CLOSED && now >= timeoutAt(timing)) {
-      leaders.silent(address);
+      if (connectionWorks) {
+        commitTimeout.onTimeout(now - lastReceivedAt);
+      }
+      leaders.onSilence(address);
       context.effects().abandonStream(streamNumber);
       closeAndRetry(now, stake, unreachableMessage("no response for two keepalive intervals"));
+    } else if (overdue && phase == Phase.OPENING && leaders.hasBetterThan(address)) {
+      context.effects().abandonStream(streamNumber);
+      phase = Phase.CLOSED;
+      leaders.onFailure(address);
+      openAt = now;
+    } else if (returnDue && isSynced()) {
+      returnDelay = Math.min(MAX_RETURN_DELAY, 2 * returnDelay);
+      open(now, leaders.leader());
+      returning = true;
     }
+    returnDue = false;
     if (phase == Phase.CLOSED && now >= reconnectAt(timing)) {
-      open(now);
+      open(now, leaders.forLeader());
     }
   }
 
@@ -130,16 +182,25 @@ public final class StreamState {
   }
 
   private long timeoutAt(SessionTiming timing) {
-    return lastReceivedAt
-        + (leaders.hasUsableLeader() ? stagger.extraTimeout(lastReceivedAt) : 0)
-        + (phase == Phase.OPENING
+    return lastReceivedAt + busyLeaderDelay()
+        + Math.max(connectionWorks ? commitTimeout.nanos() : 0, phase == Phase.OPENING
             ? Math.max(MIN_CONNECT_TIMEOUT, timing.connectTimeout())
             : 2 * timing.keepAlive());
   }
 
-  private void open(long now) {
+  private long checkAt(SessionTiming timing) {
+    long expectedAt = lastReceivedAt + busyLeaderDelay() + (phase == Phase.OPENING ? 0 : timing.keepAlive());
+    return Math.max(expectedAt, checkedAt) + Math.max(MIN_CHECK_INTERVAL, timing.keepAlive() / 4);
+  }
+
+  private long busyLeaderDelay() {
+    return leaders.hasUsableLeader() ? stagger.extraTimeout(lastReceivedAt) : 0;
+  }
+
+  private void open(long now, String to) {
     streamNumber++;
-    address = leaders.next();
+    address = to;
+    returning = false;
     phase = Phase.OPENING;
     lastReceivedAt = now;
     context.effects().openStream(streamNumber, address, session.open(streamNumber));
@@ -150,7 +211,10 @@ public final class StreamState {
 
   /** Handles a Welcome. Its sender is the leader, whichever address was used to reach it. */
   public void onWelcome(KnownLeader leader, long now) {
-    leaders.adopt(leader);
+    leaders.discover(leader.coordinators(), leader.revision());
+    leaders.setLeader(leader.term(), leader.address());
+    commitTimeout.onResponse(now - lastReceivedAt);
+    welcomedAt = now;
     stagger.onWelcome(leader, now);
     refusals = 0;
     phase = Phase.WELCOMED;
@@ -171,18 +235,21 @@ public final class StreamState {
     }
     phase = Phase.CLOSED;
     refusals = 0;
-    leaders.markFailed(address);
+    leaders.onFailure(address);
     if (closeReason instanceof StreamCloseReason.NotLeader foreign
         && session.isForeign(foreign.hint())) {
       retry(now, stake, address + " belongs to another cluster: " + foreign.hint().clusterId());
     } else if (closeReason instanceof StreamCloseReason.NotLeader elected
         && elected.isUnreadyLeader(address)) {
-      leaders.onLeaderNotReady(elected.hint());
+      applyHint(elected.hint());
+      leaders.retryLeader(address); // no other coordinator will serve sooner
       openAt = now + retries.nextDelay(stake);
     } else if (closeReason instanceof StreamCloseReason.NotLeader notLeader) {
-      if (leaders.applyHint(notLeader.hint()) || notLeader.hint().address().isEmpty()) {
+      if (applyHint(notLeader.hint()) || notLeader.hint().address().isEmpty()) {
         stagger.onLeaderLost(notLeader.hint(), now);
       }
+      leaders.onFailure(address); // a new leader has begun a new round
+      leaders.stopSkipping(notLeader.hint().address());
       scheduleReconnect(now, stake);
       reportIfPersistent(
           outage(notLeaderMessage(notLeader.hint().address())), FailureKind.REDIRECTED);
@@ -219,7 +286,7 @@ public final class StreamState {
 
   private String unreachableMessage(String lastError) {
     return "no coordinator responds at %s; check that the coordinators are running and reachable, and that the endpoints are their API addresses. Last error from %s: %s"
-        .formatted(String.join(", ", leaders.endpoints()), address, lastError);
+        .formatted(String.join(", ", leaders.known()), address, lastError);
   }
 
   private void overloaded(long now, ReconnectPolicy.LossAtRisk stake, AgentProblem problem) {
@@ -244,8 +311,9 @@ public final class StreamState {
    */
   private void onRejected(AgentProblem reason, long now) {
     phase = Phase.CLOSED;
+    leaders.onFailure(address);
     leaders.reset();
-    boolean rejectedByAll = ++refusals >= leaders.endpoints().size();
+    boolean rejectedByAll = ++refusals >= leaders.known().size();
     refusals = rejectedByAll ? 0 : refusals;
     long delay = retries.delayAfterRejection();
     openAt = now + (rejectedByAll ? delay : retries.shortJitter());
@@ -255,7 +323,7 @@ public final class StreamState {
   private void closeAndRetry(long now, ReconnectPolicy.LossAtRisk stake, String reason) {
     phase = Phase.CLOSED;
     refusals = 0;
-    leaders.markFailed(address);
+    leaders.onFailure(address);
     retry(now, stake, reason);
   }
 
@@ -288,14 +356,14 @@ public final class StreamState {
    * 13).
    */
   public void onLeaderHint(KnownLeader hint, long now) {
-    if (session.isForeign(hint) || !leaders.applyHint(hint)) {
+    if (session.isForeign(hint) || !applyHint(hint)) {
       return;
     }
     retries.onNewLeader();
     recordWorking(now);
     if (phase == Phase.CLOSED) {
       openAt = now;
-    } else if (!leaders.next().equals(address)) {
+    } else if (!hint.address().equals(address) && !mayBeRelayedTo(hint.address())) {
       context.effects().closeStream(streamNumber);
       phase = Phase.CLOSED;
       openAt = now;
@@ -303,6 +371,16 @@ public final class StreamState {
     if (phase == Phase.CLOSED) {
       stagger.onNewLeader(hint, now);
     }
+  }
+
+  /** Returns whether the opening stream is the best way to a leader that has no connection. */
+  private boolean mayBeRelayedTo(String leader) {
+    return phase == Phase.OPENING && session.id() == 0 && !connections().isConnected(leader) && connections().isConnected(address);
+  }
+
+  private boolean applyHint(KnownLeader hint) {
+    leaders.discover(hint.coordinators(), hint.revision());
+    return leaders.onHint(hint.term(), hint.address());
   }
 
   /** Reconnects to the same coordinator. That opens a new session if the old one has ended. */
@@ -351,7 +429,8 @@ public final class StreamState {
    * with a short TTL cannot wait for a long interval to end.
    */
   private long keepAliveAt(SessionTiming timing) {
-    return keepAliveOwed ? NanoTimes.DISTANT_PAST : keepAliveSentAt + timing.keepAlive();
+    boolean backlog = keepAliveNumber - acknowledgedNumber >= KeepAliveSendTimes.CAPACITY / 2;
+    return keepAliveOwed ? NanoTimes.DISTANT_PAST : keepAliveSentAt + Math.max(timing.keepAlive(), backlog ? BACKLOG_KEEPALIVE : 0);
   }
 
   /**
@@ -394,7 +473,21 @@ public final class StreamState {
     if (retries.onSuccess()) {
       context.effects().reportProblem(null, null);
     }
-    return sendTimes.sendTimeOf(number);
+    considerReturn(now);
+    long sentAt = sendTimes.sendTimeOf(number);
+    if (sentAt != NanoTimes.DISTANT_PAST) {
+      commitTimeout.onResponse(now - sentAt);
+    }
+    return sentAt;
+  }
+
+  /** The agent leaves a relay right after a renewal, when a failed attempt does the least harm. */
+  private void considerReturn(long now) {
+    if (!connections().isRelayed()) {
+      returnDelay = MIN_RETURN_DELAY;
+    } else if (now - welcomedAt >= returnDelay) {
+      returnDue = leaders.hasUsableLeader() && connections().isConnected(leaders.leader());
+    }
   }
 
   public void send(OutboundMessage message) {
@@ -402,11 +495,12 @@ public final class StreamState {
   }
 
   public long nextWake(SessionTiming timing) {
+    long overdueAt = Math.min(checkAt(timing), timeoutAt(timing));
     wakeAt =
         switch (phase) {
           case CLOSED -> reconnectAt(timing);
-          case OPENING -> timeoutAt(timing);
-          case WELCOMED, SYNCED -> Math.min(keepAliveAt(timing), timeoutAt(timing));
+          case OPENING -> overdueAt;
+          case WELCOMED, SYNCED -> Math.min(keepAliveAt(timing), overdueAt);
         };
     return wakeAt;
   }
