@@ -1,6 +1,5 @@
 package io.baton.coordinator.service;
 
-import io.baton.coordinator.service.round.PeerPace;
 import io.baton.coordinator.service.expiry.ExpiryScanner;
 import io.baton.coordinator.service.expiry.HistoryRetentionScanner;
 import io.baton.coordinator.service.expiry.LeaseClock;
@@ -8,11 +7,15 @@ import io.baton.coordinator.service.expiry.LeaseTiming;
 import io.baton.coordinator.service.expiry.LockHoldTimes;
 import io.baton.coordinator.service.expiry.RenewalTimes;
 import io.baton.coordinator.service.expiry.ShortestTtl;
+import io.baton.coordinator.service.extension.AssumedDeadlines;
+import io.baton.coordinator.service.extension.Extensions;
+import io.baton.coordinator.service.extension.Ticket;
 import io.baton.coordinator.service.port.EventJournal;
 import io.baton.coordinator.service.port.EventStore;
 import io.baton.coordinator.service.port.LogListener;
 import io.baton.coordinator.service.port.LogStatus;
 import io.baton.coordinator.service.port.ReplicatedLog;
+import io.baton.coordinator.service.round.PeerPace;
 import io.baton.coordinator.service.round.RoundBatcher;
 import io.baton.coordinator.service.round.StepDownPolicy;
 import io.baton.coordinator.service.session.AgentStream;
@@ -61,7 +64,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   private final LockHoldTimes lockHoldTimes;
   private final RoundBatcher rounds;
   private final PeerPace peerPace = new PeerPace();
-  private final PendingTakeovers takeovers = new PendingTakeovers(renewalTimes);
+  private final PendingTakeovers takeovers;
+  private final Extensions extensions;
   private final ExpiryScanner expiryScanner;
   private final LeaderTasks leaderTasks;
   private final GroupViewPublisher views = new GroupViewPublisher();
@@ -72,7 +76,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   private ClusterState state;
   private volatile AccessControl access;
   private ShortestTtl shortestTtl;
+  private long appliedIndex;
   private long readyTerm;
+  private long readyIndex;
   private long roundAtMillis;
   private long readyLeaseNanos;
   private long steppedDownNanos;
@@ -98,9 +104,17 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       BooleanSupplier readOnly,
       EventJournal journal) {}
 
-  /** Creates a core with the state that was loaded from the store. */
+  /** Creates a core without lease extensions, for a log in memory. */
   public CoordinatorCore(CoreSettings settings, Ports ports, ClusterState loaded) {
+    this(settings, ports, Extensions.NONE, loaded);
+  }
+
+  /** Creates a core with the state that was loaded from the store. */
+  public CoordinatorCore(
+      CoreSettings settings, Ports ports, Extensions extensions, ClusterState loaded) {
     this.settings = settings;
+    this.extensions = extensions;
+    this.takeovers = new PendingTakeovers(renewalTimes, extensions);
     this.ports = ports;
     this.state = loaded;
     this.access = loaded.access();
@@ -116,7 +130,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             settings.rounds(),
             () -> state.cluster().featureLevel());
     this.journalPublisher = new JournalPublisher(ports.log(), ports.journal());
-    this.expiryScanner = new ExpiryScanner(timing, renewalTimes, () -> shortestTtl.millis(), this::slownessNanos);
+    this.expiryScanner =
+        new ExpiryScanner(timing, renewalTimes, () -> shortestTtl.millis(), this::slownessNanos);
     this.leaderTasks =
         new LeaderTasks(
             settings,
@@ -134,6 +149,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     this.watches = new WatchRegistry(ports.store());
     renewalTimes.adopt(loaded, clock.nanos());
     lockHoldTimes.adopt(loaded, clock.nanos());
+    extensions.loaded(loaded);
   }
 
   // ------------------------------------------------------------------ time
@@ -176,7 +192,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   }
 
   private long advanceLeaseClock(long now) {
-    return clock.advance(now, rounds.oldestUnappliedNanos(now) > LeaseClock.STALL_NANOS + slownessNanos());
+    return clock.advance(
+        now, rounds.oldestUnappliedNanos(now) > LeaseClock.STALL_NANOS + slownessNanos());
   }
 
   private long slownessNanos() {
@@ -194,10 +211,23 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       bootstrap();
     }
     if (scan && !state.cluster().id().isEmpty()) {
-      leaderTasks.run(state, now, clock.nanos(), readyLeaseNanos, ports.wallMillis().getAsLong());
+      leaderTasks.run(
+          state,
+          now,
+          clock.nanos(),
+          readyLeaseNanos,
+          ports.wallMillis().getAsLong(),
+          this::passBarrier);
     }
     takeovers.tick(state, clock.nanos(), readyLeaseNanos);
     rounds.propose(now);
+  }
+
+  private List<Command> passBarrier(List<Command> due) {
+    return extensions.passBarrier(
+        due,
+        new AssumedDeadlines(state, renewalTimes, timing, clock.nanos(), readyIndex),
+        this::tick);
   }
 
   /**
@@ -315,7 +345,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             result.events(),
             result.lasting(),
             state.cluster().compactedRevision());
-    renewalTimes.observe(result, state, lease);
+    appliedIndex = index;
+    extensions.applied(state, index, result);
+    renewalTimes.observe(index, result, state, lease);
     lockHoldTimes.observe(result.touched(), lease);
     if (!result.events().isEmpty()) {
       shortestTtl.changed(state, result.touched());
@@ -353,6 +385,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   @Override
   public void appliedInternalEntry(long term, long index) {
     ports.store().markApplied(term, index);
+    appliedIndex = index;
+    extensions.applied(state, index, null);
     journalPublisher.applied(term, index, List.of());
   }
 
@@ -365,6 +399,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   public void ready(long term) {
     leaderChanged(term, settings.coordinatorId());
     readyTerm = term;
+    readyIndex = appliedIndex;
     readyLeaseNanos = advanceLeaseClock(ports.ticker().nanos());
     long suspected = state.cluster().suspectedTerm();
     leaderTasks.begin(term, suspected != 0 && suspected >= term - 2);
@@ -402,6 +437,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     shortestTtl = new ShortestTtl(replaced);
     renewalTimes.adopt(replaced, advanceLeaseClock(ports.ticker().nanos()));
     lockHoldTimes.adopt(replaced, clock.nanos());
+    extensions.loaded(replaced);
     watches.clearRecentEvents();
     leadership.refresh(state);
     watches.pump(state, ports.ticker().nanos());
@@ -549,6 +585,11 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     @Override
     public LeaderHint hint() {
       return leadership.hint();
+    }
+
+    @Override
+    public @Nullable Ticket ticket() {
+      return extensions.ticket(state);
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Runs the tasks that a ready leader performs on its own. It proposes a command for each deadline
@@ -106,8 +107,14 @@ final class LeaderTasks {
     return foundWork;
   }
 
-  /** Proposes the commands that are due. */
-  void run(ClusterState state, long nowNanos, long leaseNanos, long readyNanos, long wallMillis) {
+  /** Proposes the commands that are due, and that pass the barrier. */
+  void run(
+      ClusterState state,
+      long nowNanos,
+      long leaseNanos,
+      long readyNanos,
+      long wallMillis,
+      UnaryOperator<List<Command>> barrier) {
     List<Command> due = expiryScanner.due(state, leaseNanos, readyNanos);
     due.addAll(retentionScanner.due(state, leaseNanos));
     due.addAll(sweepTimer.due(state, leaseNanos));
@@ -125,11 +132,12 @@ final class LeaderTasks {
     }
     foundWork = !due.isEmpty();
     boolean expire = mayExpire(state, nowNanos, leaseNanos, readyNanos);
-    for (Command command : due) {
+    due.removeIf(command -> !expire && isExpiry(command));
+    for (Command command : barrier.apply(due)) {
       if (pending.size() >= MAX_PENDING) {
         return;
       }
-      if ((expire || !isExpiry(command)) && pending.add(withoutElapsedTime(command))) {
+      if (pending.add(withoutElapsedTime(command))) {
         submit.accept(command, new PendingCommandHandler(command));
       }
     }

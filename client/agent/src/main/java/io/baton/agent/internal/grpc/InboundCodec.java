@@ -15,6 +15,7 @@ import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.agent.internal.protocol.StreamCloseReason.Broken;
 import io.baton.agent.internal.protocol.agreement.OfferedPeers;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
+import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.proto.v1.Ack;
 import io.baton.proto.v1.Assignment;
@@ -218,7 +219,12 @@ public final class InboundCodec {
         ack.getSession(),
         ack.getRevision(),
         ack.getNumber(),
-        ack.getCoveredList().stream().map(InboundCodec::coverage).toList());
+        ack.getCoveredList().stream().map(InboundCodec::coverage).toList(),
+        ack.hasTicket() ? ticket(ack.getTicket()) : null);
+  }
+
+  private static Ticket ticket(io.baton.proto.v1.Ticket ticket) {
+    return new Ticket(ticket.getIndex(), ticket.getVoters(), ticket.getMaxTtlMillis());
   }
 
   private static InboundMessage.Coverage coverage(Coverage coverage) {
@@ -236,7 +242,8 @@ public final class InboundCodec {
         answer.getJoinId(),
         answer.getGroup(),
         answer.hasJoined() ? coverage(answer.getJoined()) : null,
-        answer.hasRefused() ? refused(answer.getGroup(), answer.getRefused()) : null);
+        answer.hasRefused() ? refused(answer.getGroup(), answer.getRefused()) : null,
+        answer.hasTicket() ? ticket(answer.getTicket()) : null);
   }
 
   private static InboundMessage.JoinRefused refused(String group, ErrorDetail error) {

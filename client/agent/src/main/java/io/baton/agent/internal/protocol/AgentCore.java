@@ -5,6 +5,7 @@ import io.baton.agent.internal.protocol.GroupStates.Summary;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
+import io.baton.agent.internal.protocol.extension.ExtensionRequests;
 import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
@@ -46,11 +47,13 @@ public final class AgentCore {
   private final ShutdownTiming shutdown;
   private final GroupStates groups;
   private final MessageHandler messages;
+  private final ExtensionRequests extensions;
   private final JoinAttempts.Ids joinIds = new JoinAttempts.Ids();
   private int suspensions;
   private int unmeasuredSuspensions;
   private boolean running;
   private boolean wasSynced;
+  private long extendAt = NanoTimes.NEVER;
   private AgentInstant now = new AgentInstant(0, 0);
 
   /** Creates a core, which does nothing until {@link #start}. */
@@ -69,6 +72,7 @@ public final class AgentCore {
     shutdown = new ShutdownTiming(config.closeNanos());
     groups = new GroupStates(config.members(), context);
     messages = new MessageHandler(context, session, gate, stream, shutdown, groups);
+    extensions = new ExtensionRequests(session, effects);
   }
 
   // ------------------------------------------------------------------ inputs
@@ -116,6 +120,7 @@ public final class AgentCore {
     if (stream.isNewest(streamNumber)) {
       if (reason instanceof StreamCloseReason.Refused refusal
           && session.maySwitchTo(refusal.devClusterId())) {
+        extensions.invalidateAll();
         messages.followDevCluster(at, refusal.devClusterId());
       } else {
         stream.onClosed(reason, at.nanos(), lossAtRisk(groups.summary()));
@@ -134,6 +139,16 @@ public final class AgentCore {
     groups.forEachMarked(member -> member.claims().releaseAbandoned());
     if (stream.isSynced()) {
       stream.restartSession(at.nanos());
+    }
+    evaluate();
+  }
+
+  /** Handles a coordinator's confirmation of the extension request with the given number. */
+  public void onExtended(AgentInstant at, long number) {
+    beginInput(at);
+    ExtensionRequests.Sent confirmed = extensions.onConfirmed(number);
+    if (confirmed != null) {
+      groups.extend(confirmed, at.nanos());
     }
     evaluate();
   }
@@ -396,7 +411,9 @@ public final class AgentCore {
     long wake = groups.nextWake(now.nanos());
     return shutdown.finished()
         ? wake
-        : Math.min(wake, Math.min(stream.nextWake(timing(groups.summary())), shutdown.nextWake()));
+        : Math.min(
+            Math.min(wake, extendAt),
+            Math.min(stream.nextWake(timing(groups.summary())), shutdown.nextWake()));
   }
 
   /** Returns whether all work that {@link #handOver} asked to stop has stopped. */
@@ -526,7 +543,7 @@ public final class AgentCore {
     now = at;
     try {
       groups.markDue(at.nanos());
-      if (at.suspensions() != suspensions) {
+      if (at.suspensions() != suspensions || at.nanos() >= extendAt) {
         groups.markAll();
       }
       groups.forEachMarked(member -> member.expire(at.nanos()));
@@ -549,6 +566,7 @@ public final class AgentCore {
       suspensions = at.suspensions();
       unmeasuredSuspensions = at.unmeasuredSuspensions();
       stream.onSuspension(at.nanos());
+      extensions.invalidateAll();
       groups.all().forEach(member -> member.onSuspension(before, at.nanos(), unmeasured));
       context
           .effects()
@@ -592,7 +610,15 @@ public final class AgentCore {
     }
     groups.marked().forEach(member -> trackOutage(member, at));
     sendPending(at, timing(all));
+    extendIfOverdue(at, all);
     advanceShutdown(at);
+  }
+
+  private void extendIfOverdue(long at, Summary all) {
+    if (at >= extensions.nextSendAt(all.extensionDueAt())) {
+      extensions.send(at, timing(all).keepAlive(), groups.extendable(), stream.coordinators());
+    }
+    extendAt = extensions.nextSendAt(all.extensionDueAt());
   }
 
   private void trackOutage(GroupMemberState member, long at) {

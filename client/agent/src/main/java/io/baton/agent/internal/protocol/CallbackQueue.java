@@ -112,7 +112,7 @@ final class CallbackQueue {
   }
 
   private void startNextOf(GroupMembership membership, long now) {
-    if (now >= membership.deadline()) {
+    if (!membership.admitsGrantAt(now)) {
       return;
     }
     List<LeaseLifecycle> starting = waiting(membership, Phase.WAITING, false);

@@ -6,6 +6,7 @@ import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
+import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import java.util.List;
@@ -41,6 +42,12 @@ public interface CoreEffects {
   default Connections connections() {
     return Connections.UNKNOWN;
   }
+
+  /**
+   * Asks a coordinator for an extension. A confirmation must be passed to {@link
+   * AgentCore#onExtended}.
+   */
+  default void requestExtension(String address, ExtensionRequest request) {}
 
   /**
    * Calls {@code onActive} for the given leases, of which there is at least one. The result must be

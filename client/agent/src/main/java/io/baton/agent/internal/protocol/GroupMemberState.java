@@ -8,6 +8,7 @@ import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
 import io.baton.agent.internal.protocol.agreement.GivenPromises;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
+import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.OutageTracker;
 import io.baton.agent.internal.protocol.mode.SingleActiveRule;
@@ -153,10 +154,10 @@ final class GroupMemberState {
     memberships.addEnded(membership);
   }
 
-  void onRenewed(Coverage coverage, long sentAt) {
+  void onRenewed(Coverage coverage, @Nullable Ticket ticket, long sentAt) {
     GroupMembership current = memberships.current();
     if (current != null && current.joinRevision() == coverage.joinRevision()) {
-      current.renew(sentAt, coverage.ttlMillis());
+      current.renew(sentAt, coverage.ttlMillis(), ticket, claims.isInUse());
       reportedState.drained(coverage.drained());
     }
   }
@@ -168,20 +169,21 @@ final class GroupMemberState {
     }
     Coverage joined = answer.joined();
     if (joined != null) {
-      joined(joined, sent, now);
+      joined(joined, answer.ticket(), sent, now);
     } else if (answer.refused() != null) {
       joinAttempts.refused(answer.refused(), now.nanos());
     }
   }
 
-  private void joined(Coverage joined, JoinAttempts.PendingJoin sent, AgentInstant now) {
+  private void joined(
+      Coverage joined, @Nullable Ticket ticket, JoinAttempts.PendingJoin sent, AgentInstant now) {
     GroupMembership membership = memberships.find(joined.joinRevision());
     if (membership == null) {
       membership = beginMembership(joined.joinRevision(), joined.ttlMillis(), now.nanos());
     }
     reportedState.drained(joined.drained());
     if (sent.suspensions() == now.suspensions()) {
-      membership.renew(sent.at(), joined.ttlMillis());
+      membership.renew(sent.at(), joined.ttlMillis(), ticket, claims.isInUse());
     }
     if (earlyAssignment != null && earlyAssignment.joinRevision() == membership.joinRevision()) {
       applyAssignment(membership, earlyAssignment);

@@ -8,6 +8,8 @@ import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
 import io.baton.agent.internal.protocol.agreement.GivenPromises;
 import io.baton.agent.internal.protocol.agreement.PeerAgreementState;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
+import io.baton.agent.internal.protocol.extension.Extendable;
+import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.stream.ReportSplitter;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
@@ -46,6 +48,8 @@ public final class GroupMembership {
   private boolean unconfirmed;
   private boolean relyingOnPeers;
   private long deadline = NanoTimes.DISTANT_PAST;
+  private @Nullable Extendable extendable;
+  private long overdueAt = NanoTimes.DISTANT_PAST;
   private long promoteNanos = 30 * NanoTimes.SECOND;
   private long demoteNanos = DEFAULT_DEMOTE_NANOS;
   private @Nullable Assignment latestAssignment;
@@ -131,12 +135,61 @@ public final class GroupMembership {
    * Extends the deadline by the granted TTL, counted from the time at which the acknowledged
    * message was sent (protocol rule 11). A renewal never moves the deadline back.
    */
-  void renew(long sentAt, long grantedTtlMillis) {
+  void renew(long sentAt, long grantedTtlMillis, @Nullable Ticket ticket, boolean usesLocks) {
     if (ended) {
       return;
     }
     ttlMillis = grantedTtlMillis;
-    deadline = Math.max(deadline, context.durations().deadline(sentAt, grantedTtlMillis));
+    extendable =
+        ticket == null
+            ? null
+            : new Extendable(
+                group,
+                joinRevision,
+                ticket,
+                ttlMillis,
+                context.durations().extensionLimit(sentAt, ttlMillis, ticket.maxTtlMillis()));
+    expectNextAfter(sentAt, grantedTtlMillis, usesLocks);
+    moveDeadline(context.durations().deadline(sentAt, grantedTtlMillis));
+  }
+
+  /** Counts an earlier acknowledgement again, from the send time of its extension. */
+  void extend(long sentAt, Extendable confirmed) {
+    if (!ended && confirmed.joinRevision() == joinRevision) {
+      long extended = context.durations().deadline(sentAt, confirmed.ttlMillis());
+      expectNextAfter(sentAt, confirmed.ttlMillis(), true);
+      moveDeadline(Math.min(extended, confirmed.limit()));
+    }
+  }
+
+  private void expectNextAfter(long sentAt, long grantedTtlMillis, boolean usesLocks) {
+    long keepAlive =
+        Math.min(timing(usesLocks).keepAlive(), grantedTtlMillis * NanoTimes.MILLI / 3);
+    long delay = context.durations().overdueAfter(grantedTtlMillis, keepAlive);
+    overdueAt = Math.max(overdueAt, sentAt + keepAlive + delay);
+  }
+
+  /** Returns the acknowledgement that an extension would prolong, if there is one. */
+  @Nullable Extendable extendable() {
+    return ended || extendable == null || deadline >= extendable.limit() ? null : extendable;
+  }
+
+  /** Returns when the next acknowledgement is overdue, if an extension could then help. */
+  long extensionDueAt() {
+    return extendable() == null ? NanoTimes.NEVER : overdueAt;
+  }
+
+  /**
+   * Returns whether a grant may begin. Just before the deadline it waits for an extension, because
+   * it would otherwise lapse before that could arrive.
+   */
+  public boolean admitsGrantAt(long now) {
+    long reserve = extendable() == null ? 0 : context.durations().overdueAfter(ttlMillis, 0) * 2;
+    return now + reserve < deadline;
+  }
+
+  private void moveDeadline(long confirmedUntil) {
+    deadline = Math.max(deadline, confirmedUntil);
     unconfirmed = false;
     relyingOnPeers = false;
     for (LeaseLifecycle lease : leases.values()) {
@@ -150,6 +203,7 @@ public final class GroupMembership {
    */
   void requireReconfirmation(long now) {
     deadline = Math.min(deadline, now);
+    extendable = null; // its limit may have passed unnoticed
     agreement.discardPromises();
     for (LeaseLifecycle lease : leases.values()) {
       lease.requireReconfirmation(now, margin());
@@ -251,6 +305,9 @@ public final class GroupMembership {
       }
     }
     unconfirmed = holdIfFenced;
+    if (extendable != null && now >= extendable.limit()) {
+      extendable = null;
+    }
   }
 
   private void expire(LeaseLifecycle lease, long now) {

@@ -1,8 +1,11 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.internal.protocol.agenda.Agenda;
+import io.baton.agent.internal.protocol.extension.Extendable;
+import io.baton.agent.internal.protocol.extension.ExtensionRequests;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,6 +34,8 @@ final class GroupStates {
    * @param idle whether the member has joined, and has no lease or lock to attend to
    * @param quiescent whether no callback is running or pending, and no supervised work is running
    * @param allSent whether every request for a lock has been sent
+   * @param needsDeadline whether a lease or lock depends on the deadline, or waits for it
+   * @param overdueAt when the next acknowledgement is overdue, if an extension could then help
    * @param timing the timing that the membership needs, or null if there is no membership
    */
   record Summary(
@@ -39,8 +44,11 @@ final class GroupStates {
       boolean idle,
       boolean quiescent,
       boolean allSent,
+      boolean needsDeadline,
+      long overdueAt,
       @Nullable SessionTiming timing) {
-    private static final Summary OF_NO_GROUP = new Summary(false, false, true, true, true, null);
+    private static final Summary OF_NO_GROUP =
+        new Summary(false, false, true, true, true, false, NanoTimes.NEVER, null);
 
     private static Summary of(GroupMemberState member) {
       GroupMembership current = member.current();
@@ -51,7 +59,17 @@ final class GroupStates {
           current != null && current.leases().isEmpty() && !claims.isInUse(),
           member.isQuiescent() && claims.isQuiescent(),
           claims.isAllSent(),
+          member.holdsLease() || claims.needsDeadline(),
+          current == null ? NanoTimes.NEVER : current.extensionDueAt(),
           current == null ? null : current.timing(claims.isInUse()));
+    }
+
+    /**
+     * Returns when to ask for an extension. The groups in which the member is a standby count too,
+     * because an expiry in one group invalidates the session's ticket.
+     */
+    long extensionDueAt() {
+      return needsDeadline ? overdueAt : NanoTimes.NEVER;
     }
 
     private Summary with(Summary other) {
@@ -61,6 +79,8 @@ final class GroupStates {
           idle && other.idle,
           quiescent && other.quiescent,
           allSent && other.allSent,
+          needsDeadline || other.needsDeadline,
+          Math.min(overdueAt, other.overdueAt),
           faster(timing, other.timing));
     }
 
@@ -104,6 +124,17 @@ final class GroupStates {
       member.expire(now);
     }
     return member;
+  }
+
+  /** Applies a confirmed extension to the memberships that it covers. */
+  void extend(ExtensionRequests.Sent confirmed, long now) {
+    for (Extendable each : confirmed.covered()) {
+      GroupMemberState member = visit(each.group(), now);
+      GroupMembership current = member == null ? null : member.current();
+      if (current != null) {
+        current.extend(confirmed.at(), each);
+      }
+    }
   }
 
   /** Like {@link #visit}, for all groups. */
@@ -172,6 +203,19 @@ final class GroupStates {
         }
       }
     }
+  }
+
+  /** Returns the acknowledgements that an extension would prolong. */
+  List<Extendable> extendable() {
+    List<Extendable> all = new ArrayList<>();
+    for (GroupMemberState member : all()) {
+      GroupMembership current = member.current();
+      Extendable extendable = current == null ? null : current.extendable();
+      if (extendable != null) {
+        all.add(extendable);
+      }
+    }
+    return all;
   }
 
   Collection<GroupMemberState> all() {

@@ -4,6 +4,7 @@ import io.baton.agent.ActiveMember;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.agreement.OfferedPeers;
+import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.job.JobStatus;
 import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
@@ -147,10 +148,16 @@ public sealed interface InboundMessage {
   }
 
   /** Confirms that the renewal for the keepalive with the given {@code number} has been applied. */
-  record Ack(long session, long revision, long number, List<Coverage> covered)
+  record Ack(
+      long session, long revision, long number, List<Coverage> covered, @Nullable Ticket ticket)
       implements InboundMessage {
     public Ack {
       covered = List.copyOf(covered);
+    }
+
+    /** Creates an acknowledgement that cannot be extended. */
+    public Ack(long session, long revision, long number, List<Coverage> covered) {
+      this(session, revision, number, covered, null);
     }
 
     @Override
@@ -179,8 +186,20 @@ public sealed interface InboundMessage {
       long joinId,
       String group,
       @Nullable Coverage joined,
-      @Nullable JoinRefused refused)
+      @Nullable JoinRefused refused,
+      @Nullable Ticket ticket)
       implements InboundMessage {
+    /** Creates a response that cannot be extended. */
+    public JoinAnswer(
+        long session,
+        long revision,
+        long joinId,
+        String group,
+        @Nullable Coverage joined,
+        @Nullable JoinRefused refused) {
+      this(session, revision, joinId, group, joined, refused, null);
+    }
+
     @Override
     public void accept(Handler handler) {
       handler.joinAnswer(this);

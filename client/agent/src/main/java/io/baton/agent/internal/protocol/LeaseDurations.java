@@ -24,6 +24,20 @@ public final class LeaseDurations {
     return sentAt + ttl - ttl / 1000 * driftPermille - margin(ttlMillis);
   }
 
+  /** Returns the latest deadline that extensions of an acknowledged message may reach. */
+  long extensionLimit(long sentAt, long ttlMillis, long maxTtlMillis) {
+    return deadline(sentAt, maxTtlMillis) + margin(maxTtlMillis) - margin(ttlMillis);
+  }
+
+  /**
+   * Returns how late an acknowledgement may be before the agent asks for an extension. That is more
+   * than the leader's batching delay, and leaves most of the lease's spare time for retries.
+   */
+  long overdueAfter(long ttlMillis, long keepAliveNanos) {
+    long spare = Math.max(0, deadline(0, ttlMillis) - keepAliveNanos);
+    return Math.min(LeaseFormulas.defaultKeepaliveNanos(ttlMillis) / 2, spare / 3);
+  }
+
   /**
    * Returns the longest time, in local nanoseconds, that the given milliseconds on another
    * machine's clock can take.

@@ -125,7 +125,7 @@ final class MessageHandler implements InboundMessage.Handler {
     for (InboundMessage.Coverage coverage : message.covered()) {
       GroupMemberState member = groups.visit(coverage.group(), now.nanos());
       if (member != null) {
-        member.onRenewed(coverage, sentAt);
+        member.onRenewed(coverage, message.ticket(), sentAt);
       }
     }
     context.effects().keepAliveAcknowledged(now.nanos() - sentAt);

@@ -58,12 +58,16 @@ public final class SessionState {
     revisions.reset();
   }
 
+  public String agentId() {
+    return agentId;
+  }
+
   void clear() {
     id = 0;
   }
 
   /** Returns the cluster's id, or an empty string before the first Welcome. */
-  String clusterId() {
+  public String clusterId() {
     return clusterId;
   }
 

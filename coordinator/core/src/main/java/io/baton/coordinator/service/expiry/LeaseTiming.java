@@ -33,7 +33,7 @@ public final class LeaseTiming {
    * Returns the TTL plus the drift bound. After this much time on the coordinator's clock, the TTL
    * has also elapsed on the agent's clock.
    */
-  long expiryNanos(long ttlMillis) {
+  public long expiryNanos(long ttlMillis) {
     return TimeUnit.MICROSECONDS.toNanos(ttlMillis * (1000 + driftPermille));
   }
 

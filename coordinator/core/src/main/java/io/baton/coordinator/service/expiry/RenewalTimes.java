@@ -19,6 +19,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,11 +29,18 @@ import org.jspecify.annotations.Nullable;
  * records.
  */
 public final class RenewalTimes {
+  /** The log index of an entry that is known only from a snapshot. */
+  public static final long IN_SNAPSHOT = 0;
+
+  /** A log entry, and the time at which it was applied. */
+  public record Applied(long index, long atNanos) {}
+
   /** The last renewal of a session. */
   public static final class LastRenewal {
     public final long session;
     public long renewalNumber;
     public long atNanos;
+    private long index;
 
     LastRenewal(long session, long renewalNumber, long atNanos) {
       this.session = session;
@@ -42,10 +50,10 @@ public final class RenewalTimes {
   }
 
   /** A revoked lease, identified by its epoch, and the time at which the revocation was applied. */
-  record Revocation(String group, int slot, long epoch, long atNanos) {}
+  record Revocation(String group, int slot, long epoch, long index, long atNanos) {}
 
   /** A revoked lock claim, and the time at which the revocation was applied. */
-  record RevokedClaim(String group, long epoch, long atNanos) {}
+  record RevokedClaim(String group, long epoch, long index, long atNanos) {}
 
   private record HoldKey(String group, long specRevision) {}
 
@@ -54,12 +62,16 @@ public final class RenewalTimes {
 
   private final LinkedHashMap<Long, Revocation> revoked = new LinkedHashMap<>();
   private final Map<Long, RevokedClaim> revokedClaims = new LinkedHashMap<>();
-  private final Map<HoldKey, Long> holds = new HashMap<>();
+  private final Map<HoldKey, Applied> holds = new HashMap<>();
   private final DelayTimes delays = new DelayTimes();
   private final Map<Long, Long> disconnected = new HashMap<>();
 
+  /** The log index of the changes that are being recorded. */
+  private long index;
+
   /** Records the changes of a round that has just been applied. */
-  public void observe(RoundResult result, ClusterState state, long leaseNanos) {
+  public void observe(long logIndex, RoundResult result, ClusterState state, long leaseNanos) {
+    index = logIndex;
     for (RenewalResult renewal : result.renewals()) {
       if (!renewal.isSessionGone()) {
         recordRenewal(renewal.session(), renewal.renewalNumber(), leaseNanos);
@@ -96,7 +108,7 @@ public final class RenewalTimes {
       case LEASE_REVOKED ->
           revoked.put(
               event.epoch(),
-              new Revocation(event.group(), event.slot(), event.epoch(), leaseNanos));
+              new Revocation(event.group(), event.slot(), event.epoch(), index, leaseNanos));
       case LEASE_ENDED -> revoked.remove(event.epoch());
       case GROUP_CHANGED, TTL_SETTLED, GROUP_REMOVED ->
           trackTtlReductions(event.group(), state.group(event.group()), leaseNanos);
@@ -107,7 +119,7 @@ public final class RenewalTimes {
   private void trackClaim(Entity.Key key, @Nullable Entity value, long leaseNanos) {
     if (value instanceof LockClaimState claim && claim.phase() == LockClaimState.Phase.REVOKED) {
       revokedClaims.putIfAbsent(
-          claim.epoch(), new RevokedClaim(claim.group(), claim.epoch(), leaseNanos));
+          claim.epoch(), new RevokedClaim(claim.group(), claim.epoch(), index, leaseNanos));
     } else if (key.kind() == Entity.Kind.CLAIM) {
       revokedClaims.remove(key.number());
     }
@@ -120,6 +132,7 @@ public final class RenewalTimes {
     }
     entry.renewalNumber = renewalNumber;
     entry.atNanos = leaseNanos;
+    entry.index = index;
     renewed.put(session, entry);
   }
 
@@ -127,7 +140,7 @@ public final class RenewalTimes {
     holds.keySet().removeIf(k -> k.group().equals(name) && !isStillPending(k, group));
     if (group != null) {
       for (GroupInfo.Hold hold : group.info().holds()) {
-        holds.putIfAbsent(new HoldKey(name, hold.specRevision()), leaseNanos);
+        holds.putIfAbsent(new HoldKey(name, hold.specRevision()), new Applied(index, leaseNanos));
       }
     }
   }
@@ -143,6 +156,7 @@ public final class RenewalTimes {
    * (protocol rule 5).
    */
   public void adopt(ClusterState state, long leaseNanos) {
+    index = IN_SNAPSHOT;
     renewed.keySet().removeIf(id -> state.session(id) == null);
     for (Session session : state.sessions()) {
       LastRenewal entry = renewed.get(session.id());
@@ -165,7 +179,8 @@ public final class RenewalTimes {
       for (Slot slot : group.slots().values()) {
         Lease lease = slot.lease();
         if (lease != null && lease.isRevoked()) {
-          Revocation entry = new Revocation(lease.group(), lease.slot(), lease.epoch(), leaseNanos);
+          Revocation entry =
+              new Revocation(lease.group(), lease.slot(), lease.epoch(), index, leaseNanos);
           revoked.put(lease.epoch(), before.getOrDefault(lease.epoch(), entry));
         }
       }
@@ -197,7 +212,27 @@ public final class RenewalTimes {
    * if it has no record of it.
    */
   long hold(String group, long specRevision, long fallback) {
-    return holds.getOrDefault(new HoldKey(group, specRevision), fallback);
+    Applied applied = holds.get(new HoldKey(group, specRevision));
+    return applied == null ? fallback : applied.atNanos();
+  }
+
+  public Applied ofRenewal(long session) {
+    LastRenewal entry = Objects.requireNonNull(renewed.get(session));
+    return new Applied(entry.index, entry.atNanos);
+  }
+
+  public Applied ofRevocation(long epoch) {
+    Revocation entry = Objects.requireNonNull(revoked.get(epoch));
+    return new Applied(entry.index(), entry.atNanos());
+  }
+
+  public Applied ofRevokedClaim(long epoch) {
+    RevokedClaim entry = Objects.requireNonNull(revokedClaims.get(epoch));
+    return new Applied(entry.index(), entry.atNanos());
+  }
+
+  public Applied ofTtlReduction(String group, long specRevision) {
+    return Objects.requireNonNull(holds.get(new HoldKey(group, specRevision)));
   }
 
   /** Returns whether any TTL reduction is still waiting for the old TTL to elapse. */

@@ -156,7 +156,8 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
             session,
             core.state().revision(),
             keepalive,
-            AssignmentBuilder.coverage(core.state(), renewed)));
+            AssignmentBuilder.coverage(core.state(), renewed),
+            core.ticket()));
   }
 
   @Override
@@ -359,7 +360,14 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
       sendAssignment(join.group());
     }
     stream.send(
-        new ToAgent.JoinAnswer(session, state.revision(), joinId, join.group(), covered, refused));
+        new ToAgent.JoinAnswer(
+            session,
+            state.revision(),
+            joinId,
+            join.group(),
+            covered,
+            refused,
+            covered == null ? null : core.ticket()));
     if (covered != null) {
       sendView(join.group());
     }

@@ -4,6 +4,7 @@ import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ResponseHandler;
+import io.baton.coordinator.service.extension.Ticket;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
@@ -25,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the agent streams that are connected to the leader. Only the newest stream of a session is
@@ -53,6 +55,9 @@ public final class AgentStreamRegistry {
     ClusterState state();
 
     LeaderHint hint();
+
+    /** Returns the ticket for the round that has just been applied, if it has one. */
+    @Nullable Ticket ticket();
 
     int driftPermille();
 

@@ -2,6 +2,7 @@ package io.baton.coordinator.service.session;
 
 import io.baton.coordinator.service.expiry.LeaseTiming;
 import io.baton.coordinator.service.expiry.RenewalTimes;
+import io.baton.coordinator.service.extension.Extensions;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
@@ -17,12 +18,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds back the join of a restarted member until it is clear whether the old session is still
  * alive (protocol rule 18). If the old session renews, two processes are using the same member id.
- * If it does not renew for two keepalive intervals, the new incarnation takes its place. That time
- * is counted from the last renewal that this leader applied, or from when the leader became ready,
- * whichever is later.
+ * If it neither renews nor extends for two keepalive intervals, the new incarnation takes its
+ * place. That time is counted from the last renewal that this leader applied, or from when the
+ * leader became ready, whichever is later.
  */
 public final class PendingTakeovers {
   private final RenewalTimes renewalTimes;
+  private final Extensions extensions;
   private final LinkedHashMap<MembershipRef, HeldJoin> held = new LinkedHashMap<>();
 
   /** A join that is being held back, and the callback that proposes it. */
@@ -38,7 +40,8 @@ public final class PendingTakeovers {
     void propose(LeaderCommand.@Nullable Takeover takeover);
   }
 
-  public PendingTakeovers(RenewalTimes renewalTimes) {
+  public PendingTakeovers(RenewalTimes renewalTimes, Extensions extensions) {
+    this.extensions = extensions;
     this.renewalTimes = renewalTimes;
   }
 
@@ -92,6 +95,10 @@ public final class PendingTakeovers {
     long silentNanos = leaseNanos - Math.max(old.atNanos, readyNanos);
     if (silentNanos
         < 2 * LeaseTiming.maxKeepaliveNanos(group.info().spec(), holdsLease(heldJoin, state))) {
+      return null;
+    }
+    if (extensions.isExtendedWithin(
+        heldJoin.oldSession, 2 * LeaseTiming.maxKeepaliveNanos(group.info().spec(), false))) {
       return null;
     }
     LeaderCommand.Takeover takeover =

@@ -1,6 +1,7 @@
 package io.baton.coordinator.service.session;
 
 import io.baton.coordinator.service.LeaderHint;
+import io.baton.coordinator.service.extension.Ticket;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.job.JobState;
 import io.baton.coordinator.state.lock.ClaimRef;
@@ -162,7 +163,14 @@ public sealed interface ToAgent {
       @Nullable ChangeCause releaseCause) {}
 
   /** Confirms that the renewal with the keepalive number {@code number} has been applied. */
-  record Ack(long session, long revision, long number, List<Coverage> covered) implements ToAgent {}
+  record Ack(
+      long session, long revision, long number, List<Coverage> covered, @Nullable Ticket ticket)
+      implements ToAgent {
+    /** Creates an acknowledgement that cannot be extended. */
+    public Ack(long session, long revision, long number, List<Coverage> covered) {
+      this(session, revision, number, covered, null);
+    }
+  }
 
   /**
    * A membership that an acknowledgement renews. Its TTL counts from the time at which the agent
@@ -177,8 +185,20 @@ public sealed interface ToAgent {
       long joinId,
       String group,
       @Nullable Coverage joined,
-      Outcome.@Nullable Rejected refused)
-      implements ToAgent {}
+      Outcome.@Nullable Rejected refused,
+      @Nullable Ticket ticket)
+      implements ToAgent {
+    /** Creates a response that cannot be extended. */
+    public JoinAnswer(
+        long session,
+        long revision,
+        long joinId,
+        String group,
+        @Nullable Coverage joined,
+        Outcome.@Nullable Rejected refused) {
+      this(session, revision, joinId, group, joined, refused, null);
+    }
+  }
 
   /** The active members and the number of slots of one of the session's groups. */
   record GroupView(long session, long revision, String group, int slots, List<Active> active)

@@ -107,7 +107,11 @@ public enum Feature {
   REVISION_SKIPS(
       5,
       "Skipping the revisions that a leader with a wrong state has shown to agents. Lower "
-          + "levels take them for a rollback, and block grants.");
+          + "levels take them for a rollback, and block grants."),
+  LEASE_EXTENSIONS(
+      5,
+      "[Extensions](../concepts/leases.md#coordinator-failures), which keep leases and locks "
+          + "through elections and stalled disks.");
 
   private final int level;
   private final String description;

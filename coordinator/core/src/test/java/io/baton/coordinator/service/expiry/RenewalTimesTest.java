@@ -43,7 +43,7 @@ final class RenewalTimesTest {
       long leaseNanos, List<Renewal> renewals, List<CommandRequest> requests) {
     RoundId id = new RoundId(new UUID(0, 1), ++sequence);
     RoundResult result = state.apply(TestCommands.round(id, 0, renewals, requests));
-    renewalTimes.observe(result, state, leaseNanos);
+    renewalTimes.observe(1, result, state, leaseNanos);
     return result;
   }
 
@@ -173,7 +173,7 @@ final class RenewalTimesTest {
     join(2, session, "m");
     long epoch = revoke(7, session);
     assertThat(renewalTimes.revocations())
-        .containsExactly(new RenewalTimes.Revocation("g", 0, epoch, 7));
+        .containsExactly(new RenewalTimes.Revocation("g", 0, epoch, 1, 7));
     apply(9, new AgentCommand.Stopped(session, "g", 0, epoch));
     assertThat(renewalTimes.revocations()).isEmpty();
   }
@@ -186,11 +186,11 @@ final class RenewalTimesTest {
     long epoch = revoke(7, session);
     renewalTimes.adopt(state, 900);
     assertThat(renewalTimes.revocations())
-        .containsExactly(new RenewalTimes.Revocation("g", 0, epoch, 7));
+        .containsExactly(new RenewalTimes.Revocation("g", 0, epoch, 1, 7));
     RenewalTimes restarted = new RenewalTimes();
     restarted.adopt(state, 900);
     assertThat(restarted.revocations())
-        .containsExactly(new RenewalTimes.Revocation("g", 0, epoch, 900));
+        .containsExactly(new RenewalTimes.Revocation("g", 0, epoch, RenewalTimes.IN_SNAPSHOT, 900));
   }
 
   @Test

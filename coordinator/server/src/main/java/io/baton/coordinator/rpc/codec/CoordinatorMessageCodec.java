@@ -5,6 +5,7 @@ import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.RequestFailure;
+import io.baton.coordinator.service.extension.Ticket;
 import io.baton.coordinator.service.session.ToAgent;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.proto.v1.Ack;
@@ -188,7 +189,18 @@ public final class CoordinatorMessageCodec {
             .setRevision(ack.revision())
             .setNumber(ack.number());
     ack.covered().forEach(c -> wire.addCovered(coverage(c)));
+    if (ack.ticket() != null) {
+      wire.setTicket(ticket(ack.ticket()));
+    }
     return wire.build();
+  }
+
+  private static io.baton.proto.v1.Ticket ticket(Ticket ticket) {
+    return io.baton.proto.v1.Ticket.newBuilder()
+        .setIndex(ticket.index())
+        .setVoters(ticket.voters())
+        .setMaxTtlMillis(ticket.maxTtlMillis())
+        .build();
   }
 
   private static Coverage coverage(ToAgent.Coverage coverage) {
@@ -210,6 +222,9 @@ public final class CoordinatorMessageCodec {
     ToAgent.Coverage joined = answer.joined();
     if (joined != null) {
       wire.setJoined(coverage(joined));
+    }
+    if (answer.ticket() != null) {
+      wire.setTicket(ticket(answer.ticket()));
     }
     Outcome.Rejected refused = answer.refused();
     if (refused != null) {

@@ -311,14 +311,15 @@ public final class LockClaims {
       }
     }
     if (!unconfirmed.isEmpty()) {
-      List.copyOf(unconfirmed).forEach(claim -> confirm(claim, joinRevision, now));
+      boolean admitted = current != null && current.admitsGrantAt(now);
+      List.copyOf(unconfirmed).forEach(claim -> confirm(claim, joinRevision, admitted, now));
     }
   }
 
-  private void confirm(LockClaim claim, long joinRevision, long now) {
+  private void confirm(LockClaim claim, long joinRevision, boolean admitted, long now) {
     if (claim.joinRevision() != joinRevision) {
       beginRelease(claim);
-    } else if (validity != null && validity.coversAt(now)) {
+    } else if (admitted && validity != null && validity.coversAt(now)) {
       unconfirmed.remove(claim);
       claim.markHeld(validity, now);
       heldByEnd.add(claim);
@@ -360,6 +361,11 @@ public final class LockClaims {
   /** Returns whether the service holds a lock that it has yet to release. */
   public boolean holdsLock() {
     return !heldByEnd.isEmpty() || !overrun.isEmpty();
+  }
+
+  /** Returns whether a lock is held, or is granted and waits for a valid deadline. */
+  public boolean needsDeadline() {
+    return holdsLock() || !unconfirmed.isEmpty();
   }
 
   /** Returns whether no supervised work is running. */

@@ -1,0 +1,89 @@
+package io.baton.agent.internal.protocol.extension;
+
+import io.baton.agent.internal.protocol.CoreEffects;
+import io.baton.agent.internal.protocol.NanoTimes;
+import io.baton.agent.internal.protocol.SessionState;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the session's requests for extensions, and remembers what each of them covers.
+ *
+ * <p>One request covers all memberships. Their tickets differ only between a join and the next
+ * renewal. The request then has the oldest one, because a voter that extends a ticket would also
+ * extend any later one.
+ */
+public final class ExtensionRequests {
+  private static final int MAX_PENDING = 32;
+  private static final long MIN_RETRY = 100 * NanoTimes.MILLI;
+
+  /** A request's send time, and the acknowledgements that were the latest at that time. */
+  public record Sent(long at, List<Extendable> covered) {}
+
+  private final SessionState session;
+  private final CoreEffects effects;
+  private final TreeMap<Long, Sent> pending = new TreeMap<>();
+  private long lastNumber;
+  private long retryAt = NanoTimes.DISTANT_PAST;
+  private int attempts;
+
+  public ExtensionRequests(SessionState session, CoreEffects effects) {
+    this.session = session;
+    this.effects = effects;
+  }
+
+  /** Returns when to send a request, given the time from which an extension is needed. */
+  public long nextSendAt(long neededFrom) {
+    return Math.max(neededFrom, retryAt);
+  }
+
+  /** Asks two coordinators. Each request that is not confirmed moves on to the next two. */
+  public void send(long now, long keepAlive, List<Extendable> covered, List<String> coordinators) {
+    retryAt = now + Math.max(MIN_RETRY, keepAlive / 2);
+    if (covered.isEmpty()) {
+      return;
+    }
+    ExtensionRequest request = nextRequest(now, covered);
+    if (!pending.isEmpty()) {
+      attempts++;
+    }
+    pending.put(request.number(), new Sent(now, covered));
+    pending.remove(request.number() - MAX_PENDING);
+    for (int i = 0; i < Math.min(2, coordinators.size()); i++) {
+      int position = Math.floorMod(session.id() + 2L * attempts + i, coordinators.size());
+      effects.requestExtension(coordinators.get(position), request);
+    }
+  }
+
+  private ExtensionRequest nextRequest(long now, List<Extendable> covered) {
+    Ticket oldest = covered.get(0).ticket();
+    long ttlMillis = Long.MAX_VALUE;
+    long limit = NanoTimes.NEVER;
+    for (Extendable each : covered) {
+      oldest = each.ticket().index() < oldest.index() ? each.ticket() : oldest;
+      ttlMillis = Math.min(ttlMillis, each.ttlMillis());
+      limit = Math.min(limit, each.limit());
+    }
+    return new ExtensionRequest(
+        ++lastNumber,
+        session.clusterId(),
+        session.id(),
+        session.agentId(),
+        oldest,
+        ttlMillis,
+        (limit - now) / NanoTimes.MILLI);
+  }
+
+  /** Returns the confirmed request, or null if it no longer counts. */
+  public @Nullable Sent onConfirmed(long number) {
+    Sent sent = pending.get(number);
+    pending.headMap(number, true).clear();
+    return sent;
+  }
+
+  /** Ignores the responses to all earlier requests, as after a suspension (protocol rule 12). */
+  public void invalidateAll() {
+    pending.clear();
+  }
+}

@@ -1,0 +1,47 @@
+package io.baton.coordinator.service.extension;
+
+/**
+ * One voter's promises about one session. Tickets up to the <em>floor</em> are never extended
+ * again. The time of their last extension is kept apart, so that a holder that lives on newer
+ * tickets does not delay the end of a lease that it has already given up.
+ */
+final class SessionFloor {
+  private long floor;
+  private long extendedAtNanos;
+  private long extendedUpToFloorAtNanos;
+
+  /** Starts without a floor, and assumes an extension at the given time. */
+  SessionFloor(long extendedAtNanos) {
+    this.extendedAtNanos = extendedAtNanos;
+    this.extendedUpToFloorAtNanos = extendedAtNanos;
+  }
+
+  boolean extend(long index, long nowNanos) {
+    if (index <= floor) {
+      return false;
+    }
+    extendedAtNanos = nowNanos;
+    return true;
+  }
+
+  /** Raises the floor to the index, unless such a ticket may have been extended too recently. */
+  boolean consent(long index, long quietNanos, long nowNanos) {
+    long lastNanos = index <= floor ? extendedUpToFloorAtNanos : extendedAtNanos;
+    if (nowNanos - lastNanos <= quietNanos) {
+      return false;
+    }
+    raise(index);
+    return true;
+  }
+
+  void raise(long index) {
+    if (index > floor) {
+      floor = index;
+      extendedUpToFloorAtNanos = extendedAtNanos;
+    }
+  }
+
+  long extendedAtNanos() {
+    return extendedAtNanos;
+  }
+}
