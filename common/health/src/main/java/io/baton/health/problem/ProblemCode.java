@@ -146,6 +146,11 @@ public enum ProblemCode {
   NO_QUORUM(Area.COORDINATORS, Severity.DOWN),
   /** The coordinator that responded has no leader, so the active members are unknown. */
   NO_LEADER(Area.COORDINATORS, Severity.DOWN),
+  /**
+   * Renewals are overdue, so leases and locks live on extensions. They end {@code lease.max-ttl}
+   * after their last renewal.
+   */
+  LEASES_EXTENDED(Area.COORDINATORS, Severity.WARNING),
   /** A coordinator does not respond. */
   COORDINATOR_DOWN(Area.COORDINATORS, Severity.WARNING),
   /**

@@ -66,6 +66,7 @@ public final class Problems {
   public static Problems of(ProblemFacts facts) {
     List<Problem> found = new ArrayList<>();
     CoordinatorRules.check(facts, found::add);
+    ExtensionRule.check(facts, found::add);
     // Without a leader, nothing else in the status is known to be current.
     if (!facts.isLeaderless()) {
       List<GroupFacts> groups = facts.groups();

@@ -2,6 +2,7 @@ package io.baton.coordinator.raft;
 
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.raft.durability.CommitIndexFile;
+import io.baton.coordinator.raft.durability.ConfigurationListener;
 import io.baton.coordinator.raft.durability.DurabilityGuard;
 import io.baton.coordinator.raft.durability.RaftDirectory;
 import io.baton.coordinator.raft.durability.StoredBoundKeeper;
@@ -92,6 +93,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private volatile @Nullable Running running;
   private volatile LongConsumer syncListener = nanos -> {};
   private volatile LongConsumer leaderDownListener = term -> {};
+  private volatile ConfigurationListener configurations = ConfigurationListener.NONE;
 
   /** The components that exist between start and close. */
   private record Running(
@@ -146,6 +148,11 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     leaderDownListener = listener;
   }
 
+  /** Sets the listener for configuration entries. Must be called before {@link #start}. */
+  public void onConfiguration(ConfigurationListener listener) {
+    configurations = listener;
+  }
+
   /**
    * Validates the Raft directory and starts Ratis. The store must already be open at the newest
    * snapshot. Blocks for a few seconds.
@@ -195,7 +202,8 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             () -> division().getRaftLog().getLastCommittedIndex(),
             failure -> running().machine().notifyLogFailed(failure, null));
     RatisTimers.observe(self, group, boundKeeper, syncListener);
-    DurabilityGuard guard = new DurabilityGuard(config, directory.marker(), this::division);
+    DurabilityGuard guard =
+        new DurabilityGuard(config, directory.marker(), this::division, configurations);
     SnapshotFetcher fetcher =
         new SnapshotFetcher(groupName, snapshots, peers, guard, this::division);
     RemovalDetector removalDetector =

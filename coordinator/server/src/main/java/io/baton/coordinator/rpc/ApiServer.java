@@ -9,7 +9,9 @@ import io.baton.coordinator.service.BackupSource;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.VoterChanges;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.internal.v1.ExtensionVotesGrpc;
 import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.proto.v1.ExtensionServiceGrpc;
 import io.baton.proto.v1.SessionServiceGrpc;
 import io.baton.proto.v1.WatchServiceGrpc;
 import io.baton.tls.TlsOrPlain;
@@ -144,14 +146,16 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /**
-   * Selects the executor for each call. The admin, session and watch services never block, so they
-   * run on the transport thread: a thread handoff would cost more than their work. All other
-   * services use the thread pool, since calls between coordinators may wait for disk I/O.
+   * Selects the executor for each call. The services listed here never block, so they run on the
+   * transport thread: a thread handoff would cost more than their work. All other services use the
+   * thread pool, since calls between coordinators may wait for disk I/O.
    */
   private record ExecutorSelector(Executor threads) implements ServerCallExecutorSupplier {
     private static final Set<String> NON_BLOCKING_SERVICES =
         Set.of(
             AdminServiceGrpc.SERVICE_NAME,
+            ExtensionServiceGrpc.SERVICE_NAME,
+            ExtensionVotesGrpc.SERVICE_NAME,
             SessionServiceGrpc.SERVICE_NAME,
             WatchServiceGrpc.SERVICE_NAME);
 

@@ -30,6 +30,7 @@ import io.baton.coordinator.raft.RaftConfig;
 import io.baton.coordinator.raft.RatisLog;
 import io.baton.coordinator.raft.digest.Quarantine;
 import io.baton.coordinator.raft.digest.StateComparison;
+import io.baton.coordinator.raft.extension.RatisVoter;
 import io.baton.coordinator.raft.peer.PeerClients;
 import io.baton.coordinator.raft.peer.PeerPortProbe;
 import io.baton.coordinator.raft.voters.BootstrapPolicy;
@@ -41,6 +42,7 @@ import io.baton.coordinator.rpc.ApiOptions;
 import io.baton.coordinator.rpc.ApiServer;
 import io.baton.coordinator.rpc.CoordinatorIdentity;
 import io.baton.coordinator.rpc.DoctorEndpoint;
+import io.baton.coordinator.rpc.ExtensionEndpoint;
 import io.baton.coordinator.rpc.LoggingEndpoint;
 import io.baton.coordinator.rpc.auth.AuthInterceptor;
 import io.baton.coordinator.rpc.auth.GroupScope;
@@ -51,6 +53,8 @@ import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.service.CoordinatorCore;
 import io.baton.coordinator.service.CoreSettings;
 import io.baton.coordinator.service.Ticker;
+import io.baton.coordinator.service.extension.Extensions;
+import io.baton.coordinator.service.extension.VotedExtensions;
 import io.baton.coordinator.service.port.FaultHandler;
 import io.baton.coordinator.service.port.LogStatus;
 import io.baton.coordinator.service.round.InFlightLimit;
@@ -162,6 +166,7 @@ public final class CoordinatorServer {
       CoreThread core,
       PeerClients peers,
       RatisLog log,
+      RatisVoter votes,
       CoreSettings settings,
       CoordinatorCore node,
       CoreThreadQueries queries,
@@ -181,6 +186,7 @@ public final class CoordinatorServer {
       ApiServer grpc,
       OpsServer ops,
       AuthInterceptor auth,
+      ExtensionEndpoint extensions,
       ReadinessMonitor readiness,
       OnlineBackupSource backups) {}
 
@@ -262,8 +268,11 @@ public final class CoordinatorServer {
                 .withListener(hooks::onEvent)
                 .withListener(failures::onEvent)
                 .withListener(metrics::onEvent));
+    RatisVoter votes = new RatisVoter(peers, core, ticker);
+    log.onConfiguration(votes);
+    Extensions extensions = new VotedExtensions(votes.voter());
     CoordinatorCore node =
-        callOnCore(core, () -> new CoordinatorCore(settings, ports, store.reload()));
+        callOnCore(core, () -> new CoordinatorCore(settings, ports, extensions, store.reload()));
     CoreThreadQueries queries = new CoreThreadQueries(node, core);
     RatisVoterChanges voterChanges =
         resources.add(
@@ -272,7 +281,17 @@ public final class CoordinatorServer {
     PeerService peerService = new PeerService(raft, directory, store, trust);
     Monitors monitors = new Monitors(backupOutcomes, metrics, diskMonitor, failures);
     return new Consensus(
-        raft, core, peers, log, settings, node, queries, voterChanges, peerService, monitors);
+        raft,
+        core,
+        peers,
+        log,
+        votes,
+        settings,
+        node,
+        queries,
+        voterChanges,
+        peerService,
+        monitors);
   }
 
   /**
@@ -310,6 +329,8 @@ public final class CoordinatorServer {
     OnlineBackupSource backups = new OnlineBackupSource(config.cluster(), node, core);
     ElectionGate requests = new ElectionGate(core, ticker);
     log.onLeaderDown(term -> requests.holdUntil(() -> node.hasLeaderAfter(term)));
+    ExtensionEndpoint extensions =
+        resources.add(new ExtensionEndpoint(consensus.votes().voter(), auth));
     ApiServer grpc =
         resources.add(
             openPort(
@@ -328,6 +349,8 @@ public final class CoordinatorServer {
                         CoordinatorServer::hash,
                         List.of(
                             consensus.peerService(),
+                            consensus.votes(),
+                            extensions,
                             doctor,
                             new LoggingEndpoint(own.id(), auth, levels)))));
 
@@ -347,7 +370,7 @@ public final class CoordinatorServer {
           .filter(path -> config.node().rootRedirect() || !path.equals("/"))
           .forEach(path -> ops.route(path, page));
     }
-    return new Api(grpc, ops, auth, readiness, backups);
+    return new Api(grpc, ops, auth, extensions, readiness, backups);
   }
 
   private OpsServer openHttp(
@@ -438,6 +461,7 @@ public final class CoordinatorServer {
     inDirectory(
         storage.data(),
         () -> log.start(comparison.listener(), queries::entities, core::completedClientTasks));
+    consensus.votes().start(log.division());
     logBound("Raft", own.raft().bind().resolve());
     core.scheduleTicks(node::tick, node::nextDeadlineNanos);
     peerService.setRegistry(queries::registryEntry);
@@ -458,6 +482,8 @@ public final class CoordinatorServer {
         resources.add(new ProblemMonitor(grpc.inProcess(), () -> isLeader(log)));
     grpc.publish(consensus.monitors().failures());
     grpc.publish(problems);
+    grpc.publish(api.extensions());
+    api.extensions().keepWarm();
     consensus.monitors().metrics().problems(problems::read);
     grpc.startServing();
     if (config.node().grpcHealth() == GrpcHealth.STARTUP) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.raft.durability.CommitIndexFile;
+import io.baton.coordinator.raft.durability.ConfigurationListener;
 import io.baton.coordinator.raft.durability.DurabilityGuard;
 import io.baton.coordinator.raft.snapshot.TestNode;
 import io.baton.testing.Tier;
@@ -62,7 +63,8 @@ class DurabilityGuardTest {
     await().atMost(TestCluster.TIMEOUT).until(node::isStarted);
     division = node.log.division();
     DurabilityGuard guard =
-        new DurabilityGuard(node.config, node.directory.marker(), () -> division);
+        new DurabilityGuard(
+            node.config, node.directory.marker(), () -> division, ConfigurationListener.NONE);
     server = guard.wrap(division.getRaftServer());
   }
 

@@ -142,7 +142,7 @@ final class SimulatedLeader implements AutoCloseable {
   private void runTasks() {
     boolean progress = true;
     while (progress) {
-      tasks.run(state, leaseNanos, leaseNanos, 0, wallMillis());
+      tasks.run(state, leaseNanos, leaseNanos, 0, wallMillis(), due -> due);
       List<Outcome> outcomes =
           proposed.isEmpty()
               ? List.of()
@@ -203,7 +203,7 @@ final class SimulatedLeader implements AutoCloseable {
         result.events(),
         result.lasting(),
         state.cluster().compactedRevision());
-    renewalTimes.observe(result, state, leaseNanos);
+    renewalTimes.observe(1, result, state, leaseNanos);
     holdTimes.observe(result.touched(), leaseNanos);
     tasks.observe(result);
     return result.outcomes();

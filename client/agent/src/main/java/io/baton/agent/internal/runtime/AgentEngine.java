@@ -680,6 +680,11 @@ public final class AgentEngine {
     }
 
     @Override
+    public void extended(long number) {
+      drive((c, now) -> c.onExtended(now, number));
+    }
+
+    @Override
     public void promiseReceived(String group, long number, long promisedMillis) {
       drive((c, now) -> c.onPromiseResponse(now, group, number, promisedMillis));
     }

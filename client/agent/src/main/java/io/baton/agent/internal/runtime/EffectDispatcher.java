@@ -18,6 +18,7 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
+import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.transport.GrpcTransport;
@@ -55,6 +56,8 @@ final class EffectDispatcher implements CoreEffects {
     void stoppedByForce(LeaseLifecycle lifecycle, String reason);
 
     void keepAliveAcknowledged(long latencyNanos);
+
+    void extended(long number);
 
     void evaluating(String group);
 
@@ -151,6 +154,12 @@ final class EffectDispatcher implements CoreEffects {
   @Override
   public void abandonStream(long number) {
     outbox.execute(() -> transport.abandon(number));
+  }
+
+  @Override
+  public void requestExtension(String address, ExtensionRequest request) {
+    outbox.execute(
+        () -> transport.extend(address, request, () -> inputs.extended(request.number())));
   }
 
   @Override

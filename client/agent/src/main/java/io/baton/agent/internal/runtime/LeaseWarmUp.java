@@ -12,6 +12,7 @@ import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.KnownLeader;
+import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.transport.CoordinatorChannels;
 import java.time.Duration;
 import java.util.List;
@@ -76,11 +77,16 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
             GROUP, SESSION, 0, TTL_MILLIS, new KnownLeader(1, "", List.of())));
     deliver(engine, new InboundMessage.CompleteSet(SESSION, 1, List.of(grant(null))));
     InboundMessage.Coverage covered = new InboundMessage.Coverage(GROUP, 1, TTL_MILLIS);
-    deliver(engine, new InboundMessage.Ack(SESSION, 1, 1, List.of(covered)));
+    deliver(
+        engine,
+        new InboundMessage.Ack(SESSION, 1, 1, List.of(covered), new Ticket(1, 1, 2 * TTL_MILLIS)));
     CallbackRun onActive = engine.groupRuntimes().get(GROUP).calls().currentCall();
     if (onActive != null) {
       onActive.run();
     }
+    advance(TTL_MILLIS / 3);
+    engine.tick();
+    engine.drive((core, now) -> core.onExtended(now, 1));
     deliver(engine, grant(Cause.SWITCHOVER));
     advance(TTL_MILLIS);
     for (int i = 0; i < MAX_TICKS && !ended; i++) {

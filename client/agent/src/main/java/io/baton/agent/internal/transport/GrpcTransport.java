@@ -1,6 +1,7 @@
 package io.baton.agent.internal.transport;
 
 import io.baton.agent.internal.protocol.OutboundMessage;
+import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Carries the session stream to a coordinator over gRPC. */
@@ -55,6 +56,11 @@ public final class GrpcTransport implements SessionTransport {
       closeCurrent();
       channels.reconnectAfterTimeout(streamAddress, System.nanoTime());
     }
+  }
+
+  @Override
+  public void extend(String address, ExtensionRequest request, Runnable onConfirmed) {
+    ExtensionCall.start(channels.channelTo(address), request, onConfirmed);
   }
 
   private void closeCurrent() {

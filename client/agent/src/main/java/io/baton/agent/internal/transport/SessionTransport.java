@@ -1,6 +1,7 @@
 package io.baton.agent.internal.transport;
 
 import io.baton.agent.internal.protocol.OutboundMessage;
+import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 
 /**
  * Carries an agent's session stream. Only the newest stream is open; calls for an earlier one are
@@ -13,6 +14,9 @@ public interface SessionTransport {
   void send(long number, OutboundMessage message);
 
   void close(long number);
+
+  /** Asks a coordinator for an extension. This needs no stream. */
+  default void extend(String address, ExtensionRequest request, Runnable onConfirmed) {}
 
   /** Closes a stream that has stopped responding. Its connection must not be reused. */
   default void abandon(long number) {

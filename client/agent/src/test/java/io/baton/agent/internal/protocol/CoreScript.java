@@ -1,6 +1,5 @@
 package io.baton.agent.internal.protocol;
 
-import io.baton.agent.internal.protocol.stream.Connections;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
@@ -13,7 +12,10 @@ import io.baton.agent.internal.protocol.agreement.GivenPromises;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
+import io.baton.agent.internal.protocol.extension.ExtensionRequest;
+import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
+import io.baton.agent.internal.protocol.stream.Connections;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -41,6 +43,8 @@ public final class CoreScript implements CoreEffects {
   public final AgentCore core;
   public final List<String> lines = new ArrayList<>();
   final List<OutboundMessage> sent = new ArrayList<>();
+  public final List<ExtensionRequest> extensions = new ArrayList<>();
+  public @Nullable Ticket ticket;
   public long ttlMillis = 10_000;
   public long keepaliveMillis;
   int maxActive = 1;
@@ -233,7 +237,11 @@ public final class CoreScript implements CoreEffects {
   public void ack(long number) {
     receive(
         new InboundMessage.Ack(
-            SESSION, revision, number, List.of(new Coverage(GROUP, JOIN_REVISION, ttlMillis))));
+            SESSION,
+            revision,
+            number,
+            List.of(new Coverage(GROUP, JOIN_REVISION, ttlMillis)),
+            ticket));
   }
 
   public void ackLatest() {
@@ -404,6 +412,11 @@ public final class CoreScript implements CoreEffects {
   }
 
   // ------------------------------------------------------------------ effects
+
+  @Override
+  public void requestExtension(String to, ExtensionRequest request) {
+    extensions.add(request);
+  }
 
   @Override
   public void openStream(long number, String to, OutboundMessage.Open open) {

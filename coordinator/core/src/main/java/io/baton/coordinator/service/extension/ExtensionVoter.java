@@ -83,7 +83,7 @@ public final class ExtensionVoter {
 
   /** Returns the positions of the requests that this voter agrees to. Agreement is binding. */
   public BitSet respond(List<? extends VoterRequest> requests) {
-    long latestVoters = port.latest().fingerprint();
+    long latestVoters = latestVoters();
     long flushedIndex = port.flushedIndex();
     BitSet agreed = new BitSet();
     for (int i = 0; i < requests.size(); i++) {
@@ -178,6 +178,11 @@ public final class ExtensionVoter {
   }
 
   // ------------------------------------------------------------------ queries
+
+  /** Returns the fingerprint that a ticket must have. */
+  public long latestVoters() {
+    return port.latest().fingerprint();
+  }
 
   /** Returns the session's member id by group, as far as this coordinator has applied the log. */
   public synchronized Map<String, String> memberships(long session) {

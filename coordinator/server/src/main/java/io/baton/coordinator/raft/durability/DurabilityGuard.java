@@ -31,6 +31,7 @@ import org.apache.ratis.util.ProtoUtils;
  */
 public final class DurabilityGuard implements StorageListener {
   private final Supplier<RaftServer.Division> division;
+  private final ConfigurationListener configurations;
   private final VoteFile voteFile;
   private final VotersFile votersFile;
   private final PendingAppends pending = new PendingAppends();
@@ -42,7 +43,11 @@ public final class DurabilityGuard implements StorageListener {
   private final Object offerLock = new Object();
 
   public DurabilityGuard(
-      RaftConfig config, DirectoryMarker marker, Supplier<RaftServer.Division> division) {
+      RaftConfig config,
+      DirectoryMarker marker,
+      Supplier<RaftServer.Division> division,
+      ConfigurationListener configurations) {
+    this.configurations = configurations;
     this.division = division;
     this.voteFile = new VoteFile(config, marker);
     this.votersFile = new VotersFile(config, marker);
@@ -83,6 +88,11 @@ public final class DurabilityGuard implements StorageListener {
             .getRaftLog();
     if (request.getEntriesCount() == 0) {
       return heartbeat(server, log, request);
+    }
+    for (LogEntryProto entry : request.getEntriesList()) {
+      if (entry.hasConfigurationEntry()) {
+        configurations.appending(entry);
+      }
     }
     CompletableFuture<AppendEntriesReplyProto> reply;
     synchronized (appendLock) {
@@ -189,6 +199,7 @@ public final class DurabilityGuard implements StorageListener {
 
   @Override
   public void votersChanged(LogEntryProto entry) {
+    configurations.applied(entry);
     try {
       votersFile.copy(entry);
     } catch (IOException e) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * but admins. All methods are pure functions.
  */
 public final class Permissions {
-  private static final String PEERS = "baton.internal.v1.Peer/";
+  private static final String PEERS = "baton.internal.v1.";
   private static final String ADMIN = "baton.v1.AdminService/";
   private static final AccessRule<Object> ADMINS = AccessRule.wholeCluster(Account.Role.ADMIN);
   private static final AccessRule<Object> AGENTS = AccessRule.wholeCluster(Account.Role.AGENT);
@@ -41,6 +41,7 @@ public final class Permissions {
     rules.put("baton.v1.DoctorService/Examine", AccessRule.noGroup(viewer));
     rules.put("baton.v1.AccessService/GetAudience", AGENTS);
     rules.put("baton.v1.SessionService/Session", AGENTS);
+    rules.put("baton.v1.ExtensionService/Extend", AGENTS);
     rules.put("baton.v1.SessionService/WatchLeader", AccessRule.anyRole());
     rules.put("grpc.reflection.v1.ServerReflection/ServerReflectionInfo", AccessRule.anyRole());
     return Map.copyOf(rules);
@@ -177,9 +178,14 @@ public final class Permissions {
       AccessControl access, Caller caller, @Nullable Session session) {
     return session == null
         ? Optional.empty()
-        : session.memberships().entrySet().stream()
-            .flatMap(each -> checkMember(access, caller, each.getKey(), each.getValue()).stream())
-            .findFirst();
+        : checkMemberships(access, caller, session.memberships());
+  }
+
+  static Optional<ErrorDetail> checkMemberships(
+      AccessControl access, Caller caller, Map<String, String> memberships) {
+    return memberships.entrySet().stream()
+        .flatMap(each -> checkMember(access, caller, each.getKey(), each.getValue()).stream())
+        .findFirst();
   }
 
   /**

@@ -17,6 +17,7 @@ import io.baton.coordinator.state.model.Account;
 import io.baton.proto.v1.ErrorDetail;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -132,6 +133,18 @@ public final class SessionAuthorizer {
               });
     }
     return why;
+  }
+
+  /**
+   * Checks whether the caller may extend a session with the given memberships. Unlike the other
+   * methods, it may be called on any thread.
+   *
+   * @return the error, or empty if it may
+   */
+  public static Optional<StatusRuntimeException> checkExtension(
+      AuthInterceptor auth, Caller caller, long session, Map<String, String> memberships) {
+    return Permissions.checkMemberships(auth.access(), caller, memberships)
+        .map(why -> auth.reject(caller, "extend session " + session, why));
   }
 
   /** Checks one membership, and records a denial for the status. */

@@ -44,6 +44,7 @@ final class RequestedGroupsTest {
       Set.of(
           "Hello",
           "WatchLeader",
+          "Extend",
           "ReportCrash",
           "ListCoordinators",
           "GetLogLevels",

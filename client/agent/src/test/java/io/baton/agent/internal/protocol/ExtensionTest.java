@@ -1,0 +1,93 @@
+package io.baton.agent.internal.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.agent.internal.protocol.extension.Ticket;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests protocol rule 20. A TTL of 10 s gives a deadline of 8.9 s, and a keepalive every 2 s. */
+class ExtensionTest {
+  private static final long MILLI = 1_000_000;
+
+  private final CoreScript script = new CoreScript().joined();
+
+  @BeforeEach
+  void receiveATicket() {
+    script.ticket = new Ticket(40, 1, 60_000);
+    script.ackLatest();
+  }
+
+  @Test
+  void aHolderAsksForNoExtensionWhileRenewalsAreOnTime() {
+    script.activate(30);
+    script.advanceRenewing(30_000);
+    assertThat(script.extensions).isEmpty();
+  }
+
+  @Test
+  void aStandbyAsksOnlyOnceAGrantWaitsForItsDeadline() {
+    script.advance(3_500);
+    assertThat(script.extensions).isEmpty();
+    script.advanceWithoutTick(5_300);
+    script.receive(script.assignment(CoreScript.hold(30)));
+    assertThat(script.isValid(script.lease(30))).isFalse();
+    confirm();
+    assertThat(script.isValid(script.lease(30))).isTrue();
+  }
+
+  @Test
+  void anExtensionCountsFromItsSendTimeWithTheAcknowledgedTtl() {
+    LeaseLifecycle lease = script.activate(30);
+    script.ttlMillis = 20_000;
+    script.receive(script.assignment(CoreScript.hold(30)));
+    script.advance(3_400);
+    assertThat(script.extensions).hasSize(2);
+    confirm();
+    assertThat(lease.remainingAt(script.now().nanos())).isEqualTo(8_500 * MILLI);
+  }
+
+  @Test
+  void extensionsKeepALeaseUntilNearlyTheMaximumTtl() {
+    LeaseLifecycle lease = script.activate(30);
+    long acknowledged = script.millis();
+    script.advance(3_000);
+    while (script.isValid(lease) && script.millis() < 100_000) {
+      confirm();
+      script.advance(100);
+    }
+    assertThat(script.millis() - acknowledged).isEqualTo(60_000 - 600 - 1_000);
+  }
+
+  @Test
+  void aLateConfirmationDoesNotReviveALease() {
+    LeaseLifecycle lease = script.activate(30);
+    script.advance(8_000);
+    script.advanceWithoutTick(900);
+    confirm();
+    assertThat(script.isValid(lease)).isFalse();
+  }
+
+  @Test
+  void aRequestFromBeforeASuspensionDoesNotCount() {
+    LeaseLifecycle lease = script.activate(30);
+    script.advance(3_000);
+    script.suspend(900);
+    confirm();
+    assertThat(lease.remainingAt(script.now().nanos())).isEqualTo(5_000 * MILLI);
+  }
+
+  @Test
+  void aSuspensionOfUnknownLengthEndsTheTicket() {
+    script.activate(30);
+    script.advance(2_900);
+    script.suspendUnmeasured();
+    script.advance(500);
+    assertThat(script.extensions).isEmpty();
+  }
+
+  private void confirm() {
+    script.core.onExtended(
+        script.now(), script.extensions.get(script.extensions.size() - 1).number());
+  }
+}

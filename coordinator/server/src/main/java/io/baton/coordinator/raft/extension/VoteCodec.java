@@ -1,0 +1,50 @@
+package io.baton.coordinator.raft.extension;
+
+import io.baton.coordinator.service.extension.VoterRequest;
+import io.baton.internal.v1.VoteRequest;
+import java.util.List;
+
+/** Converts the requests to a voter to and from their messages. */
+final class VoteCodec {
+  private VoteCodec() {}
+
+  static VoteRequest encode(String voter, List<? extends VoterRequest> requests) {
+    VoteRequest.Builder message = VoteRequest.newBuilder().setVoter(voter);
+    for (VoterRequest request : requests) {
+      VoteRequest.Item.Builder item =
+          VoteRequest.Item.newBuilder().setClusterId(request.clusterId());
+      if (request instanceof VoterRequest.Extension extension) {
+        item.setSession(extension.session())
+            .setIndex(extension.index())
+            .setExtension(
+                VoteRequest.Extension.newBuilder()
+                    .setAgentId(extension.agentId())
+                    .setVoters(extension.voters())
+                    .setTtlMillis(extension.ttlMillis())
+                    .setRemainingMillis(extension.remainingMillis()));
+      } else if (request instanceof VoterRequest.Barrier barrier) {
+        item.setSession(barrier.session())
+            .setIndex(barrier.index())
+            .setBarrierQuietNanos(barrier.quietNanos());
+      }
+      message.addItems(item);
+    }
+    return message.build();
+  }
+
+  /** An item of an unknown kind becomes an extension without voters, which is refused. */
+  static VoterRequest decode(VoteRequest.Item item) {
+    VoteRequest.Extension extension = item.getExtension();
+    return item.hasBarrierQuietNanos()
+        ? new VoterRequest.Barrier(
+            item.getClusterId(), item.getSession(), item.getIndex(), item.getBarrierQuietNanos())
+        : new VoterRequest.Extension(
+            item.getClusterId(),
+            item.getSession(),
+            extension.getAgentId(),
+            item.getIndex(),
+            extension.getVoters(),
+            extension.getTtlMillis(),
+            extension.getRemainingMillis());
+  }
+}
