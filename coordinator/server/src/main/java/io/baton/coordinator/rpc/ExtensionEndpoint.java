@@ -9,6 +9,7 @@ import io.baton.coordinator.rpc.query.StatusFacts;
 import io.baton.coordinator.service.extension.ExtensionVoter;
 import io.baton.coordinator.service.extension.MajorityPoll;
 import io.baton.coordinator.service.extension.VoterRequest;
+import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ExtendRequest;
 import io.baton.proto.v1.ExtendResponse;
@@ -38,7 +39,7 @@ public final class ExtensionEndpoint extends ExtensionServiceGrpc.ExtensionServi
   private static final long BATCH_MILLIS = 20;
 
   private static final long WARM_UP_SECONDS = 10;
-  private static final int MAX_ID_BYTES = 256;
+  private static final int MAX_ID_BYTES = StateLimits.MAX_TEXT_CHARS;
 
   private final ExtensionVoter voter;
   private final AuthInterceptor auth;

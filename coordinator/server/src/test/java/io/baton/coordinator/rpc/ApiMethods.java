@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.baton.internal.v1.ExtensionVotesGrpc;
 import io.baton.internal.v1.PeerGrpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServiceDescriptor;
@@ -53,6 +54,7 @@ public final class ApiMethods {
   public static List<MethodDescriptor<?, ?>> methods() throws Exception {
     List<MethodDescriptor<?, ?>> methods =
         new ArrayList<>(PeerGrpc.getServiceDescriptor().getMethods());
+    methods.addAll(ExtensionVotesGrpc.getServiceDescriptor().getMethods());
     try (Stream<Path> files = Files.list(Path.of("../../proto/src/main/protobuf/baton/v1"))) {
       for (Path file : files.toList()) {
         Matcher service = Pattern.compile("(?m)^service (\\w+)").matcher(Files.readString(file));

@@ -8,7 +8,7 @@ import java.util.function.BiConsumer;
 /** Asks all voters about a batch of requests, and counts their responses. Thread-safe. */
 public final class MajorityPoll<R extends VoterRequest> {
   /** Keeps a message well below the size that a coordinator accepts. */
-  private static final int MAX_BATCH = 400;
+  private static final int MAX_BATCH = 200;
 
   private final Voters voters;
   private final List<R> requests;

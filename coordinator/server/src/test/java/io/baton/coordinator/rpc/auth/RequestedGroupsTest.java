@@ -45,6 +45,7 @@ final class RequestedGroupsTest {
           "Hello",
           "WatchLeader",
           "Extend",
+          "Vote",
           "ReportCrash",
           "ListCoordinators",
           "GetLogLevels",
