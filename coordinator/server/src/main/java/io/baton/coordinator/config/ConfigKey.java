@@ -85,7 +85,7 @@ enum ConfigKey {
    * saves CPU time.
    */
   DELAY_STANDBY_RENEWALS("timing.delay-standby-renewals", "true"),
-  /** The maximum TTL of any group. It is fixed at bootstrap. */
+  /** The maximum TTL of any group, and the limit of extensions. It is fixed at bootstrap. */
   MAX_TTL(LeaseConfig.MAX, "60s"),
   /**
    * The TTL of a session that has not joined a group. A group without a TTL setting uses 5 s,

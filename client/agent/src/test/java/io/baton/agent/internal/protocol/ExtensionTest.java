@@ -6,7 +6,7 @@ import io.baton.agent.internal.protocol.extension.Ticket;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests protocol rule 20. A TTL of 10 s gives a deadline of 8.9 s, and a keepalive every 2 s. */
+/** Tests protocol rule 21. A TTL of 10 s gives a deadline of 8.9 s, and a keepalive every 2 s. */
 class ExtensionTest {
   private static final long MILLI = 1_000_000;
 

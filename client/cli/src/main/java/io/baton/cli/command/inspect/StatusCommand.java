@@ -95,14 +95,14 @@ public final class StatusCommand extends ClusterSubcommand {
   }
 
   /**
-   * Adds what a coordinator without a leader can still tell: which ones are down, and what to do.
+   * Adds what a coordinator that cannot commit can still tell: which ones are down, and what to do.
    */
   private CommandFailure withProblems(CommandFailure noLeader, ClusterClient cluster) {
     try {
       GetStatusResponse local = context.operator(cluster).localStatus();
       StatusDiagnosis diagnosis =
           StatusDiagnosis.of(local, List.of(), respondingCoordinators(cluster, local));
-      if (!diagnosis.facts().isLeaderless()) {
+      if (!diagnosis.facts().isLeaderless() && local.getExtendedSessions() == 0) {
         return noLeader;
       }
       List<String> lines = new ArrayList<>(noLeader.lines());

@@ -11,12 +11,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Holds back the commands that rely on an agent's deadline, until a majority confirms that no
- * extension has moved that deadline, and that none will (protocol rule 22). A consent never
+ * extension has moved that deadline, and that none will (protocol rule 23). A consent never
  * expires, so it may arrive late, even in a later term. Owned by the core thread.
  *
  * <p>It asks the voters of the applied configuration. Tickets of a later one have higher indexes
  * than any barrier. For tickets of an earlier one, it waits until their extensions have run out
- * (protocol rule 23).
+ * (protocol rule 24).
  */
 final class ExpiryBarrier {
   private static final long RETRY_NANOS = LeaseClock.TICK_NANOS / 2;

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One coordinator's votes on extensions and barriers (protocol rules 21 to 23). Its promises are
+ * One coordinator's votes on extensions and barriers (protocol rules 22 to 24). Its promises are
  * only in memory, so after a restart it assumes the worst: that it has just extended every ticket,
  * and has also promised to extend none that its log covers.
  *

@@ -1,5 +1,5 @@
 /**
- * Lets a lease outlast a stalled log (protocol rules 20 to 23). A renewal needs a leader and a
+ * Lets a lease outlast a stalled log (protocol rules 21 to 24). A renewal needs a leader and a
  * majority's disks. To keep a lease, it is enough that a majority promises not to give it away, and
  * that promise can live in memory.
  *

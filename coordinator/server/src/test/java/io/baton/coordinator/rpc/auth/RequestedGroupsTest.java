@@ -44,8 +44,6 @@ final class RequestedGroupsTest {
       Set.of(
           "Hello",
           "WatchLeader",
-          "Extend",
-          "Vote",
           "ReportCrash",
           "ListCoordinators",
           "GetLogLevels",

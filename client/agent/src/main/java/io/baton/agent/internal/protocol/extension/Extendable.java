@@ -1,7 +1,7 @@
 package io.baton.agent.internal.protocol.extension;
 
 /**
- * The last acknowledgement of a membership, which extensions can prolong (protocol rule 20).
+ * The last acknowledgement of a membership, which extensions can prolong (protocol rule 21).
  *
  * @param ttlMillis the acknowledged TTL. Extensions use it even if the group's TTL has changed
  * @param limit the deadline that no extension may exceed
