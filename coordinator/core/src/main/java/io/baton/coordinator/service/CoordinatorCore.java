@@ -356,7 +356,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     sendResults(result, now);
     journalPublisher.applied(term, index, result.events());
     if (isLeader()) {
-      leaderTasks.observe(result);
+      leaderTasks.observe(result, streams::needsDirectConnection);
       runLeaderStep(now, leaderTasks.hasFoundWork());
     }
     if (!result.events().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.baton.coordinator.service;
 
+import java.util.function.LongPredicate;
 import io.baton.coordinator.service.expiry.ExpiryScanner;
 import io.baton.coordinator.service.expiry.HistoryRetentionScanner;
 import io.baton.coordinator.service.expiry.LockHoldTimes;
@@ -86,9 +87,9 @@ final class LeaderTasks {
   }
 
   /** Updates the mass expiry detector with an applied round. */
-  void observe(RoundResult result) {
+  void observe(RoundResult result, LongPredicate needsDirectConnection) {
     for (RenewalResult renewal : result.renewals()) {
-      if (!renewal.isSessionGone()) {
+      if (!renewal.isSessionGone() && needsDirectConnection.test(renewal.session())) {
         massExpiryDetector.renewed(renewal.session());
       }
     }

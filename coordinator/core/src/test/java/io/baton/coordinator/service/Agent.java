@@ -22,6 +22,7 @@ public final class Agent {
   public long keepalive;
   boolean handlesReleaseRequests;
   public boolean forOneCommand;
+  boolean canUseRelay;
   private long session;
   private long joinId;
 
@@ -38,7 +39,7 @@ public final class Agent {
   public RecordingStream connect(MemoryCoordinator server, long number, long openSession) {
     stream = new RecordingStream();
     connection =
-        server.node.open(new OpenRequest(id, number, openSession, "", "", forOneCommand), stream);
+        server.node.open(new OpenRequest(id, number, openSession, "", "", forOneCommand, canUseRelay), stream);
     return stream;
   }
 

@@ -1,5 +1,8 @@
 package io.baton.coordinator.service;
 
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.Feature;
 import static io.baton.coordinator.service.MemoryLog.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -119,6 +122,34 @@ final class LeaderFaultTest {
   }
 
   @Test
+  void rule10_agentsThatCanUseARelayExpireWithoutATransfer() {
+    loseAgentsThatCanUseARelay(Feature.RELAYS.level());
+    assertThat(first.log.transfers).isEmpty();
+  }
+
+  @Test
+  void rule10_allAgentsCountWhileFollowersMayBeTooOldToRelay() {
+    loseAgentsThatCanUseARelay(Feature.RELAYS.level() - 1);
+    assertThat(first.log.transfers).hasSize(1);
+  }
+
+  private void loseAgentsThatCanUseARelay(int level) {
+    first.submit(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
+    cluster.run(10);
+    List<Agent> agents = new ArrayList<>();
+    for (int i = 0; i < 12; i++) {
+      Agent agent = new Agent("x" + i);
+      agent.canUseRelay = true;
+      agent.connect(first);
+      agents.add(agent);
+    }
+    runWith(agents, 3_000);
+    assertThat(sessions()).isEqualTo(12);
+    cluster.run(5_200);
+    assertThat(sessions()).isZero();
+  }
+
+  @Test
   void rule10_theTransferPrecedesTheFirstExpiryEvenIfDeadlinesAreStaggered() {
     List<Agent> agents = agents(20);
     runWith(agents, 1_000);
@@ -199,6 +230,15 @@ final class LeaderFaultTest {
     cluster.run(120, members.get(1));
     assertThat(cluster.holder()).isEqualTo("m1");
     assertThat(isMember("m0")).isFalse();
+  }
+
+  @Test
+  void rule19_aFailedRelayDoesNotStartDisconnectGrace() {
+    List<Agent> members = membersWithGrace(2, 1_000);
+    runWith(members, 1_000);
+    members.get(0).connection.relayFailed();
+    cluster.run(2_000, members.get(1));
+    assertThat(cluster.holder()).isEqualTo("m0");
   }
 
   @Test

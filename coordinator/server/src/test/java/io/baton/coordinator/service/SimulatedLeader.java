@@ -205,7 +205,7 @@ final class SimulatedLeader implements AutoCloseable {
         state.cluster().compactedRevision());
     renewalTimes.observe(1, result, state, leaseNanos);
     holdTimes.observe(result.touched(), leaseNanos);
-    tasks.observe(result);
+    tasks.observe(result, session -> true);
     return result.outcomes();
   }
 

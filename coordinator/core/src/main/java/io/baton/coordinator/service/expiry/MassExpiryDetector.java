@@ -12,6 +12,9 @@ import java.util.concurrent.TimeUnit;
  * least two. Two hosts may hold a thousand roles, and a leader that has lost every session has no
  * standby to promote.
  *
+ * <p>Only the sessions of agents that cannot use a relay count. The others reach the leader through
+ * any follower, so another leader would not help them.
+ *
  * <p>The leader then tries to transfer leadership at once, but only once per incident. It does
  * expire the sessions if the transfer has not succeeded within an election timeout, or if it became
  * leader through such a transfer itself.

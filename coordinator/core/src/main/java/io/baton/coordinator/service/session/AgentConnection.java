@@ -66,6 +66,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
 
   private final String agentId;
   private final long streamNumber;
+  private final boolean canUseRelay;
   private final AgentStream stream;
   private final AgentStreamRegistry.Core core;
   private final PendingTakeovers takeovers;
@@ -79,6 +80,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
 
   private long session;
   private boolean closed;
+  private boolean relayFailed;
   private int unanswered;
   private @Nullable Runnable requestNext;
 
@@ -96,6 +98,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     this.agentId = open.agentId();
     this.streamNumber = open.streamNumber();
     this.session = open.session();
+    this.canUseRelay = open.canUseRelay();
     this.stream = stream;
     this.core = core;
     this.takeovers = takeovers;
@@ -117,6 +120,14 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
    */
   long session() {
     return session;
+  }
+
+  boolean canUseRelay() {
+    return canUseRelay;
+  }
+
+  boolean hasRelayFailed() {
+    return relayFailed;
   }
 
   boolean isClosed() {
@@ -416,6 +427,12 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     closed = true;
     backlog.clear();
     onEnded.accept(this);
+  }
+
+  @Override
+  public void relayFailed() {
+    relayFailed = true;
+    closed();
   }
 
   /** Closes a stream that was never registered. */

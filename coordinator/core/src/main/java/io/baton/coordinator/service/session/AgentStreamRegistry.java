@@ -1,5 +1,7 @@
 package io.baton.coordinator.service.session;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.RequestFailure;
@@ -49,6 +51,7 @@ public final class AgentStreamRegistry {
   private final Map<String, Long> highestStreamNumbers = new HashMap<>();
 
   private final Map<Long, String> agentBySession = new HashMap<>();
+  private final Set<Long> sessionsWithoutRelay = new HashSet<>();
 
   /** The operations that streams need from the coordinator core. */
   public interface Core {
@@ -168,6 +171,9 @@ public final class AgentStreamRegistry {
               "the stream was replaced by a newer stream of the same session"));
     }
     agentBySession.put(sessionId, connection.agentId());
+    if (!connection.canUseRelay()) {
+ sessionsWithoutRelay.add(sessionId);
+}
     core.connected(sessionId, true);
     connection.welcome(session);
   }
@@ -235,6 +241,7 @@ public final class AgentStreamRegistry {
     for (HistoryEvent event : result.allEvents()) {
       if (event.type() == HistoryEvent.Type.SESSION_ENDED
           || event.type() == HistoryEvent.Type.SESSION_SUPERSEDED) {
+sessionsWithoutRelay.remove(event.session());
         String agent = agentBySession.remove(event.session());
         if (agent != null) {
           highestStreamNumbers.remove(agent);
@@ -258,7 +265,7 @@ public final class AgentStreamRegistry {
       highestStreamNumbers.remove(connection.agentId(), connection.streamNumber());
     } else if (bySession.remove(connection.session(), connection)) {
       takeovers.dropSession(connection.session());
-      if (core.state().session(connection.session()) != null) {
+      if (core.state().session(connection.session()) != null && !connection.hasRelayFailed()) {
         core.connected(connection.session(), false);
       }
     }
@@ -274,7 +281,16 @@ public final class AgentStreamRegistry {
     views.clear();
     highestStreamNumbers.clear();
     agentBySession.clear();
+sessionsWithoutRelay.clear();
     all.forEach(c -> c.close(why));
+  }
+
+  /**
+   * Returns whether the session's agent can renew only over its own connection to the leader: it is
+   * too old to use a relay, or the followers may be too old to offer one.
+   */
+  public boolean needsDirectConnection(long session) {
+    return sessionsWithoutRelay.contains(session) || !core.state().cluster().has(Feature.RELAYS);
   }
 
   public int size() {

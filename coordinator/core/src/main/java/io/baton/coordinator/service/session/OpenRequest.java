@@ -9,6 +9,7 @@ package io.baton.coordinator.service.session;
  *     any
  * @param account the account whose quota the new session counts against, or empty if there is none
  * @param forOneCommand whether the agent exists to run one command
+ * @param canUseRelay whether the agent asks followers to relay its streams to the leader
  */
 public record OpenRequest(
     String agentId,
@@ -16,9 +17,19 @@ public record OpenRequest(
     long session,
     String clusterId,
     String account,
-    boolean forOneCommand) {
+    boolean forOneCommand, boolean canUseRelay) {
+  /** Creates the request of an agent that cannot use a relay. */
+  public OpenRequest(String agentId, long streamNumber, long session, String clusterId, String account, boolean forOneCommand) {
+    this(agentId, streamNumber, session, clusterId, account, forOneCommand, false);
+  }
+
+  /** Returns a copy that says whether the agent can use a relay, which its call's headers tell. */
+  public OpenRequest withRelay(boolean canUse) {
+    return new OpenRequest(agentId, streamNumber, session, clusterId, account, forOneCommand, canUse);
+  }
+
   /** Returns a copy with the account of the authenticated caller. */
   public OpenRequest withAccount(String name) {
-    return new OpenRequest(agentId, streamNumber, session, clusterId, name, forOneCommand);
+    return new OpenRequest(agentId, streamNumber, session, clusterId, name, forOneCommand, canUseRelay);
   }
 }

@@ -104,6 +104,7 @@ public enum Feature {
           + "after an [aborted handover](../concepts/handovers.md#forcing-and-aborting). At level"
           + " 3, such a group fails over by itself."),
 
+  RELAYS(5, "No leadership transfer for silent agents that can use a relay."),
   REVISION_SKIPS(
       5,
       "Skipping the revisions that a leader with a wrong state has shown to agents. Lower "
