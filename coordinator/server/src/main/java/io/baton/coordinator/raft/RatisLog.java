@@ -1,5 +1,7 @@
 package io.baton.coordinator.raft;
 
+import io.baton.coordinator.raft.peer.RelayService;
+import io.baton.coordinator.service.port.RelayTargets;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.raft.durability.CommitIndexFile;
 import io.baton.coordinator.raft.durability.ConfigurationListener;
@@ -75,6 +77,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private final ClientId client = ClientId.randomId();
   private final AtomicLong callIds = new AtomicLong();
   private final RaftStatusReader statusReader = new RaftStatusReader();
+private final RelayService relay = new RelayService();
 
   /**
    * Runs leadership transfers, which may block on Ratis's lock and thus on the disk. One queued
@@ -220,7 +223,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             removalDetector::fatal);
     Parameters parameters =
         RaftPortFilter.parameters(
-            self, peers.trust(), maxConnections, this::isFollower, this::onAppendStreamClosed);
+            self, peers.trust(), maxConnections, relay, this::isFollower, this::onAppendStreamClosed);
     PeerTransport.setGuard(parameters, guard);
     RaftServer server =
         RaftServer.newBuilder()
@@ -419,6 +422,16 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   /** Returns whether this coordinator's own log has made it a voter. The log must be started. */
   public boolean isVoter() {
     return division().getRaftConf().getPeer(division().getId()) != null;
+  }
+
+  /** Returns the service through which followers relay calls to this coordinator. */
+  public RelayService relay() {
+    return relay;
+  }
+
+  /** Returns where this coordinator can relay calls. The log must be started. */
+  public RelayTargets relayTargets() {
+    return new RatisRelayTargets(config, directory.marker(), division());
   }
 
   /** Returns the current voters according to this coordinator. */

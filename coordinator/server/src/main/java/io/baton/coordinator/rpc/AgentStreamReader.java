@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc;
 
+import io.baton.coordinator.rpc.relay.CallRoute;
 import io.baton.coordinator.rpc.auth.SessionAuthorizer;
 import io.baton.coordinator.rpc.codec.AgentMessageCodec;
 import io.baton.coordinator.rpc.codec.FieldValidation;
@@ -39,6 +40,7 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
   private final AgentStreamWriter outbound;
   private final SessionAuthorizer authorizer;
   private final GroupCreationOnJoin groupCreation;
+private final CallRoute route = CallRoute.current();
   private boolean opened;
   private CoordinatorApi.@Nullable AgentConnection connection;
   private long resumedSession;
@@ -94,14 +96,18 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
         () -> {
           ended = true;
           if (connection != null) {
-            connection.closed();
+if (route.relayFailed().getAsBoolean()) {
+connection.relayFailed();
+} else {
+connection.closed();
+}
             connection = null;
           }
         });
   }
 
   private Runnable openTask(AgentMessage message) {
-    OpenRequest open = AgentMessageCodec.open(message);
+    OpenRequest open = AgentMessageCodec.open(message).withRelay(route.canUseRelay());
     long seenRevision =
         FieldValidation.number("open.seen_revision", message.getOpen().getSeenRevision());
     return () ->

@@ -1,5 +1,8 @@
 package io.baton.coordinator.rpc;
 
+import io.baton.coordinator.rpc.relay.RelayEndpoint;
+import io.baton.coordinator.rpc.relay.RelayInterceptor;
+import io.baton.coordinator.service.port.RelayTargets;
 import io.baton.coordinator.rpc.admin.AdminEndpoint;
 import io.baton.coordinator.rpc.admin.BackupEndpoint;
 import io.baton.coordinator.rpc.auth.AuthInterceptor;
@@ -57,6 +60,7 @@ public final class ApiServer implements AutoCloseable {
   private final ExecutorService threads;
   private final StartupInterceptor startup;
   private final AuthInterceptor auth;
+private final RelayInterceptor relay;
   private final ClusterQueries cluster;
   private final PeerWatchers peerWatchers;
   private final HealthStatusManager health = new HealthStatusManager();
@@ -67,12 +71,14 @@ public final class ApiServer implements AutoCloseable {
       ExecutorService threads,
       StartupInterceptor startup,
       AuthInterceptor auth,
+RelayInterceptor relay,
       ClusterQueries cluster,
       PeerWatchers peerWatchers,
       NettyServerBuilder builder) {
     this.cluster = cluster;
     this.peerWatchers = peerWatchers;
     this.auth = auth;
+this.relay = relay;
     this.threads = threads;
     this.startup = startup;
     this.server = builder.addService(health.getHealthService()).build();
@@ -107,10 +113,11 @@ public final class ApiServer implements AutoCloseable {
     ClusterQueries cluster = new ClusterQueries(identity, wallMillis, stateHash);
     PeerWatchers peerWatchers = new PeerWatchers(identity.coordinatorId(), threads);
     cluster.publish(new OldTokenUsers(api, core, auth, peerWatchers));
+RelayInterceptor relay = new RelayInterceptor(identity.coordinatorId(), auth);
     NettyServerBuilder builder =
         TlsOrPlain.at(bind, auth.trust().credentials())
             .addTransportFilter(auth)
-            .intercept(auth)
+            .intercept(auth).intercept(relay)
             .directExecutor()
             .intercept(new StatusTruncator())
             .callExecutor(new ExecutorSelector(threads))
@@ -137,7 +144,7 @@ public final class ApiServer implements AutoCloseable {
             .addService(startup.guard(new BackupEndpoint(api, core, auth, backups)))
             .addService(ProtoReflectionServiceV1.newInstance());
     startupServices.forEach(builder::addService);
-    ApiServer server = new ApiServer(threads, startup, auth, cluster, peerWatchers, builder);
+    ApiServer server = new ApiServer(threads, startup, auth, relay, cluster, peerWatchers, builder);
     server.health.setStatus(
         HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
     server.ready(false);
@@ -206,6 +213,16 @@ public final class ApiServer implements AutoCloseable {
     peerWatchers.connect(channels);
   }
 
+  /** Starts relaying the calls that ask for it while another coordinator leads. */
+  public void relayTo(RelayTargets targets) {
+    relay.start(targets);
+  }
+
+  /** Returns the handler of the calls that followers relay to this coordinator. */
+  public RelayEndpoint relayEndpoint() {
+    return new RelayEndpoint(auth, server);
+  }
+
   /** Starts accepting requests. */
   public void startServing() {
     startup.open();
@@ -242,6 +259,7 @@ public final class ApiServer implements AutoCloseable {
   @Override
   public void close() {
     health.enterTerminalState();
+relay.close();
     server.shutdownNow();
     try {
       server.awaitTermination(1, TimeUnit.SECONDS);

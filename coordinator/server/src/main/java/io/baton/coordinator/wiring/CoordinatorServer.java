@@ -485,6 +485,8 @@ public final class CoordinatorServer {
     grpc.publish(api.extensions());
     api.extensions().keepWarm();
     consensus.monitors().metrics().problems(problems::read);
+log.relay().serve(grpc.relayEndpoint());
+grpc.relayTo(log.relayTargets());
     grpc.startServing();
     if (config.node().grpcHealth() == GrpcHealth.STARTUP) {
       grpc.ignoreReadiness();

@@ -50,6 +50,7 @@ public final class FakeApi implements CoordinatorApi {
   public final List<GroupSink> groupWatches = new CopyOnWriteArrayList<>();
   public final List<Consumer<LeaderHint>> leaderListeners = new CopyOnWriteArrayList<>();
   public volatile int closedStreams;
+public final AtomicInteger failedRelays = new AtomicInteger();
   public volatile int cancelled;
   public volatile int resumed;
 
@@ -107,6 +108,11 @@ public final class FakeApi implements CoordinatorApi {
       public void closed() {
         closedStreams++;
       }
+
+@Override
+public void relayFailed() {
+failedRelays.incrementAndGet();
+}
     };
   }
 

@@ -53,12 +53,16 @@ final class ReportCall {
 
   private ReportCall() {}
 
-  /** Sends the secret to the coordinator at {@code host:port}, on a new connection. */
-  static Result send(String address, String secret) throws IOException {
+  /**
+ * Sends the secret to the coordinator at {@code host:port}, on a new connection.
+ *
+ * @param relay whether a follower should pass the report to the leader
+ */
+  static Result send(String address, String secret, boolean relay) throws IOException {
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(resolve(address), TIMEOUT_MILLIS);
       socket.setSoTimeout(TIMEOUT_MILLIS);
-      socket.getOutputStream().write(request(address, secret));
+      socket.getOutputStream().write(request(address, secret, relay));
       return decode(readResponse(socket));
     }
   }
@@ -73,7 +77,7 @@ final class ReportCall {
     }
   }
 
-  private static byte[] request(String address, String secret) throws IOException {
+  private static byte[] request(String address, String secret, boolean relay) throws IOException {
     ByteArrayOutputStream headers = new ByteArrayOutputStream();
     writeHeader(headers, ":method", "POST");
     writeHeader(headers, ":scheme", "http");
@@ -81,6 +85,9 @@ final class ReportCall {
     writeHeader(headers, ":authority", address.length() <= MAX_STRING_BYTES ? address : "baton");
     writeHeader(headers, "content-type", "application/grpc");
     writeHeader(headers, "te", "trailers");
+if (relay) {
+writeHeader(headers, "baton-relay", "true");
+}
 
     ByteArrayOutputStream message = new ByteArrayOutputStream();
     message.write(new byte[] {0, 0, 0, 0, (byte) (secret.length() + 2), SECRET_TAG});

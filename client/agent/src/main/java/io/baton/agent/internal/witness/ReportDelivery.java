@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Delivers one report to all coordinators at once, so that neither a dead coordinator nor the
  * search for the leader delays it. Each coordinator has its own thread, which retries through
- * elections.
+ * elections. Only retries ask for a relay, because the first attempts usually include the leader.
  */
 final class ReportDelivery {
   /** How long a report is retried. If the cluster is unavailable for longer, the TTL applies. */
@@ -66,8 +66,10 @@ final class ReportDelivery {
 
     @Override
     public void run() {
+boolean relay = false;
       do {
-        ReportCall.Result result = attempt();
+        ReportCall.Result result = attempt(relay);
+relay = true;
         if (result != ReportCall.Result.RETRY) {
           finish(result);
           return;
@@ -75,9 +77,9 @@ final class ReportDelivery {
       } while (WitnessMain.pause(FIRST_RETRY_MILLIS + elapsedMillis() / 20) && !isOver());
     }
 
-    private ReportCall.Result attempt() {
+    private ReportCall.Result attempt(boolean relay) {
       try {
-        return ReportCall.send(address, secret);
+        return ReportCall.send(address, secret, relay);
       } catch (IOException unavailable) {
         return ReportCall.Result.RETRY;
       }

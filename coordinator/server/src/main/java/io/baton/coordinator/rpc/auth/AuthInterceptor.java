@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc.auth;
 
+import java.security.cert.X509Certificate;
 import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.coordinator.security.AuditLog;
 import io.baton.coordinator.security.ClientLimits;
@@ -77,12 +78,20 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     volatile @Nullable Caller certified;
     volatile @Nullable VerificationFailure lastFailure;
     volatile boolean anonymousAudited;
-    final ClientQuotas.ConnectionPermit permit;
+    final boolean tls;
 
-    ConnectionState(String address, ClientQuotas.ConnectionPermit permit) {
+/** Null for a relayed call, whose connection the follower counts. */
+    final ClientQuotas.@Nullable ConnectionPermit permit;
+
+    ConnectionState(String address, boolean tls, ClientQuotas.@Nullable ConnectionPermit permit) {
+this.tls = tls;
       this.permit = permit;
       anonymous = Caller.anonymous(address);
     }
+
+boolean isWithinLimit() {
+return permit == null || permit.isWithinLimit();
+}
   }
 
   /**
@@ -145,14 +154,15 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
             .connect(address)
             .orElseThrow(
                 () -> reject(Caller.anonymous(address), "connect", quotas.tooManyConnections()));
-    ConnectionState state = new ConnectionState(address, permit);
+    boolean tls = attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) != null;
+ConnectionState state = new ConnectionState(address, tls, permit);
     return attributes.toBuilder().set(CONNECTION_STATE, state).build();
   }
 
   @Override
   public void transportTerminated(@Nullable Attributes attributes) {
     ConnectionState state = attributes == null ? null : attributes.get(CONNECTION_STATE);
-    if (state != null) {
+    if (state != null && state.permit != null) {
       state.permit.release();
     }
   }
@@ -163,13 +173,8 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     String method = call.getMethodDescriptor().getFullMethodName();
     try {
       Caller caller = admit(call.getAttributes(), headers, method);
-      String client = caller.isAuthenticated() ? caller.name() : "@" + caller.address();
-      Optional<ErrorDetail> quotaError =
-          quotas.beginCall(
-              client,
-              caller.isAuthenticated() || !trust.requiresAuthentication()
-                  ? limits.streams()
-                  : MAX_PROBE_CALLS);
+String client = quotaKey(caller);
+Optional<ErrorDetail> quotaError = quotas.beginCall(client, maxCalls(caller));
       if (quotaError.isPresent()) {
         throw reject(caller, method, quotaError.get());
       }
@@ -238,17 +243,16 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
 
   private Caller authenticate(
       ConnectionState state, Attributes connection, Metadata headers, String method) {
-    if (!state.permit.isWithinLimit()) {
+    if (!state.isWithinLimit()) {
       throw reject(state.anonymous, method, quotas.tooManyConnections());
     }
-    SSLSession tls = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
     if (!trust.credentials().isSecure() || Permissions.isPublic(method)) {
       return state.anonymous;
     }
-    Caller caller = tls == null ? state.anonymous : byCertificate(state, tls, method);
+    Caller caller = byCertificate(state, connection).orElseThrow(() -> reject(state.anonymous, method, Objects.requireNonNull(state.lastFailure).why()));
     String token = headers.get(Dialer.AUTHORIZATION);
-    if (tls != null && token != null) {
-      return byToken(state, caller, token, method);
+    if (state.tls && token != null) {
+      return byToken(caller, token).orElseThrow(() -> caughtUp ? reject(state.anonymous, method, Permissions.unknownToken()) : notCaughtUp());
     }
     if (!caller.isAuthenticated() && trust.requiresAuthentication()) {
       throw reject(caller, method, Permissions.missingCredentials());
@@ -260,48 +264,86 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     return caller;
   }
 
-  private Caller byCertificate(ConnectionState state, SSLSession tls, String method) {
-    Caller known = state.certified;
-    if (known == null) {
-      VerificationFailure last = state.lastFailure;
-      if (last != null && System.nanoTime() - last.atNanos() < FAILURE_CACHE_NANOS) {
-        throw reject(state.anonymous, method, last.why());
-      }
-      try {
-        known =
-            trust
-                .credentials()
-                .keys()
-                .authenticate(tls)
-                .map(
-                    name ->
-                        new Caller(
-                            name,
-                            "",
-                            trust.isCoordinator(name),
-                            state.anonymous.address(),
-                            List.of(Keys.peerCertificates(tls))))
-                .orElse(state.anonymous);
-      } catch (CertificateException e) {
-        ErrorDetail why = Permissions.unauthenticated(String.valueOf(e.getMessage()));
-        CredentialFault fault =
-            CredentialFault.ofCertificate(
-                trust.credentials().keys(), List.of(Keys.peerCertificates(tls)), Instant.now());
-        state.lastFailure = new VerificationFailure(why, fault, System.nanoTime());
-        throw reject(state.anonymous, method, why);
-      }
-      state.certified = known;
+  /** Returns the caller that the connection proves, or empty after setting {@code lastFailure}. */
+  private Optional<Caller> byCertificate(ConnectionState state, Attributes connection) {
+    Caller known = state.tls ? state.certified : state.anonymous;
+    VerificationFailure last = state.lastFailure;
+    if (known != null || (last != null && System.nanoTime() - last.atNanos() < FAILURE_CACHE_NANOS)) {
+      return Optional.ofNullable(known);
     }
-    return known;
+    SSLSession tls = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
+    Keys keys = trust.credentials().keys();
+    List<X509Certificate> chain = List.of(Keys.peerCertificates(tls));
+    try {
+      return Optional.of(certify(state, keys.authenticate(tls).orElse(""), chain));
+    } catch (CertificateException e) {
+      ErrorDetail why = Permissions.unauthenticated(String.valueOf(e.getMessage()));
+      CredentialFault fault = CredentialFault.ofCertificate(keys, chain, Instant.now());
+      state.lastFailure = new VerificationFailure(why, fault, System.nanoTime());
+      return Optional.empty();
+    }
   }
 
-  private Caller byToken(ConnectionState state, Caller certified, String header, String method) {
+  private Caller certify(ConnectionState state, String name, List<X509Certificate> chain) {
+    Caller caller = chain.isEmpty() ? state.anonymous
+        : new Caller(name, "", trust.isCoordinator(name), state.anonymous.address(), chain);
+    state.certified = caller;
+    return caller;
+  }
+
+  private Optional<Caller> byToken(Caller certified, String header) {
     String hash = Tokens.hash(header.substring(header.indexOf(' ') + 1));
-    String name = index().namesByTokenHash().get(hash);
-    if (name == null) {
-      throw caughtUp ? reject(state.anonymous, method, Permissions.unknownToken()) : notCaughtUp();
+    return Optional.ofNullable(index().namesByTokenHash().get(hash))
+        .map(name -> new Caller(name, hash, false, certified.address(), certified.certificates()));
+  }
+
+  /** A call that this follower may relay. It counts against a quota until {@code release} runs. */
+  public record RelayPermit(ClientOrigin origin, Runnable release) {}
+
+  /**
+   * Decides whether a call may be relayed. This follower's accounts may be outdated, so they only
+   * choose the quota, and the leader authorizes the call.
+   *
+   * @return empty if the call is left to {@link #interceptCall}, because it exceeds a limit or
+   *     would be rejected under any accounts
+   */
+  public Optional<RelayPermit> permitRelay(Attributes connection, Metadata headers, String method) {
+    ConnectionState state = Objects.requireNonNull(connection.get(CONNECTION_STATE));
+    Caller certified = state.isWithinLimit() ? byCertificate(state, connection).orElse(null) : null;
+    if (certified == null) {
+      return Optional.empty();
     }
-    return new Caller(name, hash, false, certified.address(), certified.certificates());
+    String token = state.tls ? headers.get(Dialer.AUTHORIZATION) : null;
+    Caller caller = token == null ? certified : byToken(certified, token).orElse(state.anonymous);
+    boolean known = Permissions.checkCaller(access(), trust.requiresAuthentication(), caller, method).isEmpty();
+    boolean lacksCredentials = !known && token == null && !caller.isAuthenticated() && trust.requiresAuthentication();
+    String client = known ? quotaKey(caller) : "?" + quotaKey(caller);
+    if (lacksCredentials || quotas.beginCall(client, known ? maxCalls(caller) : MAX_PROBE_CALLS).isPresent()) {
+      return Optional.empty();
+    }
+    ClientOrigin origin = new ClientOrigin(certified.address(), state.tls, certified.certificates());
+    return Optional.of(new RelayPermit(origin, () -> quotas.endCall(client)));
+  }
+
+  /**
+   * Returns the attributes of a call that another coordinator has relayed. They describe only the
+   * client, so the call cannot gain that coordinator's rights.
+   */
+  public Attributes relayedConnection(ClientOrigin origin) throws CertificateException {
+    ConnectionState state = new ConnectionState(origin.address(), origin.tls(), null);
+    List<X509Certificate> chain = origin.certificates();
+    if (origin.tls()) {
+      var unused = certify(state, chain.isEmpty() ? "" : Keys.name(chain.get(0)), chain);
+    }
+    return Attributes.newBuilder().set(CONNECTION_STATE, state).build();
+  }
+
+  private static String quotaKey(Caller caller) {
+    return caller.isAuthenticated() ? caller.name() : "@" + caller.address();
+  }
+
+  private int maxCalls(Caller caller) {
+    return caller.isAuthenticated() || !trust.requiresAuthentication() ? limits.streams() : MAX_PROBE_CALLS;
   }
 
   /** Returns the index of the current accounts. */

@@ -1,0 +1,102 @@
+package io.baton.coordinator.rpc.relay;
+
+import io.grpc.Attributes;
+import io.baton.coordinator.rpc.auth.AuthInterceptor;
+import java.security.cert.CertificateException;
+import io.grpc.ForwardingServerCallListener;
+import io.grpc.Grpc;
+import java.util.HashMap;
+import io.baton.tls.Keys;
+import java.util.Map;
+import io.grpc.Metadata;
+import io.baton.internal.v1.RelayFrame;
+import io.baton.internal.v1.RelayOpen;
+import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
+import java.security.cert.X509Certificate;
+
+/**
+ * Serves the tunnels of followers. Their calls pass through the same {@link AuthInterceptor} as
+ * direct ones, under the identity of the original client. They are never relayed again.
+ *
+ * <p>Thread-safe. Nothing here blocks, and neither do the services that need the leader.
+ */
+public final class RelayEndpoint implements ServerCallHandler<RelayFrame, RelayFrame> {
+  private final AuthInterceptor auth;
+  private final Server api;
+  private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
+
+  public RelayEndpoint(AuthInterceptor auth, Server api) {
+    this.auth = auth;
+    this.api = api;
+    api.getServices().stream().flatMap(service -> service.getMethods().stream())
+        .filter(method -> LeaderCalls.mayNeedLeader(method.getMethodDescriptor()))
+        .forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));
+  }
+
+  /** Starts a tunnel. If it has a TLS session, its port must have verified the certificate. */
+  @Override
+  public ServerCall.Listener<RelayFrame> startCall(ServerCall<RelayFrame, RelayFrame> tunnel, Metadata headers) {
+    tunnel.request(1);
+    return new TunnelListener(tunnel);
+  }
+
+  private ServerCall.Listener<RelayFrame> open(ServerCall<RelayFrame, RelayFrame> tunnel, RelayOpen open) {
+    ServerMethodDefinition<?, ?> method = methods.get(open.getMethod());
+    if (method == null || api.isShutdown()) {
+      return refuse(tunnel, Status.UNIMPLEMENTED.withDescription("the method is not served here"));
+    }
+    Attributes connection;
+    try {
+      if (open.getTls() && !isFromCoordinator(tunnel)) {
+        return refuse(tunnel, Status.PERMISSION_DENIED.withDescription("relaying credentials requires a coordinator certificate"));
+      }
+      connection = auth.relayedConnection(RelayCodec.origin(open));
+    } catch (CertificateException | IllegalArgumentException e) {
+      return refuse(tunnel, Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
+    }
+    return serve(tunnel, method, connection, RelayCodec.decode(open.getHeaders()));
+  }
+
+  private <Q, A> ServerCall.Listener<RelayFrame> serve(ServerCall<RelayFrame, RelayFrame> tunnel, ServerMethodDefinition<Q, A> method, Attributes connection, Metadata headers) {
+    return new RelayedCall<>(tunnel, method.getMethodDescriptor(), connection)
+        .start((call, sent) -> auth.interceptCall(call, sent, method.getServerCallHandler()), headers);
+  }
+
+  private boolean isFromCoordinator(ServerCall<?, ?> tunnel) throws CertificateException {
+    X509Certificate[] chain = Keys.peerCertificates(tunnel.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
+    return chain.length > 0 && auth.trust().isCoordinator(Keys.name(chain[0]));
+  }
+
+  private static ServerCall.Listener<RelayFrame> refuse(ServerCall<?, ?> tunnel, Status why) {
+    tunnel.close(why, new Metadata());
+    return new ServerCall.Listener<>() {};
+  }
+
+  /** Handles the first frame, and leaves the rest to the call that it opens. */
+  private final class TunnelListener extends ForwardingServerCallListener<RelayFrame> {
+    private ServerCall.Listener<RelayFrame> current;
+
+    TunnelListener(ServerCall<RelayFrame, RelayFrame> tunnel) {
+      current = new ServerCall.Listener<>() {
+        @Override
+        public void onMessage(RelayFrame frame) {
+          current = open(tunnel, frame.getOpen());
+        }
+
+        @Override
+        public void onHalfClose() {
+          tunnel.close(Status.OK, new Metadata()); // a ping
+        }
+      };
+    }
+
+    @Override
+    protected ServerCall.Listener<RelayFrame> delegate() {
+      return current;
+    }
+  }
+}

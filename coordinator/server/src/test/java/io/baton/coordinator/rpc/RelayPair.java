@@ -1,0 +1,94 @@
+package io.baton.coordinator.rpc;
+
+import io.baton.coordinator.security.ClientLimits;
+import java.util.concurrent.CompletableFuture;
+import java.util.EnumSet;
+import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.server.GrpcServices;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import io.baton.coordinator.service.LeaderHint;
+import java.util.List;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
+import java.util.Optional;
+import org.apache.ratis.protocol.RaftPeerId;
+import io.baton.coordinator.raft.peer.RaftPortFilter;
+import io.baton.coordinator.raft.peer.RelayService;
+import io.baton.coordinator.service.port.RelayTargets;
+import io.baton.coordinator.service.RequestFailure;
+import org.apache.ratis.thirdparty.io.grpc.Server;
+import java.util.concurrent.TimeUnit;
+import io.baton.coordinator.security.TrustSettings;
+
+/** A leader and a follower with real API ports, and the leader's real Raft port without a log. */
+final class RelayPair implements RelayTargets, AutoCloseable {
+  static final LeaderHint HINT = new LeaderHint(1, "n1", "n1:7420");
+
+  final FakeCoordinator leader;
+  final FakeCoordinator follower;
+  final Server raftPort;
+  volatile Optional<String> leaderAddress;
+
+  @SuppressWarnings("deprecation") // The replacement exists only in newer versions of Netty.
+  private final EventLoopGroup loops = new org.apache.ratis.thirdparty.io.netty.channel.nio.NioEventLoopGroup(8);
+
+  private final RelayService service = new RelayService();
+  private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+
+  RelayPair(TrustSettings trust, ClientLimits leaderLimits) throws IOException {
+    leader = new FakeCoordinator("n1", trust, leaderLimits);
+    follower = new FakeCoordinator("n2", trust, ClientLimits.DEFAULT);
+    follower.api.injectedFailure = new RequestFailure.NotLeader(HINT);
+    NettyServerBuilder builder = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+        .channelType(NioServerSocketChannel.class).bossEventLoopGroup(loops).workerEventLoopGroup(loops);
+    raftPort = GrpcConfigKeys.Server.servicesCustomizer(RaftPortFilter.parameters(RaftPeerId.valueOf("n1"), trust, 100, service, () -> false, () -> {}))
+        .customize(builder, EnumSet.allOf(GrpcServices.Type.class)).build().start();
+    leaderAddress = Optional.of("127.0.0.1:" + raftPort.getPort());
+    follower.server.relayTo(this);
+  }
+
+  /** Without this, the leader responds to tunnels as release 0.4.0 does. */
+  RelayPair accepting() {
+    service.serve(leader.server.relayEndpoint());
+    return this;
+  }
+
+  /** Silences the only connection to the Raft port, by blocking the event loop that it got. */
+  void silenceConnection() {
+    for (int i = 1; i < 8; i++) {
+      var unused = loops.next();
+    }
+    loops.next().execute(closed::join);
+  }
+
+  /** Blocks a core thread until the end of the test. */
+  void stall(FakeCoordinator coordinator) {
+    coordinator.execute(closed::join);
+  }
+
+  @Override
+  public Optional<String> leader() {
+    return leaderAddress;
+  }
+
+  @Override
+  public boolean isLeader() {
+    return false;
+  }
+
+  @Override
+  public List<String> otherVoters() {
+    return List.of();
+  }
+
+  @Override
+  public void close() {
+    closed.complete(true);
+    follower.close();
+    raftPort.shutdownNow();
+    loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    leader.close();
+  }
+}
