@@ -24,6 +24,8 @@ imagePullSecrets: []
 tls:
   # The Secret with the coordinators' ca.crt, tls.crt and tls.key. Default: NAME-coordinators.
   secretName: ""
+  # More names or IP addresses for cert-manager's certificate, such as a load balancer's, or localhost for port-forward.
+  sharedNames: []
   certManager:
     # Has cert-manager write the Secret. Otherwise, create it before you install the chart.
     enabled: false
@@ -32,6 +34,13 @@ tls:
     duration: 2160h
     # "baton doctor" warns 30 days before a certificate expires, so renew earlier than that.
     renewBefore: 960h
+
+# One address for all coordinators: NAME-client.NAMESPACE.svc:7000. Their certificate must have that name, as
+# cert-manager's then does.
+clientService:
+  enabled: false
+  type: ClusterIP
+  annotations: {}
 
 # Groups by name, with the keys of a group file. A Job applies them after each install, upgrade and rollback. Removing a
 # group from this map does not delete it. Example:

@@ -14,6 +14,20 @@ spec:
     {{- range until 5 }}
     - {{ include "baton.host" (list $ .) }}
     {{- end }}
+    {{- if (.Values.clientService).enabled }}
+    - {{ include "baton.fullname" . }}-client.{{ .Release.Namespace }}.svc
+    {{- end }}
+    {{- $addresses := list }}
+    {{- range .Values.tls.sharedNames }}
+    {{- if regexMatch "^[0-9.]+$|:" . }}
+    {{- $addresses = append $addresses . }}
+    {{- else }}
+    - {{ quote . }}
+    {{- end }}
+    {{- end }}
+  {{- with $addresses }}
+  ipAddresses: {{ toJson . }}
+  {{- end }}
   usages: [digital signature, server auth, client auth]
   privateKey: {algorithm: ECDSA, size: 256, encoding: PKCS8, rotationPolicy: Always}
   {{- omit .Values.tls.certManager "enabled" | toYaml | nindent 2 }}

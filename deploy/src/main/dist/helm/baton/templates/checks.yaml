@@ -33,6 +33,10 @@
 {{- fail "tls.certManager.enabled requires tls.certManager.issuerRef.name" }}
 {{- end }}
 
+{{- if and .Values.tls.sharedNames (not .Values.tls.certManager.enabled) }}
+{{- fail "tls.sharedNames requires tls.certManager.enabled; for your own Secret, run 'baton certs renew --shared-name'" }}
+{{- end }}
+
 {{- /* The lookups find nothing in "helm template". A restore may change the cluster's size and name. */ -}}
 {{- if not .Values.maintenance }}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "baton.fullname" .) }}

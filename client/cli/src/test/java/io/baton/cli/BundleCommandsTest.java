@@ -1,5 +1,6 @@
 package io.baton.cli;
 
+import io.baton.tls.Pem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.cli.bundle.Bundle;
@@ -254,6 +255,31 @@ final class BundleCommandsTest {
     }
     assertThat(directory.resolve("admin/endpoints"))
         .hasContent("10.0.0.3:7000,10.0.0.1:7000,n4:7000");
+  }
+
+  @Test
+  void aSharedNameOutlastsRenewalsAndNewLayoutsUntilItIsReplaced() throws Exception {
+    assertThat(withCa("bundle cluster n1 --shared-name lb:7000").code()).isEqualTo(2);
+    assertThat(names()).isEmpty();
+    withCa("bundle cluster n1 --shared-name lb,10.0.0.9");
+    assertThat(certifiedHosts("n1")).containsExactly("n1", "lb", "10.0.0.9");
+    assertThat(bundle("n1").host()).isEqualTo("n1");
+
+    withCa("bundle layout n1 n2");
+    withCa("certs issue web --host w1 --to " + directory.resolve("web"));
+    assertThat(withCa("certs renew --shared-name lb:7000").code()).isEqualTo(2);
+    assertThat(withCa("certs renew").code()).isZero();
+    assertThat(certifiedHosts("n2")).containsExactly("n2", "lb", "10.0.0.9");
+    assertThat(Authority.hostsIn(directory.resolve("web"), "web")).containsExactly("w1");
+
+    withCa("certs renew --shared-name localhost");
+    assertThat(certifiedHosts("n1")).containsExactly("n1", "localhost");
+    withCa("certs renew --shared-name ");
+    assertThat(certifiedHosts("n1")).containsExactly("n1");
+  }
+
+  private List<String> certifiedHosts(String id) throws Exception {
+    return Pem.certificates(bundle(id).file("tls.crt")).get(0).getSubjectAlternativeNames().stream().map(name -> name.get(1).toString()).toList();
   }
 
   private CommandRun withCa(String line) {

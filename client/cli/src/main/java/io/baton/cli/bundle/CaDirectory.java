@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  */
 public final class CaDirectory {
   private static final String RECORDS = "issued";
+private static final String SHARED_NAMES = "shared-names";
 
   private final Path directory;
   private Authority authority;
@@ -72,6 +73,17 @@ public final class CaDirectory {
     PrivateFile.write(directory.resolve(ENDPOINTS), endpoints + "\n");
   }
 
+  /**
+   * Sets the hosts, such as a balancer's, that all later certificates of coordinators also name.
+   *
+   * @throws IllegalArgumentException if a certificate cannot name one of them
+   */
+  public void setSharedNames(List<String> names) throws IOException, GeneralSecurityException {
+    List<String> hosts = names.stream().filter(name -> !name.isEmpty()).toList();
+    var unused = authority.issueFiles("validation", hosts, Instant.now());
+    PrivateFile.write(directory.resolve(SHARED_NAMES), String.join("\n", hosts) + "\n");
+  }
+
   /** Issues a certificate with a new key, and writes its directory or its bundle. */
   public void issue(Issuance issuance, Instant until) throws IOException, GeneralSecurityException {
     if (issuance.form() == Issuance.Form.DIRECTORY) {
@@ -89,8 +101,17 @@ public final class CaDirectory {
 
   private Map<String, String> issueFiles(Issuance issuance, Instant until)
       throws IOException, GeneralSecurityException {
-    return complete(issuance, authority.issueFiles(issuance.name(), issuance.hosts(), until));
+    return complete(issuance, authority.issueFiles(issuance.name(), hosts(issuance), until));
+}
+
+private List<String> hosts(Issuance issuance) throws IOException {
+  Path file = directory.resolve(SHARED_NAMES);
+  if (!issuance.name().startsWith(Bundle.COORDINATOR_PREFIX) || issuance.hosts().isEmpty() || !Files.exists(file)) {
+    return issuance.hosts();
   }
+  Stream<String> shared = CredentialFiles.readPem(file).lines().map(String::strip).filter(line -> !line.isEmpty());
+  return Stream.concat(issuance.hosts().stream(), shared).distinct().toList();
+}
 
   /** Returns the bundle of a service that authenticates with the token. */
   public Bundle withToken(Issuance issuance, String token) throws IOException {

@@ -1,5 +1,7 @@
 package io.baton.cli.command.access;
 
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 import io.baton.cli.bundle.CaDirectory;
 import io.baton.cli.bundle.Issuance;
 import io.baton.cli.bundle.Renewal;
@@ -30,6 +32,9 @@ public final class CertsRenewCommand implements Runnable {
   @Parameters(paramLabel = "NAME", arity = "0..*", description = "Renew only these names.")
   List<String> names = new ArrayList<>();
 
+@Option(names = "--shared-name", paramLabel = "HOST", split = ",", description = "Replace the names that all coordinators' certificates share. '' removes them.")
+@Nullable List<String> sharedNames;
+
   @Mixin CaOptions ca = new CaOptions();
 
   public CertsRenewCommand(CliContext context) {
@@ -51,6 +56,9 @@ public final class CertsRenewCommand implements Runnable {
           "Renewed the CA until %s. Its key is the same. Also copy its ca.crt to any client that is not listed here."
               .formatted(directory.authority().certificate().getNotAfter().toInstant()));
     }
+if (sharedNames != null) {
+directory.setSharedNames(sharedNames);
+}
     Instant expiry = directory.authority().expiry(until);
     if (expiry.isBefore(until)) {
       context.notice(
