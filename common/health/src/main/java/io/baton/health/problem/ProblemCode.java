@@ -273,9 +273,9 @@ public enum ProblemCode {
   /** This machine cannot reach the HTTP port of a coordinator. */
   HTTP_UNREACHABLE(Area.PORTS, Severity.NOTE, Source.DOCTOR),
   /** Other coordinators cannot reach the API port of a coordinator. */
-  PEER_UNREACHABLE(Area.PORTS, Severity.WARNING, Source.DOCTOR),
+  PEER_UNREACHABLE(Area.PORTS, Severity.WARNING),
   /** Other coordinators cannot reach the Raft port of a coordinator. */
-  RAFT_UNREACHABLE(Area.PORTS, Severity.WARNING, Source.DOCTOR),
+  RAFT_UNREACHABLE(Area.PORTS, Severity.WARNING),
   /** A different coordinator responds at the address of a coordinator. */
   ADDRESS_TAKEN(Area.PORTS, Severity.WARNING, Source.DOCTOR),
 

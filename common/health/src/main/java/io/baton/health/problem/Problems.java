@@ -31,6 +31,7 @@ public final class Problems {
       List.of(
           ClusterRules::check, //
           DiskRules::check,
+PeerPathRule::check,
           BackupRules::check,
           CertificateRules::check,
           CredentialFileRule::check,

@@ -1,5 +1,6 @@
 package io.baton.coordinator.condition;
 
+import io.baton.coordinator.raft.fitness.PeerPaths;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.baton.coordinator.raft.fitness.ConditionExchange;
 import io.baton.coordinator.raft.fitness.Fitness;
@@ -31,10 +32,11 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
   private static final int MAX_PEERS = 16;
   private static final int MAX_UNUSABLE_CREDENTIALS = 50;
 
-  /** Refusals count only from a peer that has reported since the last two polls were due. */
+  /** Refusals and paths count only from a peer that has reported since the last two polls were due. */
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(40);
 
   private final OwnCondition own;
+private final PeerPaths paths;
   private final ConnectedClients clients;
   private final Supplier<ClusterState> states;
   private final Map<String, Report> peers = new LinkedHashMap<>();
@@ -45,9 +47,10 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
   /**
    * Creates a board. {@code states} supplies the applied state, and is called on the core thread.
    */
-  public ConditionBoard(OwnCondition own, ConnectedClients clients, Supplier<ClusterState> states) {
+  public ConditionBoard(OwnCondition own, PeerPaths paths, ConnectedClients clients, Supplier<ClusterState> states) {
     this.states = states;
     this.own = own;
+this.paths = paths;
     this.clients = clients;
   }
 
@@ -64,8 +67,24 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
             .filter(each -> each.getCause() != RefusalCause.REFUSAL_CAUSE_DENIED)
             .limit(RefusalView.MAX_REFUSALS)
             .toList();
-    return own.describe().addAllRefusals(refusals).build().toByteArray();
-  }
+    return ownWithPaths().addAllRefusals(refusals).build().toByteArray();
+}
+
+private CoordinatorCondition.Builder ownWithPaths() {
+return own.describe().addAllUnreachableRaftPorts(paths.unreachable(PeerPaths.Port.RAFT)).addAllUnreachableApiPorts(paths.unreachable(PeerPaths.Port.API));
+}
+
+private CoordinatorCondition.Builder withConfirmedPaths(Report report) {
+CoordinatorCondition condition = report.condition();
+String id = condition.getCoordinatorId();
+return withoutPaths(condition)
+.addAllUnreachableRaftPorts(paths.confirmed(id, condition.getUnreachableRaftPortsList(), report.receivedNanos()))
+.addAllUnreachableApiPorts(paths.confirmed(id, condition.getUnreachableApiPortsList(), report.receivedNanos()));
+}
+
+private static CoordinatorCondition.Builder withoutPaths(CoordinatorCondition condition) {
+return condition.toBuilder().clearUnreachableRaftPorts().clearUnreachableApiPorts();
+}
 
   @Override
   public synchronized List<byte[]> allReports() {
@@ -137,14 +156,15 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
 
   private synchronized Optional<CoordinatorCondition.Builder> conditionOf(String id) {
     if (id.equals(own.id())) {
-      return Optional.of(own.describe().addAllRefusals(clients.refusals().recent()));
+      Report report = new Report(ownWithPaths().build(), System.nanoTime());
+return Optional.of(withConfirmedPaths(report).addAllRefusals(clients.refusals().recent()));
     }
     return Optional.ofNullable(peers.get(id))
         .map(
             report ->
                 System.nanoTime() - report.receivedNanos() < FRESH_NANOS
-                    ? report.condition().toBuilder()
-                    : report.condition().toBuilder().clearRefusals());
+                    ? withConfirmedPaths(report)
+                    : withoutPaths(report.condition()).clearRefusals());
   }
 
   private List<UnusableCredentials> unusableCredentials(ClusterState state, GroupScope scope) {

@@ -1,5 +1,6 @@
 package io.baton.coordinator.raft;
 
+import io.baton.coordinator.raft.fitness.PeerPaths;
 import io.baton.coordinator.raft.peer.RelayService;
 import io.baton.coordinator.service.port.RelayTargets;
 import io.baton.coordinator.disk.DataDirectory;
@@ -423,6 +424,10 @@ private final RelayService relay = new RelayService();
   public boolean isVoter() {
     return division().getRaftConf().getPeer(division().getId()) != null;
   }
+
+PeerPaths paths() {
+return peers.paths();
+}
 
   /** Returns the service through which followers relay calls to this coordinator. */
   public RelayService relay() {

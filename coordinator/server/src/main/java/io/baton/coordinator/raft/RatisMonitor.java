@@ -1,5 +1,6 @@
 package io.baton.coordinator.raft;
 
+import io.baton.coordinator.raft.fitness.PeerPaths;
 import io.baton.coordinator.raft.durability.CommitIndexFile;
 import io.baton.coordinator.raft.peer.PeerReconnector;
 import io.baton.coordinator.raft.peer.RaftConnectionCheck;
@@ -76,7 +77,8 @@ final class RatisMonitor implements AutoCloseable {
     this.server = server;
     this.division = division;
     this.timeouts = timeouts;
-    this.reconnector = new PeerReconnector(new RaftConnectionCheck(server, timeouts)::run);
+    RaftConnectionCheck check = new RaftConnectionCheck(server, timeouts);
+this.reconnector = new PeerReconnector(peer -> log.paths().onTested(VoterId.parse(peer).name(), PeerPaths.Port.RAFT, check.run(peer)));
     this.listener = listener;
     this.core = core;
     this.faults = faults;

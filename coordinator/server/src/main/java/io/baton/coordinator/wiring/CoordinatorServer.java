@@ -422,6 +422,7 @@ public final class CoordinatorServer {
                 consensus.monitors().diskMonitor(),
                 backupOutcomes,
                 trust.credentials()),
+consensus.peers().paths(),
             api.auth().clients(),
             consensus.queries()::state);
     api.grpc().publish(conditions);

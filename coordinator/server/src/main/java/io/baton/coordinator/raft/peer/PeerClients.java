@@ -1,5 +1,6 @@
 package io.baton.coordinator.raft.peer;
 
+import io.baton.coordinator.raft.fitness.PeerPaths;
 import io.baton.coordinator.raft.RaftConfig;
 import io.baton.coordinator.raft.fitness.ConditionExchange;
 import io.baton.coordinator.raft.fitness.Fitness;
@@ -31,6 +32,7 @@ public final class PeerClients implements AutoCloseable {
   private final RaftConfig config;
   private final TrustSettings trust;
   private final Dialer dialer;
+private final PeerPaths paths;
   private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
   private final Map<String, Fitness> fitness = new ConcurrentHashMap<>();
   private volatile ConditionExchange conditions = ConditionExchange.NONE;
@@ -43,7 +45,12 @@ public final class PeerClients implements AutoCloseable {
     this.trust = trust;
     this.dialer = new Dialer(trust.outboundCredentials());
     this.config = config;
-  }
+this.paths = new PeerPaths(config.self(), System::nanoTime);
+}
+
+public PeerPaths paths() {
+return paths;
+}
 
   /** Returns the settings with which coordinators authenticate each other. */
   public TrustSettings trust() {

@@ -1,5 +1,6 @@
 package io.baton.coordinator.raft.voters;
 
+import io.baton.coordinator.raft.peer.ApiConnectionCheck;
 import io.baton.coordinator.raft.DaemonThreads;
 import io.baton.coordinator.raft.RaftPeers;
 import io.baton.coordinator.raft.RatisLog;
@@ -16,7 +17,7 @@ import org.apache.ratis.protocol.RaftPeer;
 /**
  * Polls the other coordinators while this coordinator is the leader: to find those that want to
  * rejoin, and to collect their conditions. A stable cluster is polled at every interval only while
- * clients read its status.
+ * clients read its status. In any role, it also tests the paths to their API ports.
  */
 public final class PeerPoller implements AutoCloseable {
   private static final long POLL_INTERVAL_SECONDS = 2;
@@ -28,9 +29,14 @@ public final class PeerPoller implements AutoCloseable {
   /** Starts polling. The Raft log must already be started. */
   public PeerPoller(RatisLog log, PeerClients peers, RatisVoterChanges changes) {
     AutomaticRejoin rejoin = new AutomaticRejoin(changes);
+ApiConnectionCheck connections = new ApiConnectionCheck(peers);
     var unused =
         thread.scheduleWithFixedDelay(
-            () -> poll(log, peers, rejoin),
+            () -> {
+peers.paths().observe(log.status());
+connections.run(log.voters().stream().filter(peer -> !peer.getId().equals(log.division().getId())).toList());
+poll(log, peers, rejoin);
+},
             POLL_INTERVAL_SECONDS,
             POLL_INTERVAL_SECONDS,
             TimeUnit.SECONDS);

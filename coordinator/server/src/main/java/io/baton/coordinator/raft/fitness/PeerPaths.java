@@ -1,0 +1,91 @@
+package io.baton.coordinator.raft.fitness;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import io.baton.coordinator.service.port.LogStatus;
+import java.util.Map;
+import java.util.Set;
+import io.baton.coordinator.service.Ticker;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Records which ports of the other coordinators this one cannot reach. A cluster works without the
+ * paths between its followers, until the next election needs them.
+ *
+ * <p>A follower cannot tell a broken path from a stopped peer. The leader can, so it also records
+ * since when it has had contact with each. Thread-safe.
+ */
+public final class PeerPaths {
+  private static final long BROKEN_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** Enough for a test that began during an outage to time out, and for the next one to succeed. */
+  private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+  private static final long CONTACT_MILLIS = 3_000;
+
+  /** The ports at which coordinators call each other. */
+  public enum Port { API, RAFT }
+
+  private record Path(String peer, Port port) {}
+
+  private record Failures(long firstNanos, long lastNanos) {}
+
+  private final String self;
+  private final Ticker ticker;
+  private final Map<Path, Failures> failing = new HashMap<>();
+  private final Map<String, Long> contactSinceNanos = new HashMap<>();
+
+  public PeerPaths(String self, Ticker ticker) {
+    this.self = self;
+    this.ticker = ticker;
+  }
+
+  public synchronized void onTested(String peer, Port port, boolean works) {
+    long now = ticker.nanos();
+    if (works) {
+      failing.remove(new Path(peer, port));
+    } else {
+      failing.merge(new Path(peer, port), new Failures(now, now), (old, fresh) -> new Failures(old.firstNanos(), now));
+    }
+  }
+
+  /** Returns whether the latest test has failed. */
+  public synchronized boolean isFailing(String peer, Port port) {
+    return failing.containsKey(new Path(peer, port));
+  }
+
+  /** Returns the peers for which every test has failed for some time. */
+  public synchronized List<String> unreachable(Port port) {
+    return failing.entrySet().stream()
+        .filter(each -> each.getKey().port() == port)
+        .filter(each -> each.getValue().lastNanos() - each.getValue().firstNanos() >= BROKEN_NANOS)
+        .map(each -> each.getKey().peer()).sorted().toList();
+  }
+
+  /** Must be called every few seconds. */
+  public synchronized void observe(LogStatus log) {
+    Set<String> inContact = new HashSet<>();
+    if (log.role() == LogStatus.RaftRole.LEADER) {
+      // A leader does not test its Raft connections, because it uses them.
+      failing.keySet().removeIf(path -> path.port() == Port.RAFT);
+      inContact.add(self);
+      log.peers().stream().filter(peer -> peer.silentMillis() >= 0 && peer.silentMillis() < CONTACT_MILLIS).forEach(peer -> inContact.add(peer.id()));
+    }
+    contactSinceNanos.keySet().retainAll(inContact);
+    inContact.forEach(id -> contactSinceNanos.putIfAbsent(id, ticker.nanos()));
+    failing.keySet().removeIf(path -> log.peers().stream().noneMatch(peer -> peer.id().equals(path.peer())));
+  }
+
+  /**
+   * Returns those of a reporter's unreachable peers that no outage of either end explains. Only a
+   * leader confirms any.
+   */
+  public synchronized List<String> confirmed(String reporter, List<String> unreachable, long reportedNanos) {
+    return unreachable.stream().filter(peer -> wasSettled(reporter, reportedNanos) && wasSettled(peer, reportedNanos)).toList();
+  }
+
+  private boolean wasSettled(String id, long atNanos) {
+    return atNanos - contactSinceNanos.getOrDefault(id, atNanos) >= SETTLE_NANOS;
+  }
+}
