@@ -14,8 +14,7 @@ min-active: 1               # Drains and other moves that can wait never leave f
 
 # Timeouts.
 ttl: 5s                     # How long a member keeps its lease without renewing it, which determines the failover time
-                            # after a crash. From 1s to the cluster's maximum. Below the safe TTL that `baton status`
-                            # shows, the lease may expire when a coordinator fails.
+                            # after a crash. From 1s to the cluster's maximum.
 keepalive: 0s               # The renewal interval, from 100ms to a third of ttl. With 0s, active members renew every
                             # fifth of ttl, and standbys every third.
 promote-deadline: 30s       # How long onActive may take before the slot goes to the next candidate.

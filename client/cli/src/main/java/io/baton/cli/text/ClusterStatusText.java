@@ -102,8 +102,9 @@ public final class ClusterStatusText {
         + status.getTerm()
         + ")   revision "
         + status.getRevision()
-        + "   safe TTL "
-        + TimeFormats.setting(status.getSafeTtlMillis())
+        + (status.getAllAgentsExtend()
+            ? ""
+            : "   safe TTL " + TimeFormats.setting(status.getSafeTtlMillis()))
         + "   as of "
         + TimeFormats.instant(status.getAtMillis())
         + (status.getLocal() ? "   (local to " + status.getAnsweredBy() + ", may be stale)" : "");

@@ -298,7 +298,10 @@ public enum ProblemCode {
 
   // Time
 
-  /** A group's TTL is below the safe TTL, so its leases may expire when the leader changes. */
+  /**
+   * A group's TTL is below the safe TTL, and an agent or the feature level is too old for
+   * extensions, so leases may expire when the leader changes.
+   */
   TTL_UNSAFE(Area.ROUND_TRIPS, Severity.WARNING),
   /**
    * A TTL is too short for three consecutive renewals, if each takes as long as a linearizable read

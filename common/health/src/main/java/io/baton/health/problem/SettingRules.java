@@ -20,7 +20,9 @@ final class SettingRules {
     Group group = facts.group();
     List<String> warnings = new ArrayList<>(group.getWarningsList());
     if (group.getSpec().getTtlMillis() < status.getSafeTtlMillis()) {
-      found.accept(unsafeTtl(facts, TimeText.seconds(status.getSafeTtlMillis())));
+      if (!status.getAllAgentsExtend()) {
+        found.accept(unsafeTtl(facts, TimeText.seconds(status.getSafeTtlMillis())));
+      }
       // Coordinators of every release put their own warning about the TTL first.
       warnings.subList(0, Math.min(1, warnings.size())).clear();
     }

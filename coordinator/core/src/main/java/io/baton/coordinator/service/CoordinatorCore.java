@@ -524,7 +524,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
         leadership.hint(),
         roundAtMillis,
         streams.size(),
-        watches.size());
+        watches.size(),
+        extensions.ticket(state) != null && !streams.hasOldAgents());
   }
 
   /**

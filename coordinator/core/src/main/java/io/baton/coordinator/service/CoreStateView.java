@@ -23,7 +23,8 @@ public record CoreStateView(
     LeaderHint leader,
     long roundAtMillis,
     int streams,
-    int watches)
+    int watches,
+    boolean allAgentsExtend)
     implements StateView {
   @Override
   public EventStore store() {

@@ -50,6 +50,11 @@ public interface StateView {
     return 0;
   }
 
+  /** Returns whether the cluster issues tickets, and no known agent is too old to extend them. */
+  default boolean allAgentsExtend() {
+    return false;
+  }
+
   /** Returns the number of watches that this coordinator serves. */
   default int watches() {
     return 0;

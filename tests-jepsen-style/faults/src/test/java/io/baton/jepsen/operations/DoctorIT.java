@@ -144,13 +144,12 @@ final class DoctorIT {
 
   private void highLatencyAndShortTtls() throws InterruptedException {
     Finding election = finding("election-tight", "", "set timing.election-timeout to");
-    Finding unsafe = finding("ttl-unsafe", "web", "baton group set web --ttl 3.5s");
     delayApiPorts(120);
     doctor.expect(10, election);
     baton("group set web --ttl 1s");
-    doctor.expect(10, finding("ttl-tight", "web", "baton group set web --ttl"), election, unsafe);
+    doctor.expect(10, finding("ttl-tight", "web", "baton group set web --ttl"), election);
     delayApiPorts(0);
-    doctor.expect(10, unsafe);
+    doctor.expect(0);
     baton("group set web --ttl 5s");
   }
 

@@ -1,7 +1,5 @@
 package io.baton.coordinator.service.session;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.RequestFailure;
@@ -24,9 +22,11 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.spec.Feature;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -172,8 +172,8 @@ public final class AgentStreamRegistry {
     }
     agentBySession.put(sessionId, connection.agentId());
     if (!connection.canUseRelay()) {
- sessionsWithoutRelay.add(sessionId);
-}
+      sessionsWithoutRelay.add(sessionId);
+    }
     core.connected(sessionId, true);
     connection.welcome(session);
   }
@@ -241,7 +241,7 @@ public final class AgentStreamRegistry {
     for (HistoryEvent event : result.allEvents()) {
       if (event.type() == HistoryEvent.Type.SESSION_ENDED
           || event.type() == HistoryEvent.Type.SESSION_SUPERSEDED) {
-sessionsWithoutRelay.remove(event.session());
+        sessionsWithoutRelay.remove(event.session());
         String agent = agentBySession.remove(event.session());
         if (agent != null) {
           highestStreamNumbers.remove(agent);
@@ -281,7 +281,7 @@ sessionsWithoutRelay.remove(event.session());
     views.clear();
     highestStreamNumbers.clear();
     agentBySession.clear();
-sessionsWithoutRelay.clear();
+    sessionsWithoutRelay.clear();
     all.forEach(c -> c.close(why));
   }
 
@@ -291,6 +291,13 @@ sessionsWithoutRelay.clear();
    */
   public boolean needsDirectConnection(long session) {
     return sessionsWithoutRelay.contains(session) || !core.state().cluster().has(Feature.RELAYS);
+  }
+
+  /**
+   * Returns whether a session has an agent before 0.5.0, which neither uses a relay nor extends.
+   */
+  public boolean hasOldAgents() {
+    return !sessionsWithoutRelay.isEmpty();
   }
 
   public int size() {

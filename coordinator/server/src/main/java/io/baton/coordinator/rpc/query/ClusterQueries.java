@@ -102,6 +102,7 @@ public final class ClusterQueries {
             .setTerm(log.term())
             .setLeaderId(log.leaderId())
             .setSafeTtlMillis(identity.safeTtlMillis())
+            .setAllAgentsExtend(view.allAgentsExtend())
             .setMaxTtlMillis(state.cluster().maxTtlMillis())
             .setAtMillis(wallMillis.getAsLong())
             .addAllCoordinators(coordinators(view))

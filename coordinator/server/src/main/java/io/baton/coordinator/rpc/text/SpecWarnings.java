@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc.text;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,10 @@ public record SpecWarnings(long safeTtlMillis, boolean aboutStaleCopies) {
           "leases may expire when the coordinator leader changes: TTL "
               + DurationText.of(spec.ttlMillis())
               + " is below the safe TTL of "
-              + DurationText.of(safeTtlMillis));
+              + DurationText.of(safeTtlMillis)
+              + (state.cluster().has(Feature.LEASE_EXTENSIONS)
+                  ? "; this affects only agents before 0.5.0"
+                  : ""));
     }
     if (failover.disconnectGraceMillis() > 0
         && failover.disconnectGraceMillis() < spec.ttlMillis()) {

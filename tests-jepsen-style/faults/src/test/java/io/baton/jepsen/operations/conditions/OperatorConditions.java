@@ -48,11 +48,6 @@ final class OperatorConditions {
             .shows(WARNING, "flapping", "queue has exhausted its flap budget")
             .overall(DOWN, DOWN.exitCode)
             .prints("baton ack queue"),
-        condition("an unsafe TTL")
-            .given(scene -> scene.service("cache", 2))
-            .when(scene -> scene.run("baton group set cache --ttl 9s"))
-            .shows(WARNING, "ttl-unsafe", "cache", "safe")
-            .prints("baton group set cache --ttl"),
         condition("a handover that hangs")
             .given(scene -> scene.service("export", 2, "demote-deadline: 1h"))
             .when(

@@ -1,0 +1,39 @@
+package io.baton.health.problem;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.GroupSpec;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ExtensionProblemsTest {
+  private final GetStatusResponse.Builder status = GetStatusResponse.newBuilder();
+
+  @Test
+  void aShortTtlIsAProblemOnlyWhileSomeAgentCannotExtend() {
+    status
+        .setSafeTtlMillis(3_500)
+        .addGroupsBuilder()
+        .setName("web")
+        .addWarnings("about the TTL")
+        .setSpec(GroupSpec.newBuilder().setTtlMillis(1_000));
+    assertThat(problems()).extracting(Problem::code).contains(ProblemCode.TTL_UNSAFE);
+    status.setAllAgentsExtend(true);
+    assertThat(problems())
+        .extracting(Problem::code)
+        .doesNotContain(ProblemCode.TTL_UNSAFE, ProblemCode.GROUP_SETTING);
+  }
+
+  @Test
+  void extensionsAreReportedWithoutALeader() {
+    status.setLocal(true).setExtendedSessions(2).setExtensionsRemainingMillis(41_700);
+    assertThat(problems())
+        .extracting(Problem::text)
+        .anyMatch(text -> text.contains("2 agents live on extensions, for another 41"));
+  }
+
+  private List<Problem> problems() {
+    return Problems.of(ProblemFacts.of(status.build(), List.of())).all();
+  }
+}
