@@ -263,6 +263,13 @@ public final class StateRestorer {
         .anyMatch(delay -> delay.kind() == PendingDelay.Kind.RESTORE);
   }
 
+  /** Returns whether the maximum TTL has yet to pass since a restore, even if groups wait less. */
+  public static boolean awaitsOldCluster(ClusterState state) {
+    return state.pendingDelay(RESTORE_DELAY_KEY) != null
+        || state.pendingDelay(PendingDelay.keyOf("", PendingDelay.Kind.RESTORE, NEW_GROUPS_DELAY))
+            != null;
+  }
+
   public static boolean isRolledBack(ClusterState state, String group) {
     return state.pendingDelay(PendingDelay.keyOf(group, PendingDelay.Kind.OLD_COPY, 0)) != null;
   }

@@ -27,6 +27,7 @@ public final class ExtensionVoter {
   private final ExtendedSessions extended = new ExtendedSessions();
 
   private boolean started;
+  private boolean recentlyRestored;
   private String clusterId = "";
   private long appliedIndex;
   private long floorOfAll;
@@ -118,12 +119,15 @@ public final class ExtensionVoter {
     return agreed;
   }
 
-  /** A voter whose disk has stalled may not have applied the session or its join. */
+  /**
+   * A voter whose disk has stalled may not have applied the session or its join. After a restore,
+   * however, such a ticket may be from the lost cluster, which had the same id and a longer log.
+   */
   private boolean mayBeMember(VoterRequest.Extension request) {
     boolean behind = appliedIndex < request.index();
     Owner owner = owners.get(request.session());
     return owner == null
-        ? behind && floors.size() < owners.size() + MAX_UNKNOWN_SESSIONS
+        ? behind && !recentlyRestored && floors.size() < owners.size() + MAX_UNKNOWN_SESSIONS
         : owner.agentId().equals(request.agentId()) && (behind || !owner.memberships().isEmpty());
   }
 
@@ -139,6 +143,10 @@ public final class ExtensionVoter {
     owners.clear();
     owners.putAll(sessions);
     applied = new AppliedVoters(applied.voters(), ticker.nanos());
+  }
+
+  synchronized void setRecentlyRestored(boolean restored) {
+    recentlyRestored = restored;
   }
 
   synchronized void onApplied(String cluster, long index) {

@@ -3,6 +3,7 @@ package io.baton.coordinator.service.extension;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.lock.LockClaimState;
@@ -45,6 +46,7 @@ public final class VotedExtensions implements Extensions {
   public void loaded(ClusterState state) {
     Map<Long, ExtensionVoter.Owner> owners = new HashMap<>();
     state.sessions().forEach(session -> owners.put(session.id(), ownerOf(session)));
+    voter.setRecentlyRestored(StateRestorer.awaitsOldCluster(state));
     voter.onStateLoaded(state.cluster().id(), owners);
     holders.clear();
     for (Group group : state.groups().values()) {
@@ -65,6 +67,7 @@ public final class VotedExtensions implements Extensions {
       updateOwners(state, result);
       raiseFloors(state, result);
     }
+    voter.setRecentlyRestored(StateRestorer.awaitsOldCluster(state));
     voter.onApplied(state.cluster().id(), index);
     if (index % CLEANUP_ENTRIES == 0) {
       voter.forgetEnded(TimeUnit.MILLISECONDS.toNanos(2 * state.cluster().maxTtlMillis()));
@@ -103,7 +106,7 @@ public final class VotedExtensions implements Extensions {
   private void raiseFloors(ClusterState state, HistoryEvent event) {
     switch (event.type()) {
       case LEASE_GRANTED -> holders.put(event.epoch(), event.session());
-      case LEASE_REVOKED -> raiseFloor(holders.get(event.epoch()));
+      case LEASE_REVOKED -> raiseFloor(hasEnded(state, event) ? null : holders.get(event.epoch()));
       case LEASE_ENDED -> {
         Long holder = holders.remove(event.epoch());
         raiseFloor(event.cause() == ChangeCause.STOPPED ? null : holder);
@@ -116,6 +119,13 @@ public final class VotedExtensions implements Extensions {
       }
       default -> {}
     }
+  }
+
+  /** A clean handover revokes and ends a lease in one round. It must not cost the ticket. */
+  private static boolean hasEnded(ClusterState state, HistoryEvent revocation) {
+    Group group = state.group(revocation.group());
+    Lease lease = group == null ? null : group.lease(revocation.slot());
+    return lease == null || lease.epoch() != revocation.epoch();
   }
 
   private void raiseFloor(@Nullable Long session) {
