@@ -16,6 +16,7 @@ import io.baton.simulation.invariant.EpochNeverDecreases;
 import io.baton.simulation.invariant.FenceHolds;
 import io.baton.simulation.invariant.ForcedStopIsNeverClean;
 import io.baton.simulation.invariant.HandoversWaitForTheHolder;
+import io.baton.simulation.invariant.HealthyHoldersKeepRoles;
 import io.baton.simulation.invariant.HealthyMembersKeepLeases;
 import io.baton.simulation.invariant.HostsDrainSequentially;
 import io.baton.simulation.invariant.Invariant;
@@ -292,6 +293,22 @@ public enum CoverageCase {
   WIPED_PASSED_OVER(WipedDataIsNotPromoted.class, "wiped copy passed over"),
   GRANT_CROSSED_WIPE(
       WipedDataIsNotPromoted.class, "chosen copy wiped before its agent got the grant"),
+
+  EXTENSION_REFUSED(ValidLeaseIsCovered.class, "extension refused"),
+  BARRIER_CONSENTED(ValidLeaseIsCovered.class, "voter consented to a barrier"),
+  BARRIER_REFUSED(ValidLeaseIsCovered.class, "voter held up a barrier"),
+  ASKED_DURING_SWAP(ValidLeaseIsCovered.class, "extension requested in a joint configuration"),
+  ASKED_AFTER_RESTORE(ValidLeaseIsCovered.class, "extension requested from a restored cluster"),
+
+  RELAYED(HealthyHoldersKeepRoles.class, "stream accepted through a relay"),
+  EXTENDED(HealthyHoldersKeepRoles.class, "extension confirmed"),
+  EXTENDED_WHILE_BLOCKED(
+      HealthyHoldersKeepRoles.class, "extension confirmed while the core thread was blocked"),
+  ASKED_FOR_LOCK(HealthyHoldersKeepRoles.class, "extension requested for a lock or job run"),
+  ASKED_FOR_GRANT(HealthyHoldersKeepRoles.class, "extension requested for a waiting grant"),
+  EXTENDED_TO_THE_LIMIT(HealthyHoldersKeepRoles.class, "holder stopped at lease.max-ttl"),
+  STOPPED_UNDER_EXEMPTION(
+      HealthyHoldersKeepRoles.class, "healthy holder stopped under an exemption"),
 
   RESTORED_TWICE(RestoredClustersWait.class, "backup from before an earlier restore restored"),
   GRANTED_AFTER_SHORT_WAIT(RestoredClustersWait.class, "lease granted after a shortened wait"),

@@ -63,7 +63,14 @@ public enum Feature {
   RESTORES(FeatureLevel.SECOND),
 
   /** Coordinators are short of CPU time, and extend their election timeouts. */
-  BUSY_COORDINATORS(FeatureLevel.FIRST);
+  BUSY_COORDINATORS(FeatureLevel.FIRST),
+
+  /**
+   * Any set of disks is slow or stalls for many TTLs, single links fail in one direction, and
+   * connections are dropped silently. Without {@link #UPGRADES}, the cluster extends leases from
+   * the start.
+   */
+  GRAY_FAILURES(FeatureLevel.FIFTH);
 
   private final int level;
 

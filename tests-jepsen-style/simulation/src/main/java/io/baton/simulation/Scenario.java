@@ -104,6 +104,23 @@ public record Scenario(String option, Setup setup, Set<Feature> features, int ro
       named("--replicated-zones", Setup.of(5, 2, 3_000), Feature.REPLICATION, Feature.ZONES);
   public static final Scenario REJOIN = named("--rejoin", Setup.of(3, 1, 4_000), DISK_LOSS);
 
+  /** The shortest TTL, at which leases and locks often live on extensions. */
+  public static final Scenario SHORT_TTL =
+      named(
+          "--short-ttl",
+          new Setup(3, 3, 1, 1_000, DRIFT_BOUND, 3_000, FaultMix.ALL),
+          Feature.LOCKS,
+          Feature.GRAY_FAILURES);
+
+  /** Mixes extensions with changes of the voters, and with restores. */
+  public static final Scenario EXTENSIONS =
+      named(
+          "--extensions",
+          Setup.of(3, 1, 4_000),
+          DISK_LOSS,
+          Feature.RESTORES,
+          Feature.GRAY_FAILURES);
+
   static final List<Scenario> NAMED =
       List.of(
           STANDARD,
@@ -119,7 +136,9 @@ public record Scenario(String option, Setup setup, Set<Feature> features, int ro
           REPLICATION,
           ZONES,
           REPLICATED_ZONES,
-          REJOIN);
+          REJOIN,
+          SHORT_TTL,
+          EXTENSIONS);
 
   public Scenario {
     features = Set.copyOf(features);

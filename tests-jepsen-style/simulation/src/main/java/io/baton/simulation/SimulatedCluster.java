@@ -371,6 +371,11 @@ public final class SimulatedCluster {
     return has(Feature.LOCKS) && !settling;
   }
 
+  /** Returns the setting {@code lease.max-ttl}. */
+  public long maxTtlMillis() {
+    return has(Feature.RESTORES) ? Restores.MAX_TTL_MILLIS : 60_000;
+  }
+
   public int coordinatorCount() {
     return scenario.setup().coordinators();
   }
@@ -480,6 +485,7 @@ public final class SimulatedCluster {
       coverage.recordEvent(Objects.requireNonNull(event).type());
       observer.onEvent(event, coordinator);
       witnesses.onEvent(event);
+      faults.onEvent(event);
       jobs.tracker().onEvent(event);
       replication.tracker().onEvent(event, coordinator.state());
     }

@@ -15,6 +15,7 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.command.RequestId;
 import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
@@ -24,6 +25,7 @@ import io.baton.simulation.invariant.CausesAreTrue;
 import io.baton.simulation.invariant.CommandsTakeEffectOnce;
 import io.baton.simulation.invariant.EpochNeverDecreases;
 import io.baton.simulation.invariant.FenceHolds;
+import io.baton.simulation.invariant.HealthyHoldersKeepRoles;
 import io.baton.simulation.invariant.HealthyMembersKeepLeases;
 import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.invariant.IsolatedLeaderStepsDown;
@@ -37,12 +39,15 @@ import io.baton.simulation.invariant.RestoredClustersWait;
 import io.baton.simulation.invariant.SiteFailsOverInTime;
 import io.baton.simulation.invariant.SlotIsFilledInTime;
 import io.baton.simulation.invariant.ValidLeaseIsCovered;
+import io.baton.simulation.invariant.VotersKeepPromises;
 import io.baton.simulation.node.SimAgent;
 import io.baton.simulation.node.SimCoordinator;
 import io.baton.simulation.node.SimRegister;
 import io.baton.simulation.node.SimSlot;
 import io.baton.simulation.platform.SimProcess;
+import io.baton.simulation.tracking.ExtensionTracker;
 import io.baton.simulation.tracking.HealthTracker;
+import io.baton.simulation.tracking.LeaseHistory;
 import io.baton.simulation.tracking.OperatorCommands;
 import io.baton.simulation.tracking.PolicyTracker;
 import io.baton.simulation.tracking.ReleaseTracker;
@@ -80,10 +85,13 @@ public final class SimulationObserver {
   private final NewLeaderGivesGrace grace = new NewLeaderGivesGrace();
   private final TrueRenewalTimes renewalTimes;
   private final HealthTracker health;
+  private final VotersKeepPromises votes;
+  private final ExtensionTracker extensions;
   private final SlotIsFilledInTime filled;
   private final NoEarlyExpiry expiries;
   private final IsolatedLeaderStepsDown isolatedLeader = new IsolatedLeaderStepsDown();
   private final HealthyMembersKeepLeases healthyMembers;
+  private final HealthyHoldersKeepRoles uptime;
   private final SiteFailsOverInTime siteFailovers = new SiteFailsOverInTime();
   private final PolicyTracker policy = new PolicyTracker();
   private final ReleaseTracker releases;
@@ -104,12 +112,15 @@ public final class SimulationObserver {
     this.roster = new Roster(cluster, operatorCommands);
     this.causes = new CausesAreTrue(cluster, operatorCommands, roster);
     this.replicaReports = new ReplicaReports(roster);
-    this.leaseValidity = new ValidLeaseIsCovered(peers);
+    this.votes = new VotersKeepPromises(cluster);
+    this.extensions = new ExtensionTracker(cluster);
+    this.leaseValidity = new ValidLeaseIsCovered(peers, extensions);
     this.releases = new ReleaseTracker(cluster, leaseValidity);
     this.healthyMembers = new HealthyMembersKeepLeases(agentsHealthy);
     this.renewalTimes = new TrueRenewalTimes(cluster.scheduler());
     this.health = new HealthTracker(cluster, renewalTimes);
-    this.filled = new SlotIsFilledInTime(renewalTimes, operatorCommands);
+    this.uptime = new HealthyHoldersKeepRoles(cluster, health);
+    this.filled = new SlotIsFilledInTime(renewalTimes, extensions, operatorCommands);
     this.expiries = new NoEarlyExpiry(renewalTimes);
   }
 
@@ -127,6 +138,7 @@ public final class SimulationObserver {
         policy.zones(),
         restoreWait,
         peers,
+        votes,
         suspensions,
         leaseValidity,
         oneHolder,
@@ -137,11 +149,20 @@ public final class SimulationObserver {
         commands,
         grace,
         healthyMembers,
+        uptime,
         siteFailovers,
         filled,
         expiries,
         isolatedLeader,
         causes);
+  }
+
+  public ExtensionTracker extensions() {
+    return extensions;
+  }
+
+  public VotersKeepPromises votes() {
+    return votes;
   }
 
   public Roster roster() {
@@ -314,11 +335,13 @@ public final class SimulationObserver {
     roster.onEvent(event, by.state());
     leaseValidity.onEvent(event, cluster, by);
     commands.onEvent(event);
+    uptime.onEvent(event, by.state());
     restoreWait.onEvent(event, cluster);
     filled.onEvent(event, cluster.scheduler().now());
     healthyMembers.onEvent(event, cluster.scheduler().now());
     policy.onEvent(event, by.state(), cluster);
     causes.onEvent(event, releases.held(event.epoch()));
+    trackRevocation(event, by);
     releases.onEvent(event, by.state());
     switch (event.type()) {
       case LEASE_GRANTED -> onLeaseGranted(event);
@@ -329,6 +352,25 @@ public final class SimulationObserver {
       case TTL_SETTLED -> cluster.recordCase(CoverageCase.TTL_SETTLED);
       case SESSION_SUPERSEDED -> cluster.recordCase(CoverageCase.TAKEN_OVER);
       default -> {}
+    }
+  }
+
+  /** A lease that its holder has handed over is revoked and ended at once, which does not count. */
+  private void trackRevocation(HistoryEvent event, SimCoordinator by) {
+    LeaseHistory lease = releases.held(event.epoch());
+    boolean taken =
+        switch (event.type()) {
+          case LEASE_REVOKED -> {
+            Group group = by.state().group(event.group());
+            Lease current = group == null ? null : group.lease(event.slot());
+            yield current != null && current.epoch() == event.epoch();
+          }
+          case LEASE_ENDED -> event.cause() == ChangeCause.FORCED;
+          default -> false;
+        };
+    if (lease != null && taken) {
+      uptime.onRevoked(lease.session);
+      votes.onRevoked(lease.session, by.applied());
     }
   }
 
@@ -413,6 +455,7 @@ public final class SimulationObserver {
     oneHolder.check(agent, cluster);
     leaseValidity.check(agent, cluster);
     releases.onAgentStep(agent);
+    uptime.check(agent);
     suspensions.check(agent, agent.unconfirmedLimit());
   }
 

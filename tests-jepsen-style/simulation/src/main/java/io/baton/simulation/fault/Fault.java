@@ -12,7 +12,8 @@ import java.util.Locale;
  *
  * @param target a node ({@code n1}, {@code m2}), a role that is resolved when the fault is injected
  *     ({@code leader}, {@code holder}), or a link ({@code n1>n2} for one direction, {@code n1-n2}
- *     for both). An end of a link can also be all coordinators ({@code *}) or all {@code agents}.
+ *     for both). An end of a link can also be all coordinators ({@code *}) or all {@code agents}. A
+ *     set of coordinators is {@code *}, {@code followers}, or a list such as {@code n1+n3}.
  * @param amount the duration, TTL or count, in the unit of the fault's kind
  */
 public record Fault(Kind kind, String target, long amount) {
@@ -39,9 +40,11 @@ public record Fault(Kind kind, String target, long amount) {
     NONE,
     PROCESS,
     COORDINATOR,
+    COORDINATORS,
     AGENT,
     PEER_LINK,
-    AGENT_LINK
+    AGENT_LINK,
+    SINGLE_LINK
   }
 
   /**
@@ -67,6 +70,16 @@ public record Fault(Kind kind, String target, long amount) {
     RESET(TargetType.AGENT, Unit.NONE, 0),
     LAG(TargetType.NONE, Unit.MILLIS, 1),
     STALL(TargetType.COORDINATOR, Unit.MILLIS, 2),
+    /** No sync completes. */
+    STALL_DISKS(TargetType.COORDINATORS, Unit.MILLIS, 6),
+    /** A stall that also blocks Raft and the core thread. Only extensions are still served. */
+    FREEZE_DISKS(TargetType.COORDINATORS, Unit.MILLIS, 6),
+    /** Every sync takes a second. */
+    SLOW_DISKS(TargetType.COORDINATORS, Unit.MILLIS, 6),
+    /** Cuts one link of a coordinator in one direction. */
+    CUT_LINK(TargetType.SINGLE_LINK, Unit.MILLIS, 6),
+    /** Drops an agent's connections without telling either end. New connections work. */
+    DROP(TargetType.AGENT, Unit.NONE, 0),
     /**
      * Starts a second process with the same member ID. Its proof of death, if any, comes from a
      * different directory.
@@ -173,6 +186,9 @@ public record Fault(Kind kind, String target, long amount) {
         }
         case COORDINATOR -> all.addAll(withRole(coordinators, "leader"));
         case AGENT -> all.addAll(withRole(agents, "holder"));
+        case COORDINATORS -> addSets(coordinators, all);
+        case SINGLE_LINK ->
+            addSingleLinks(withRole(agents, "holder"), withRole(coordinators, "leader"), all);
         case PEER_LINK -> addPeerLinks(coordinators, all);
         case AGENT_LINK -> {
           if (scenario.hasAgentFaults()) {
@@ -199,6 +215,24 @@ public record Fault(Kind kind, String target, long amount) {
       List<String> all = new ArrayList<>(each);
       each.forEach(name -> all.add(role));
       return all;
+    }
+
+    private static void addSets(List<String> coordinators, List<String> all) {
+      for (String each : coordinators) {
+        List.copyOf(all).forEach(set -> all.add(set + "+" + each));
+        all.add(each);
+      }
+      all.addAll(List.of("*", "*", "leader", "followers"));
+    }
+
+    private static void addSingleLinks(
+        List<String> agents, List<String> coordinators, List<String> all) {
+      for (String one : coordinators) {
+        agents.forEach(agent -> all.addAll(List.of(agent + ">" + one, one + ">" + agent)));
+        coordinators.stream()
+            .filter(other -> !other.equals(one))
+            .forEach(other -> all.add(one + ">" + other));
+      }
     }
 
     private static void addPeerLinks(List<String> coordinators, List<String> all) {

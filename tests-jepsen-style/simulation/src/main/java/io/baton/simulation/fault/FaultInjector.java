@@ -1,7 +1,9 @@
 package io.baton.simulation.fault;
 
 import io.baton.agent.Readiness;
+import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.CoverageCase;
+import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.SimAgent;
 import io.baton.simulation.node.SimCoordinator;
@@ -9,6 +11,7 @@ import io.baton.simulation.platform.SimMachine;
 import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.replication.SimDatabase;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -87,11 +90,15 @@ public final class FaultInjector {
       case OLD_DISK -> cluster.diskLosses().returnOldDisk(coordinator(fault.target()), nanos);
       case RESTORE -> cluster.restores().restore(nanos);
       case OVERLOAD -> coordinator(fault.target()).cpuShortage().begin(nanos);
-      case CUT -> cut(fault.target(), nanos);
+      case CUT, CUT_LINK -> cut(fault.target(), nanos);
       case UNPLUG -> unplug(fault.target(), nanos);
       case RESET -> cluster.network().reset(agent(fault.target()));
       case LAG -> cluster.links().lag(nanos);
       case STALL -> coordinator(fault.target()).disk().stall(nanos);
+      case STALL_DISKS -> coordinators(fault).forEach(each -> each.disk().stall(nanos));
+      case FREEZE_DISKS -> coordinators(fault).forEach(each -> each.freezeDisk(nanos));
+      case SLOW_DISKS -> coordinators(fault).forEach(each -> each.disk().slowDown(nanos));
+      case DROP -> cluster.network().drop(agent(fault.target()));
       case TWIN -> twin(cluster.twinOf(agent(fault, false)), nanos);
       case SWITCHOVER -> cluster.operator().switchover();
       case TTL -> changeTtl(fault.amount());
@@ -252,6 +259,25 @@ public final class FaultInjector {
     }
   }
 
+  /**
+   * Sometimes stalls disks right after a change, while voters and agents differ in what they know.
+   */
+  public void onEvent(HistoryEvent event) {
+    boolean critical =
+        switch (event.type()) {
+          case MEMBER_JOINED, LEASE_GRANTED, LEASE_REVOKED, LOCK_REVOKED, GROUP_CHANGED -> true;
+          default -> false;
+        };
+    if (critical && cluster.has(Feature.GRAY_FAILURES) && !stopped && random.nextInt(30) == 0) {
+      Fault fault =
+          new Fault(
+              Fault.Kind.FREEZE_DISKS,
+              random.nextBoolean() ? "*" : "followers",
+              random.nextInt(6_000));
+      scheduler.after(0, () -> inject(fault));
+    }
+  }
+
   private void changeLeader(boolean graceful) {
     SimCoordinator leader = cluster.raft().leader();
     if (leader != null && graceful) {
@@ -327,6 +353,15 @@ public final class FaultInjector {
 
   private static boolean isAgent(String name) {
     return name.equals("holder") || name.startsWith("m");
+  }
+
+  private List<SimCoordinator> coordinators(Fault fault) {
+    return switch (fault.target()) {
+      case "*" -> cluster.coordinators();
+      case "followers" ->
+          cluster.coordinators().stream().filter(each -> each != cluster.raft().leader()).toList();
+      default -> Arrays.stream(fault.target().split("\\+", -1)).map(this::coordinator).toList();
+    };
   }
 
   private SimCoordinator coordinator(String name) {

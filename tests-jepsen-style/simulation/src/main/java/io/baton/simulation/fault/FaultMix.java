@@ -11,6 +11,14 @@ import java.util.Set;
 public record FaultMix(List<Kind> kinds) {
   private static final List<Kind> COMMON = List.of(Kind.CRASH, Kind.PAUSE, Kind.CUT, Kind.UNPLUG);
 
+  private static final List<Kind> GRAY =
+      List.of(
+          Kind.STALL_DISKS,
+          Kind.FREEZE_DISKS,
+          Kind.SLOW_DISKS,
+          Kind.CUT_LINK,
+          Kind.CUT_LINK,
+          Kind.DROP);
   private static final List<Kind> PLANNED =
       List.of(
           Kind.SWITCHOVER,
@@ -80,6 +88,7 @@ public record FaultMix(List<Kind> kinds) {
           of(Collections.nCopies(5, Kind.WIPE_DISK), Collections.nCopies(3, Kind.OLD_DISK));
       case RESTORES -> of(List.of(Kind.RESTORE, Kind.RESTORE));
       case BUSY_COORDINATORS -> of(Collections.nCopies(5, Kind.OVERLOAD));
+      case GRAY_FAILURES -> of(GRAY, GRAY);
       case LOCKS, JOBS, WITNESSES, OLD_AGENTS, UPGRADES -> of();
     };
   }

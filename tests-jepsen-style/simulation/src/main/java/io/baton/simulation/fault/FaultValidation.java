@@ -22,7 +22,7 @@ final class FaultValidation {
 
   private static boolean hasValidTarget(Fault fault, Scenario scenario) {
     return switch (fault.kind().targetType()) {
-      case NONE, PROCESS, COORDINATOR, AGENT ->
+      case NONE, PROCESS, COORDINATOR, COORDINATORS, AGENT, SINGLE_LINK ->
           fault.kind().targets(scenario).contains(fault.target());
       case PEER_LINK, AGENT_LINK -> isLink(fault.target().split("[->]", -1), fault, scenario);
     };

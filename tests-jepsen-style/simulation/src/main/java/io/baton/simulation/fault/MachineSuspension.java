@@ -100,10 +100,10 @@ public final class MachineSuspension {
   }
 
   /**
-   * Records a peer's response to a request that was sent after the given number of suspensions.
+   * Records a promise or an extension that was requested after the given number of suspensions.
    * Lifts the limit if there has been no suspension since.
    */
-  public void onPeerResponse(int suspensionsAtRequest) {
+  public void onResponse(int suspensionsAtRequest) {
     if (suspensionsAtRequest == suspensions) {
       limit = NONE;
     }

@@ -16,6 +16,7 @@ import io.baton.simulation.node.SimCoordinator;
 import io.baton.simulation.node.SimSlot;
 import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.tracking.ExpectedGrants;
+import io.baton.simulation.tracking.ExtensionTracker;
 import io.baton.simulation.tracking.HealthTracker;
 import io.baton.simulation.tracking.KeepaliveInterval;
 import io.baton.simulation.tracking.OperatorCommands;
@@ -45,6 +46,8 @@ import java.util.Set;
  *       from the revocation, regardless of the holder's callbacks (protocol rule 16).
  *   <li>A delay blocks the grant: the limit is the setting of that delay.
  * </ul>
+ *
+ * <p>From feature level 5, a TTL counts from {@link ExtensionTracker#quietSince} at the earliest.
  */
 public final class SlotIsFilledInTime extends Invariant {
   /**
@@ -64,6 +67,7 @@ public final class SlotIsFilledInTime extends Invariant {
   private static final double DELAY_TOLERANCE = 1.05;
 
   private final TrueRenewalTimes renewalTimes;
+  private final ExtensionTracker extensions;
   private final OperatorCommands commands;
   private final Map<Long, Long> grantedAt = new HashMap<>();
   private final Map<Long, Long> revokedAt = new HashMap<>();
@@ -78,7 +82,9 @@ public final class SlotIsFilledInTime extends Invariant {
   /** When each pending delay was first seen, by group. */
   private final Map<String, Map<PendingDelay, Long>> delayedSince = new HashMap<>();
 
-  public SlotIsFilledInTime(TrueRenewalTimes renewalTimes, OperatorCommands commands) {
+  public SlotIsFilledInTime(
+      TrueRenewalTimes renewalTimes, ExtensionTracker extensions, OperatorCommands commands) {
+    this.extensions = extensions;
     this.renewalTimes = renewalTimes;
     this.commands = commands;
   }
@@ -220,7 +226,9 @@ public final class SlotIsFilledInTime extends Invariant {
     GroupSpec spec = group.info().spec();
     long granted = grantedAt.getOrDefault(lease.epoch(), 0L);
     long held = heldBackAt.getOrDefault(group.info().name(), 0L);
-    long from = Math.max(held, health.healthySince());
+    long from =
+        Math.max(
+            Math.max(held, health.healthySince()), extensions.quietSince(lease.session(), leader));
     long renewed = renewalTimes.of(leader, lease.session()).at();
     long silent = Math.max(renewed, from) + expiryNanos(spec);
     long deadline = Math.max(silent, health.readyAt() + graceNanos(spec));

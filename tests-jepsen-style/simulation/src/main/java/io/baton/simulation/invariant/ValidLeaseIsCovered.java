@@ -11,6 +11,7 @@ import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.SimAgent;
 import io.baton.simulation.node.SimCoordinator;
 import io.baton.simulation.platform.SimScheduler;
+import io.baton.simulation.tracking.ExtensionTracker;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>A lease is <em>covered</em> until that earliest time: the coordinators cannot expire it
- * sooner, so its holder may rely on it. Promises from the holder's peers can extend the cover.
+ * sooner, so its holder may rely on it. Promises from the holder's peers can extend the cover. A
+ * confirmed extension counts like a renewal, unless its ticket is from after the revocation.
  */
 public final class ValidLeaseIsCovered extends Invariant {
   /** The data that determines the earliest time at which a lease can end. */
@@ -40,10 +42,16 @@ public final class ValidLeaseIsCovered extends Invariant {
      */
     private long revokedAt = Long.MAX_VALUE;
 
+    private long revokedIndex = Long.MAX_VALUE;
+
+    /** The log index of the join. Earlier tickets belong to another membership. */
+    private final long joinIndex;
+
     /** The end of the cover if the lease's cluster has been lost, and otherwise -1. */
     private long finalCover = -1;
 
-    private TrackedLease(String group, long session) {
+    private TrackedLease(String group, long session, long joinIndex) {
+      this.joinIndex = joinIndex;
       this.group = group;
       this.session = session;
     }
@@ -63,7 +71,11 @@ public final class ValidLeaseIsCovered extends Invariant {
   /** The time at which a group's TTL was lowered, by the revision of the spec that lowered it. */
   private final Map<Long, Long> loweredAt = new HashMap<>();
 
-  public ValidLeaseIsCovered(PeersKeepPromises peers) {
+  private final Map<Long, Long> joinIndexes = new HashMap<>();
+  private final ExtensionTracker extensions;
+
+  public ValidLeaseIsCovered(PeersKeepPromises peers, ExtensionTracker extensions) {
+    this.extensions = extensions;
     this.peers = peers;
   }
 
@@ -76,12 +88,14 @@ public final class ValidLeaseIsCovered extends Invariant {
   public void onEvent(HistoryEvent event, SimulatedCluster cluster, SimCoordinator coordinator) {
     long now = cluster.scheduler().now();
     switch (event.type()) {
-      case LEASE_GRANTED ->
-          covers.put(event.epoch(), new TrackedLease(event.group(), event.session()));
-      case LEASE_REVOKED -> onLeaseRevoked(event.epoch(), now);
+      case LEASE_GRANTED -> covers.put(event.epoch(), track(event));
+      case LEASE_REVOKED -> onLeaseRevoked(event.epoch(), coordinator.applied(), now);
       case LEASE_ENDED -> onLeaseEnded(event, cluster);
       case MEMBER_GONE -> onMemberGone(event, cluster);
-      case MEMBER_JOINED -> renewed(event.session(), now);
+      case MEMBER_JOINED -> {
+        renewed(event.session(), now);
+        joinIndexes.put(event.session(), coordinator.applied());
+      }
       case GROUP_CREATED, GROUP_CHANGED, TTL_SETTLED ->
           spec(coordinator.state().group(event.group()), now);
       default -> {}
@@ -97,10 +111,16 @@ public final class ValidLeaseIsCovered extends Invariant {
     restored.groups().values().forEach(group -> spec(group, now));
   }
 
-  private void onLeaseRevoked(long epoch, long now) {
+  private TrackedLease track(HistoryEvent event) {
+    return new TrackedLease(
+        event.group(), event.session(), joinIndexes.getOrDefault(event.session(), 0L));
+  }
+
+  private void onLeaseRevoked(long epoch, long index, long now) {
     TrackedLease tracked = covers.get(epoch);
     if (tracked != null) {
       tracked.revokedAt = now;
+      tracked.revokedIndex = index;
     }
   }
 
@@ -110,7 +130,7 @@ public final class ValidLeaseIsCovered extends Invariant {
    */
   private void onMemberGone(HistoryEvent event, SimulatedCluster cluster) {
     if (event.cause() == ChangeCause.SESSION_EXPIRED) {
-      TrackedLease tracked = new TrackedLease(event.group(), event.session());
+      TrackedLease tracked = track(event);
       checkNotEarly(event, coveredUntil(tracked), cluster);
     }
   }
@@ -227,6 +247,7 @@ public final class ValidLeaseIsCovered extends Invariant {
       long lowered = loweredAt.getOrDefault(hold.specRevision(), 0L);
       until = Math.max(until, lowered + hold.oldTtlMillis() * SimScheduler.MILLI);
     }
-    return until;
+    return Math.max(
+        until, extensions.coveredUntil(tracked.session, tracked.joinIndex, tracked.revokedIndex));
   }
 }

@@ -77,6 +77,9 @@ public final class RaftPeer {
   private long verifiedIndex;
   private long lastContactAt;
   private long ballot;
+  private long sampledAt;
+  private long lastCommitNanos;
+  private long paceNanos;
   private @Nullable Call leaderCall;
 
   RaftPeer(
@@ -117,7 +120,7 @@ public final class RaftPeer {
     return commit;
   }
 
-  @Nullable SimCoordinator leader() {
+  public @Nullable SimCoordinator leader() {
     return leader;
   }
 
@@ -344,7 +347,12 @@ public final class RaftPeer {
    */
   void onApplied(long index) {
     while (!proposals.isEmpty() && proposals.peek().entry.index() <= index) {
-      proposals.remove();
+      long proposedAt = proposals.remove().at;
+      if (proposedAt >= sampledAt) {
+        sampledAt = scheduler.now();
+        paceNanos = Math.min(lastCommitNanos, sampledAt - proposedAt);
+        lastCommitNanos = sampledAt - proposedAt;
+      }
     }
   }
 
@@ -366,6 +374,7 @@ public final class RaftPeer {
       respond(call, p -> p.onAppendResponse(call.to(), current, false, flushed(), hint));
       return;
     }
+    entries.forEach(host.voter()::beforeAppend);
     entries.forEach(
         entry -> cluster.recordCase(CoverageCase.TAIL_OVERWRITTEN, log.appendFromLeader(entry)));
     verifiedIndex = Math.max(verifiedIndex, previous + entries.size());
@@ -614,6 +623,11 @@ public final class RaftPeer {
    */
   public long lastSuccessAt() {
     return Math.max(followers.majorityRespondedAt(scheduler.now()), committedAt);
+  }
+
+  /** Returns the shorter of the last two commit times that did not overlap. */
+  public long paceNanos() {
+    return paceNanos;
   }
 
   LogStatus status(long appliedIndex) {

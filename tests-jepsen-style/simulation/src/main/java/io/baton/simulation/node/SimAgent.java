@@ -21,9 +21,11 @@ import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
+import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
+import io.baton.agent.internal.protocol.stream.Connections;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
@@ -35,6 +37,7 @@ import io.baton.simulation.platform.SimNetwork;
 import io.baton.simulation.platform.SimProcess;
 import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.replication.SimReplicaDriver;
+import io.baton.simulation.tracking.AcknowledgedRenewals;
 import io.baton.simulation.tracking.ConfirmationTracker;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +69,7 @@ public final class SimAgent implements SimMachine {
   private final CallbackThreads threads = new CallbackThreads();
   private SimProcess process;
   private SimLocks locks;
+  private SimConnections connections;
   private AgentCore core;
   private Alarm wakeAlarm;
   private String incarnation = "";
@@ -75,6 +79,7 @@ public final class SimAgent implements SimMachine {
   private SimWork work;
   private SimCallbacks callbacks;
   private ConfirmationTracker confirmations = new ConfirmationTracker();
+  private AcknowledgedRenewals renewals = new AcknowledgedRenewals();
   private @Nullable SimReplicaDriver replica;
   private long closeTimeout;
   private long closingSince = Long.MAX_VALUE;
@@ -111,6 +116,7 @@ public final class SimAgent implements SimMachine {
     this.service = new SimService(cluster, this, clock);
     this.process = new SimProcess(scheduler);
     this.locks = new SimLocks(cluster, this, process, clock);
+    this.connections = new SimConnections(cluster, this);
     this.suspension = new MachineSuspension(cluster);
     this.work = newWork();
     this.callbacks = newCallbacks();
@@ -287,6 +293,10 @@ public final class SimAgent implements SimMachine {
     return clock.trueTimeOf(nanos() + lifecycle.remainingToStopAt(nanos()));
   }
 
+  public AcknowledgedRenewals renewals() {
+    return renewals;
+  }
+
   public SimLocks locks() {
     return locks;
   }
@@ -332,7 +342,26 @@ public final class SimAgent implements SimMachine {
         && current != null
         && current.isFlowing()
         && core.isConnected()
-        && core.streamAddress().equals(coordinator.id());
+        && current.server() == coordinator;
+  }
+
+  public SimConnections connections() {
+    return connections;
+  }
+
+  boolean isRelayed() {
+    return stream != null && stream.isRelayed();
+  }
+
+  public boolean hasWaitingGrant() {
+    return core.leases().stream().anyMatch(each -> each.phase() == LeaseLifecycle.Phase.WAITING);
+  }
+
+  /** Returns whether a later deadline would help one of the agent's leases or locks. */
+  public boolean dependsOnDeadline() {
+    return hasWaitingGrant()
+        || core.leases().stream().anyMatch(LeaseLifecycle::isRenewed)
+        || locks.dependOnDeadline();
   }
 
   public boolean joined() {
@@ -376,6 +405,9 @@ public final class SimAgent implements SimMachine {
         () -> {
           cluster.recordCase(CoverageCase.OLD_STREAM_IGNORED, number < streamNumber);
           suspension.onReceived(message);
+          if (number == streamNumber && stream != null) {
+            renewals.onReceived(message);
+          }
           core.onMessage(currentInstant(), number, message);
           if (message instanceof InboundMessage.JoinAnswer response && response.refused() != null) {
             onJoinRejected(response.refused());
@@ -607,6 +639,7 @@ public final class SimAgent implements SimMachine {
     process.kill();
     process = new SimProcess(scheduler);
     locks = new SimLocks(cluster, this, process, clock);
+    connections = new SimConnections(cluster, this);
     closed = false;
     suspension = new MachineSuspension(cluster);
     stream = null;
@@ -614,6 +647,7 @@ public final class SimAgent implements SimMachine {
     work = newWork();
     callbacks = newCallbacks();
     confirmations = new ConfirmationTracker();
+    renewals = new AcknowledgedRenewals();
     closingSince = Long.MAX_VALUE;
     restartsWhenClosed = false;
     core = newCore();
@@ -651,6 +685,7 @@ public final class SimAgent implements SimMachine {
     @Override
     public void send(long number, OutboundMessage message) {
       confirmations.onSent(message, nanos());
+      renewals.onSent(message, scheduler.now());
       cluster.releases().onSent(SimAgent.this, message);
       long nanos = suspension.sent(message);
       if (nanos > 0) {
@@ -669,6 +704,23 @@ public final class SimAgent implements SimMachine {
         current.closedByAgent();
         stream = null;
       }
+    }
+
+    @Override
+    public Connections connections() {
+      return connections;
+    }
+
+    @Override
+    public void requestExtension(String address, ExtensionRequest request) {
+      int suspensionsAtRequest = suspension.count();
+      Runnable confirm =
+          () -> {
+            suspension.onResponse(suspensionsAtRequest);
+            core.onExtended(currentInstant(), request.number());
+          };
+      cluster.trace(id, () -> "asks " + address + " to extend " + request.ticket().index());
+      connections.extend(cluster.coordinator(address), request, () -> runStep(owner, confirm));
     }
 
     @Override
@@ -700,7 +752,7 @@ public final class SimAgent implements SimMachine {
                   runStep(
                       owner,
                       () -> {
-                        suspension.onPeerResponse(suspensionsAtRequest);
+                        suspension.onResponse(suspensionsAtRequest);
                         core.onPromiseResponse(currentInstant(), ask.group(), number, millis);
                       }));
     }

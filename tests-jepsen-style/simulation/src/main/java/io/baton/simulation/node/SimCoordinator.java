@@ -16,7 +16,6 @@ import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.CoverageCase;
-import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.Alarm;
 import io.baton.simulation.platform.DriftingClock;
@@ -54,7 +53,14 @@ public final class SimCoordinator implements SimMachine {
   private final CpuShortage cpuShortage;
   private SimDirectory directory;
   private SimProcess process;
+
+  /** The threads of the process that never wait for the disk. */
+  private SimProcess networkThreads;
+
+  private long startedAt;
+  private long installedAt;
   private RaftPeer raft;
+  private SimVoter voter;
   private CoordinatorCore core;
   private WireRoundTrip wire;
   private Alarm ticks;
@@ -81,9 +87,11 @@ public final class SimCoordinator implements SimMachine {
     directory.admit(0);
     Snapshot snapshot = directory.snapshot();
     this.process = new SimProcess(scheduler);
+    this.networkThreads = new SimProcess(scheduler);
     this.store = snapshot.store.copy();
     this.state = ClusterState.restore(snapshot.entities.stream());
     this.raft = new RaftPeer(cluster, this, directory, disk, applied);
+    this.voter = new SimVoter(cluster, this, clock);
     this.core = newCore();
     this.wire = new WireRoundTrip(core);
     this.ticks = newTickAlarm();
@@ -107,6 +115,20 @@ public final class SimCoordinator implements SimMachine {
     return process;
   }
 
+  public SimProcess networkThreads() {
+    return networkThreads;
+  }
+
+  /** Returns the true time at which the current process started. */
+  public long startedAt() {
+    return startedAt;
+  }
+
+  /** Returns when the process started, or last installed a snapshot. */
+  public long stateLoadedAt() {
+    return Math.max(startedAt, installedAt);
+  }
+
   public RaftPeer raft() {
     return raft;
   }
@@ -121,6 +143,10 @@ public final class SimCoordinator implements SimMachine {
 
   public long applied() {
     return applied;
+  }
+
+  SimVoter voter() {
+    return voter;
   }
 
   SimDirectory directory() {
@@ -162,6 +188,7 @@ public final class SimCoordinator implements SimMachine {
             this::bootstrapCommands,
             () -> false,
             EventJournal.SILENT),
+        voter.newExtensions(),
         state);
   }
 
@@ -175,10 +202,11 @@ public final class SimCoordinator implements SimMachine {
       String vouchedBy = cluster.restores().isVouched() ? "operator" : "";
       return List.of(new ClusterCommand.Restore(CLUSTER_ID, unixSeconds, founders, vouchedBy));
     }
-    long maxTtlMillis = cluster.has(Feature.RESTORES) ? Restores.MAX_TTL_MILLIS : 60_000;
+
     return cluster
         .upgrades()
-        .bootstrapCommands(new ClusterCommand.Found(CLUSTER_ID, maxTtlMillis, 5_000, founders));
+        .bootstrapCommands(
+            new ClusterCommand.Found(CLUSTER_ID, cluster.maxTtlMillis(), 5_000, founders));
   }
 
   private Alarm newTickAlarm() {
@@ -265,6 +293,7 @@ public final class SimCoordinator implements SimMachine {
     raft.onApplied(applied);
     Round round = entry.round();
     if (round == null) {
+      voter.onInternalEntryApplied(applied);
       core.appliedInternalEntry(entry.term(), entry.index());
     } else {
       if (first) {
@@ -301,6 +330,7 @@ public final class SimCoordinator implements SimMachine {
 
   void onLeaderChanged(long term, String leaderId) {
     core.leaderChanged(term, leaderId);
+    cluster.network().endRelaysToFormerLeaders(this);
     scheduleTick();
   }
 
@@ -326,6 +356,7 @@ public final class SimCoordinator implements SimMachine {
   void install(Snapshot installed) {
     long before = state.revision();
     directory.save(installed);
+    installedAt = scheduler.now();
     applied = installed.index;
     state = ClusterState.restore(installed.entities.stream());
     store.replaceWith(installed.store);
@@ -342,6 +373,13 @@ public final class SimCoordinator implements SimMachine {
   @Override
   public void pause(long nanos) {
     process.pause(nanos);
+    networkThreads.pause(nanos);
+  }
+
+  /** Stalls the disk, and with it every thread that may touch it. */
+  public void freezeDisk(long nanos) {
+    disk.stall(nanos);
+    process.pause(nanos);
   }
 
   /**
@@ -353,7 +391,7 @@ public final class SimCoordinator implements SimMachine {
     if (!process.alive()) {
       return;
     }
-    process.pause(nanos);
+    pause(nanos);
     SimProcess owner = process;
     scheduler.after(
         nanos,
@@ -380,6 +418,7 @@ public final class SimCoordinator implements SimMachine {
       cluster.recordCase(powerLost ? CoverageCase.TAIL_DROPPED : CoverageCase.TAIL_KEPT);
     }
     process.kill();
+    networkThreads.kill();
     log.afterCrash(powerLost, scheduler.now());
     cluster.network().coordinatorDied(this);
   }
@@ -397,6 +436,8 @@ public final class SimCoordinator implements SimMachine {
       return;
     }
     process = new SimProcess(scheduler);
+    networkThreads = new SimProcess(scheduler);
+    startedAt = scheduler.now();
     applying = false;
     readyIndex = 0;
     Snapshot snapshot = directory.snapshot();
@@ -404,6 +445,7 @@ public final class SimCoordinator implements SimMachine {
     state = ClusterState.restore(snapshot.entities.stream());
     store = snapshot.store.copy();
     raft = new RaftPeer(cluster, this, directory, disk, applied);
+    voter = new SimVoter(cluster, this, clock);
     core = newCore();
     wire = new WireRoundTrip(core);
     ticks = newTickAlarm();

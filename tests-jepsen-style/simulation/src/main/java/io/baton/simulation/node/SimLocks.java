@@ -40,6 +40,16 @@ public final class SimLocks {
         : claims.stream().filter(claim -> claim.isValidAt(clock.nanos())).toList();
   }
 
+  /** Returns whether a claim is valid, or is granted and waits for a valid deadline. */
+  public boolean dependOnDeadline() {
+    return claims.stream()
+        .anyMatch(
+            claim ->
+                claim.isValidAt(clock.nanos())
+                    || (claim.phase() == LockClaim.Phase.HELD && claim.hasReachedMaxHoldTime())
+                    || (claim.phase() == LockClaim.Phase.OPEN && claim.epoch() != 0));
+  }
+
   /** Returns whether the process is alive and has not released the claim. */
   public boolean isInUse(LockClaim claim) {
     return process.alive() && claims.contains(claim);

@@ -23,6 +23,7 @@ public final class SimRaft {
   private final EachDiskIsOneVoter identities = new EachDiskIsOneVoter();
   private final ReplacedDisksNeverCount replaced = new ReplacedDisksNeverCount();
   private VoterSet committedVoters;
+  private long votersChangedAt;
 
   public SimRaft(SimulatedCluster cluster) {
     this.cluster = cluster;
@@ -43,6 +44,25 @@ public final class SimRaft {
   /** Returns the latest configuration that any leader has committed. */
   VoterSet committedVoters() {
     return committedVoters;
+  }
+
+  /** Returns whether the coordinator's mounted disk belongs to a committed voter. */
+  public boolean isVoter(SimCoordinator coordinator) {
+    return coordinator.directory().serves(committedVoters.current().get(coordinator.index()));
+  }
+
+  /** Returns when the last configuration was committed. */
+  public long votersChangedAt() {
+    return votersChangedAt;
+  }
+
+  /** Returns whether a change of the voters has been under way at any time since the given one. */
+  public boolean votersChangedSince(long time) {
+    return votersChangedAt >= time
+        || committedVoters.isJoint()
+        || cluster.coordinators().stream()
+            .anyMatch(
+                each -> isVoter(each) && !each.directory().log().voters().equals(committedVoters));
   }
 
   /** Handles a response that its receiver will attribute to the given voter. */
@@ -78,6 +98,7 @@ public final class SimRaft {
           .filter(each -> !voters.all().contains(each))
           .forEach(each -> replaced.onReplaced(each.id(), log.term()));
       committedVoters = voters;
+      votersChangedAt = cluster.scheduler().now();
     }
   }
 

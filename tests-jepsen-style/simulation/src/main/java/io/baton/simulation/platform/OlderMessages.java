@@ -35,7 +35,16 @@ final class OlderMessages {
 
   /** Returns the message as seen by a release that supports feature levels up to {@code level}. */
   static CoordinatorMessage downgrade(int level, CoordinatorMessage message) {
-    if (level >= FeatureLevel.FOURTH) {
+    if (level < FeatureLevel.FIFTH && message.getAck().hasTicket()) {
+      return downgrade(
+          level, message.toBuilder().setAck(message.getAck().toBuilder().clearTicket()).build());
+    } else if (level < FeatureLevel.FIFTH && message.getJoinAnswer().hasTicket()) {
+      return downgrade(
+          level,
+          message.toBuilder()
+              .setJoinAnswer(message.getJoinAnswer().toBuilder().clearTicket())
+              .build());
+    } else if (level >= FeatureLevel.FOURTH) {
       return message;
     }
     boolean first = level == FeatureLevel.FIRST;

@@ -8,6 +8,8 @@ public final class SimDisk {
   private final RandomGenerator random;
   private boolean spikes = true;
   private long stalledUntil;
+  private long slowUntil;
+  private long delayedUntil;
 
   public SimDisk(SimScheduler scheduler, RandomGenerator random) {
     this.scheduler = scheduler;
@@ -19,14 +21,27 @@ public final class SimDisk {
     stalledUntil = Math.max(stalledUntil, scheduler.now() + nanos);
   }
 
+  /** Makes each sync that starts within the given duration take a second. */
+  public void slowDown(long nanos) {
+    slowUntil = Math.max(slowUntil, scheduler.now() + nanos);
+  }
+
+  /** Returns the time since which every sync has been fast. It may be in the future. */
+  public long fastSince() {
+    return Math.max(delayedUntil, stalledUntil);
+  }
+
   /** Ends any stall and makes all later syncs fast. */
   public void repair() {
     stalledUntil = 0;
+    slowUntil = 0;
     spikes = false;
   }
 
+  /** Returns whether a fault stalls the disk, or slows down a sync. */
   public boolean isStalled() {
-    return scheduler.now() < stalledUntil;
+    return scheduler.now() < stalledUntil
+        || (slowUntil > 0 && scheduler.now() < slowUntil + SimScheduler.SECOND);
   }
 
   /**
@@ -38,6 +53,13 @@ public final class SimDisk {
     if (spikes && random.nextInt(200) == 0) {
       latency += random.nextInt(200) * SimScheduler.MILLI;
     }
-    return Math.max(scheduler.now(), stalledUntil) + latency;
+    if (scheduler.now() < slowUntil) {
+      latency += SimScheduler.SECOND;
+    }
+    long doneAt = Math.max(scheduler.now(), stalledUntil) + latency;
+    if (latency > 2 * SimScheduler.MILLI) {
+      delayedUntil = doneAt;
+    }
+    return doneAt;
   }
 }

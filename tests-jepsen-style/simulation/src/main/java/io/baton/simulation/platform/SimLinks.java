@@ -15,6 +15,7 @@ public final class SimLinks {
   private final long[][] cutUntil;
   private final boolean[][] holds;
   private final long[][] lastArrival;
+  private final long[][] disturbedUntil;
   private boolean spikes;
   private long lagUntil;
 
@@ -28,6 +29,7 @@ public final class SimLinks {
     this.scheduler = scheduler;
     this.random = random;
     this.cutUntil = new long[nodes][nodes];
+    this.disturbedUntil = new long[nodes][nodes];
     this.holds = new boolean[nodes][nodes];
     this.lastArrival = new long[nodes][nodes];
   }
@@ -35,6 +37,19 @@ public final class SimLinks {
   public void cut(int from, int to, long nanos, boolean hold) {
     cutUntil[from][to] = Math.max(cutUntil[from][to], scheduler.now() + nanos);
     holds[from][to] = hold;
+    disturb(from, to, cutUntil[from][to]);
+  }
+
+  private void disturb(int from, int to, long until) {
+    disturbedUntil[from][to] = Math.max(disturbedUntil[from][to], until);
+  }
+
+  /**
+   * Returns the time since which a link has been neither cut nor slow in either direction. It may
+   * be in the future.
+   */
+  public long workingSince(int one, int other) {
+    return Math.max(disturbedUntil[one][other], disturbedUntil[other][one]);
   }
 
   /** Raises the latency of all links for the given duration. */
@@ -71,10 +86,14 @@ public final class SimLinks {
 
   /** Returns the arrival time of a message that is sent now, or {@link #LOST}. */
   public long arrival(int from, int to) {
-    if (!isCut(from, to)) {
-      return scheduler.now() + delay();
+    if (isCut(from, to) && !holds[from][to]) {
+      return LOST;
     }
-    return holds[from][to] ? cutUntil[from][to] + delay() : LOST;
+    long at = Math.max(scheduler.now(), cutUntil[from][to]) + delay();
+    if (at - scheduler.now() > 2 * SimScheduler.MILLI) {
+      disturb(from, to, at);
+    }
+    return at;
   }
 
   /** Like {@link #arrival}, but preserves the order of the messages on the link. */
@@ -85,6 +104,16 @@ public final class SimLinks {
       lastArrival[from][to] = at;
     }
     return at;
+  }
+
+  /**
+   * Runs a message in the receiver's process, unless it is lost. It may overtake other messages.
+   */
+  public void deliver(int from, int to, SimProcess receiver, Runnable message) {
+    long at = arrival(from, to);
+    if (at != LOST) {
+      scheduler.at(at, () -> receiver.run(message));
+    }
   }
 
   long delay() {

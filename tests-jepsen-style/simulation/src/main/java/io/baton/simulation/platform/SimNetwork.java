@@ -8,6 +8,7 @@ import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.session.AgentStream;
 import io.baton.coordinator.service.session.ToAgent;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.SimAgent;
@@ -65,7 +66,9 @@ public final class SimNetwork {
   public Stream open(SimAgent agent, SimCoordinator to, long number, OutboundMessage.Open open) {
     Stream stream = new Stream(agent, to, number);
     streams.add(stream);
-    if (!to.process().alive()) {
+    if (agent.connections().isDropped(to)) {
+      stream.drop();
+    } else if (!to.process().alive()) {
       stream.endForAgent(new StreamCloseReason.Broken("connection refused"));
     } else {
       byte[] message = WireRoundTrip.encodeFromAgent(stream.level, open);
@@ -83,16 +86,42 @@ public final class SimNetwork {
     }
   }
 
+  /** Drops all connections of an agent without telling either end. */
+  public void drop(SimAgent agent) {
+    agent.connections().drop();
+    streams.stream().filter(s -> s.agent == agent).forEach(Stream::drop);
+  }
+
   /** Delays the messages that an agent sends on its current streams for the given duration. */
   public void retransmissionDelay(SimAgent agent, long nanos) {
     long until = scheduler.now() + nanos;
     streams.stream().filter(s -> s.agent == agent).forEach(s -> s.retransmissionDelay(until));
   }
 
+  /** Ends the streams on a connection that the agent has given up. */
+  public void connectionReplaced(SimAgent agent, SimCoordinator to) {
+    streams.stream()
+        .filter(s -> s.agent == agent && s.coordinator == to)
+        .forEach(s -> s.endForAgent(new StreamCloseReason.Broken("no response on the connection")));
+  }
+
   public void coordinatorDied(SimCoordinator coordinator) {
     for (Stream stream : List.copyOf(streams)) {
-      if (stream.coordinator == coordinator) {
-        stream.reset("coordinator died");
+      if (stream.coordinator == coordinator || stream.server() == coordinator) {
+        stream.fail("coordinator died");
+      }
+    }
+  }
+
+  /** Ends the streams that a follower relays, if it has learned of another leader. */
+  public void endRelaysToFormerLeaders(SimCoordinator follower) {
+    SimCoordinator leader = follower.raft().leader();
+    for (Stream stream : List.copyOf(streams)) {
+      if (leader != null
+          && stream.coordinator == follower
+          && stream.isRelayed()
+          && stream.server() != leader) {
+        stream.fail("the leader has changed");
       }
     }
   }
@@ -119,7 +148,7 @@ public final class SimNetwork {
   public void sendHint(
       SimProcess from, SimCoordinator coordinator, SimAgent agent, byte[] encodedHint) {
     SimProcess to = agent.process();
-    if (!from.alive() || !to.alive()) {
+    if (!from.alive() || !to.alive() || agent.connections().isDropped(coordinator)) {
       return;
     }
     int copies = random.nextInt(20) == 0 ? 2 * random.nextInt(2) : 1;
@@ -171,6 +200,9 @@ public final class SimNetwork {
     private final int level;
 
     private CoordinatorApi.@Nullable AgentConnection connection;
+    private @Nullable SimRelay relay;
+    private boolean routed;
+    private boolean relayFailed;
     private boolean upstreamBroken;
     private boolean downstreamBroken;
     private boolean ended;
@@ -196,7 +228,24 @@ public final class SimNetwork {
      * abandoned the stream.
      */
     public boolean isFlowing() {
-      return scheduler.now() >= delayedUntil;
+      return scheduler.now() >= delayedUntil
+          && !links.isCutBetween(agent.index(), coordinator.index())
+          && (relay == null || relay.isFlowing());
+    }
+
+    public boolean isRelayed() {
+      return relay != null;
+    }
+
+    /** Returns the coordinator whose core serves the stream. */
+    public SimCoordinator server() {
+      return relay == null ? coordinator : relay.leader();
+    }
+
+    private void drop() {
+      upstreamBroken = true;
+      downstreamBroken = true;
+      onMessageLost();
     }
 
     private void onMessageLost() {
@@ -235,13 +284,38 @@ public final class SimNetwork {
             if (!upstreamBroken
                 && !onLostMachines.contains(agentProcess)
                 && coordinatorProcess == coordinator.process()) {
-              coordinator.runStep(action);
+              route(action);
             }
           });
     }
 
+    /** Passes on what has arrived. The first message decides whether the stream is relayed. */
+    private void route(Runnable action) {
+      if (level < FeatureLevel.FIFTH) {
+        coordinator.runStep(action);
+        return;
+      }
+      coordinator
+          .networkThreads()
+          .run(
+              () -> {
+                if (!routed) {
+                  routed = true;
+                  relay = SimRelay.open(cluster, coordinator);
+                }
+                if (relay == null) {
+                  coordinator.runStep(action);
+                } else {
+                  relay.toLeader(action);
+                }
+              });
+    }
+
     private void accept(byte[] open) {
-      connection = coordinator.api().open(WireRoundTrip.decodeOpen(open), this);
+      connection =
+          server()
+              .api()
+              .open(WireRoundTrip.decodeOpen(open).withRelay(level >= FeatureLevel.FIFTH), this);
     }
 
     public void sendToCoordinator(OutboundMessage message) {
@@ -277,13 +351,25 @@ public final class SimNetwork {
       CoordinatorApi.AgentConnection to = connection;
       if (to != null) {
         connection = null;
-        to.closed();
+        if (relayFailed) {
+          to.relayFailed();
+        } else {
+          to.closed();
+        }
       }
     }
 
     // ---------------------------------------------------------------- coordinator to agent
 
     private void sendDownstream(Runnable action) {
+      if (relay == null) {
+        sendToAgent(action);
+      } else {
+        relay.toFollower(() -> sendToAgent(action));
+      }
+    }
+
+    private void sendToAgent(Runnable action) {
       long at =
           downstreamBroken ? SimLinks.LOST : links.arrival(coordinator.index(), agent.index());
       if (at == SimLinks.LOST) {
@@ -305,15 +391,16 @@ public final class SimNetwork {
 
     @Override
     public void send(ToAgent message) {
-      byte[] encoded = coordinator.wire().encodeToAgent(level, message);
+      byte[] encoded = server().wire().encodeToAgent(level, message);
       if (message instanceof ToAgent.Welcome welcome) {
+        cluster.recordCase(CoverageCase.RELAYED, isRelayed());
         cluster.releases().onStreamAccepted(welcome.session(), agentLevel);
         cluster.recordCase(
             CoverageCase.OLD_AGENT, agentLevel < coordinator.state().cluster().featureLevel());
         cluster
             .newestStream()
             .onStreamAccepted(
-                coordinator, coordinatorProcess, agent, agentProcess, welcome.session(), number);
+                server(), server().process(), agent, agentProcess, welcome.session(), number);
       }
       sendDownstream(() -> receive(encoded));
     }
@@ -331,7 +418,7 @@ public final class SimNetwork {
           CoverageCase.STALE_OPEN_IGNORED,
           reason instanceof RequestFailure.Replaced replaced
               && replaced.reason().contains("not newer"));
-      StatusRuntimeException end = coordinator.wire().encodeFailure(reason);
+      StatusRuntimeException end = server().wire().encodeFailure(reason);
       sendDownstream(() -> endForAgentNow(WireRoundTrip.decodeFailure(end)));
     }
 
@@ -347,6 +434,15 @@ public final class SimNetwork {
       scheduler.after(links.delay(), () -> agentProcess.run(() -> endForAgentNow(end)));
     }
 
+    /** Breaks the stream on the coordinators' side. */
+    private void fail(String reason) {
+      if (relay != null) {
+        relayFailed = true;
+        relay.toLeader(this::closeConnection);
+      }
+      reset(reason);
+    }
+
     /** Breaks the connection, and notifies each end that is reachable. */
     void reset(String reason) {
       upstreamBroken = true;
@@ -360,7 +456,7 @@ public final class SimNetwork {
             links.delay(),
             () -> {
               if (coordinatorProcess == coordinator.process()) {
-                coordinator.runStep(this::closeConnection);
+                route(this::closeConnection);
               }
             });
       }

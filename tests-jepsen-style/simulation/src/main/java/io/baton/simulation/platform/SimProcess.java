@@ -11,6 +11,7 @@ public final class SimProcess {
 
   public SimProcess(SimScheduler scheduler) {
     this.scheduler = scheduler;
+    this.pausedUntil = scheduler.now();
   }
 
   /**
@@ -37,6 +38,11 @@ public final class SimProcess {
 
   public boolean alive() {
     return alive;
+  }
+
+  /** Returns the time since which the process has run without a pause. It may be in the future. */
+  public long runningSince() {
+    return alive ? pausedUntil : Long.MAX_VALUE;
   }
 
   public boolean isRunning() {

@@ -16,8 +16,13 @@ public final class HealthTracker {
   /** The time that a recovered coordinator has to catch up before it counts as healthy. */
   private static final long RECOVERY_NANOS = SimScheduler.SECOND;
 
-  /** A leader's lease clock has certainly stopped once its oldest round in flight is this old. */
-  private static final long STALLED_NANOS = 400 * SimScheduler.MILLI;
+  /**
+   * A round of this age, or of three commit times if that is more, stops the leader's lease clock.
+   */
+  private static final long STALLED_NANOS = 250 * SimScheduler.MILLI;
+
+  /** The time by which the leader has certainly noticed such a round. */
+  private static final long NOTICE_NANOS = 150 * SimScheduler.MILLI;
 
   private final SimulatedCluster cluster;
   private final TrueRenewalTimes renewalTimes;
@@ -54,7 +59,7 @@ public final class HealthTracker {
       clusterUnhealthyAt = now;
     }
     for (SimAgent each : cluster.agents()) {
-      if (leader == null || !isConnected(each, leader)) {
+      if (leader == null || !each.isConnectedTo(leader)) {
         disconnectedAt.put(each.session(), now);
       }
     }
@@ -70,7 +75,8 @@ public final class HealthTracker {
   }
 
   private void recordStalledTime(SimCoordinator each, long now) {
-    boolean stalled = each.isReady() && each.raft().oldestInFlightNanos() > STALLED_NANOS;
+    long limit = Math.max(STALLED_NANOS, 3 * each.raft().paceNanos()) + NOTICE_NANOS;
+    boolean stalled = each.isReady() && each.raft().oldestInFlightNanos() > limit;
     Long before = stalledAt.remove(each);
     if (stalled) {
       if (before != null) {
@@ -78,11 +84,6 @@ public final class HealthTracker {
       }
       stalledAt.put(each, now);
     }
-  }
-
-  private boolean isConnected(SimAgent agent, SimCoordinator coordinator) {
-    return agent.isConnectedTo(coordinator)
-        && !cluster.links().isCutBetween(agent.index(), coordinator.index());
   }
 
   /** Returns the current leader, or null if there is none or it is not ready. */

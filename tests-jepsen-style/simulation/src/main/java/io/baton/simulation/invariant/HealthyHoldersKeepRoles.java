@@ -1,0 +1,203 @@
+package io.baton.simulation.invariant;
+
+import io.baton.agent.internal.protocol.LeaseLifecycle;
+import io.baton.agent.internal.protocol.lock.LockClaim;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.lock.LockClaimState;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.simulation.CoverageCase;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.node.SimAgent;
+import io.baton.simulation.node.SimCoordinator;
+import io.baton.simulation.platform.SimProcess;
+import io.baton.simulation.platform.SimScheduler;
+import io.baton.simulation.tracking.AcknowledgedRenewals;
+import io.baton.simulation.tracking.HealthTracker;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that a healthy holder keeps its leases, locks and job runs while it reaches a coordinator
+ * that reaches a running majority, until nearly {@code lease.max-ttl} after its last acknowledged
+ * renewal (guarantee 5).
+ *
+ * <p>Whenever a holder runs out of time or is superseded, the injected faults must explain it:
+ * within the preceding TTL, they must have hit the holder's process, or a process or link of every
+ * path to a majority. Disks, elections and broken streams explain nothing.
+ *
+ * <p>Old agents, clusters below feature level 5 and {@code disconnect-grace} are exempt. So is a
+ * stall of the renewals that coincides with restarts that leave no other majority, a change of the
+ * voters or the TTL, or a revocation in the same session.
+ */
+public final class HealthyHoldersKeepRoles extends Invariant {
+  /**
+   * With a shorter TTL, an agent whose connections are all dropped reaches no coordinator in time.
+   */
+  private static final long TTL_FOR_RECONNECT = 3 * SimScheduler.SECOND;
+
+  /** A lease, lock or job run, and the true time at which it runs out. */
+  private record Held(
+      SimProcess process, long session, long epoch, @Nullable LockClaim claim, long until) {}
+
+  private final SimulatedCluster cluster;
+  private final HealthTracker health;
+  private final Map<SimAgent, List<Held>> held = new HashMap<>();
+  private final Map<Long, Long> revokedAt = new HashMap<>();
+  private final Map<String, Long> ttlMillis = new HashMap<>();
+  private final Map<String, Long> ttlChangedAt = new HashMap<>();
+  private long belowLevelAt;
+
+  public HealthyHoldersKeepRoles(SimulatedCluster cluster, HealthTracker health) {
+    this.cluster = cluster;
+    this.health = health;
+  }
+
+  /** Handles a history event when it is first applied. */
+  public void onEvent(HistoryEvent event, ClusterState state) {
+    long now = cluster.scheduler().now();
+    Group group = state.group(event.group());
+    if (group != null) {
+      Long ttl = group.info().spec().ttlMillis();
+      if (!ttl.equals(ttlMillis.put(event.group(), ttl))) {
+        ttlChangedAt.put(event.group(), now);
+      }
+    }
+    belowLevelAt =
+        state.cluster().featureLevel() < FeatureLevel.FIFTH
+            ? Long.MAX_VALUE
+            : Math.min(belowLevelAt, now);
+    switch (event.type()) {
+      case LOCK_REVOKED ->
+          state.locks().claims().stream()
+              .filter(claim -> claim.phase() == LockClaimState.Phase.REVOKED)
+              .forEach(claim -> onRevoked(claim.session()));
+      case GROUP_DELETED ->
+          cluster.agents().stream()
+              .filter(each -> each.group().equals(event.group()))
+              .forEach(each -> onRevoked(each.session()));
+      case SESSION_SUPERSEDED -> onSuperseded(event.session(), now);
+      default -> {}
+    }
+  }
+
+  private void onSuperseded(long session, long now) {
+    for (SimAgent agent : cluster.agents()) {
+      for (Held each : held.getOrDefault(agent, List.of())) {
+        if (each.session == session && each.until > now) {
+          checkLoss(agent, each, now, "a takeover");
+        }
+      }
+    }
+    onRevoked(session);
+  }
+
+  public void onRevoked(long session) {
+    revokedAt.put(session, cluster.scheduler().now());
+  }
+
+  /** Checks an agent that has just processed an input. */
+  public void check(SimAgent agent) {
+    long now = cluster.scheduler().now();
+    List<Held> current = held.computeIfAbsent(agent, unused -> new ArrayList<>());
+    for (Held each : current) {
+      if (each.until <= now && (each.claim == null || !each.claim.hasReachedMaxHoldTime())) {
+        checkLoss(agent, each, each.until, "its deadline");
+      }
+    }
+    current.clear();
+    for (LeaseLifecycle lease : agent.validLeases()) {
+      current.add(
+          new Held(agent.process(), agent.session(), lease.epoch(), null, agent.trueEndOf(lease)));
+    }
+    for (LockClaim claim : agent.locks().validClaims()) {
+      current.add(
+          new Held(
+              agent.process(),
+              agent.session(),
+              claim.epoch(),
+              claim,
+              agent.locks().trueEndOf(claim)));
+    }
+  }
+
+  private void checkLoss(SimAgent agent, Held lost, long at, String cause) {
+    AcknowledgedRenewals.Acknowledged last = agent.renewals().last();
+    long since = at - last.ttlNanos();
+    if (cluster.upgrades().supportedLevel(agent.id()) < FeatureLevel.FIFTH
+        || belowLevelAt >= last.sentAt()
+        || !cluster.guaranteesOneHolder(agent.group())
+        || lost.process.runningSince() > since
+        || (last.ttlNanos() < TTL_FOR_RECONNECT && agent.connections().wasDroppedSince(since))
+        || !reachesMajority(agent, since, since)) {
+      return;
+    }
+    // The agent subtracts its margin and the drift bound, and its clock may be fast.
+    long limit =
+        cluster.maxTtlMillis() * SimScheduler.MILLI * 98 / 100
+            - Math.max(250 * SimScheduler.MILLI, last.ttlNanos() / 10);
+    if (at - last.sentAt() >= limit) {
+      cluster.recordCase(CoverageCase.EXTENDED_TO_THE_LIMIT);
+    } else if (isExempt(agent, lost.session, since, last.sentAt())
+        && renewalsStalled(agent, lost.session, since)) {
+      cluster.recordCase(CoverageCase.STOPPED_UNDER_EXEMPTION);
+    } else {
+      recordViolation(
+          "%s lost its %s of epoch %d to %s, %d ms after its last renewal with a TTL of %d ms, although it reached a majority"
+              .formatted(
+                  agent.id(),
+                  lost.claim == null ? "lease" : "lock",
+                  lost.epoch,
+                  cause,
+                  (at - last.sentAt()) / SimScheduler.MILLI,
+                  last.ttlNanos() / SimScheduler.MILLI));
+    }
+  }
+
+  private boolean isExempt(SimAgent agent, long session, long since, long renewedAt) {
+    return !reachesMajority(agent, since, renewedAt)
+        || cluster.raft().votersChangedSince(renewedAt)
+        || ttlChangedAt.getOrDefault(agent.group(), 0L) >= renewedAt
+        || revokedAt.getOrDefault(session, 0L) >= renewedAt;
+  }
+
+  /** Returns whether anything that a renewal needs has been disturbed since the given time. */
+  private boolean renewalsStalled(SimAgent agent, long session, long since) {
+    SimCoordinator leader = health.leader();
+    return leader == null
+        || health.readyAt() > since
+        || health.connectedSince(session) > since
+        || cluster.coordinators().stream()
+            .anyMatch(
+                each ->
+                    each.disk().fastSince() > since
+                        || !cluster.raft().isVoter(each)
+                        || !reaches(leader.index(), each, since)
+                        || !reaches(agent.index(), each, since));
+  }
+
+  /**
+   * Returns whether one path has worked throughout, to voters that had started by the given time.
+   */
+  private boolean reachesMajority(SimAgent agent, long since, long startedBy) {
+    List<SimCoordinator> voters =
+        cluster.coordinators().stream()
+            .filter(each -> cluster.raft().isVoter(each) && each.startedAt() <= startedBy)
+            .toList();
+    return voters.stream()
+        .filter(first -> reaches(agent.index(), first, since))
+        .anyMatch(
+            first ->
+                2 * voters.stream().filter(each -> reaches(first.index(), each, since)).count()
+                    > cluster.coordinatorCount());
+  }
+
+  private boolean reaches(int from, SimCoordinator to, long since) {
+    return to.networkThreads().runningSince() <= since
+        && cluster.links().workingSince(from, to.index()) <= since;
+  }
+}

@@ -1,0 +1,56 @@
+package io.baton.simulation.tracking;
+
+import io.baton.agent.internal.protocol.InboundMessage;
+import io.baton.agent.internal.protocol.OutboundMessage;
+import io.baton.agent.internal.protocol.extension.Ticket;
+import io.baton.simulation.platform.SimScheduler;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Records which keepalives and joins of one process were acknowledged, and when they were sent. */
+public final class AcknowledgedRenewals {
+  /** An acknowledged request, with its true send time and the TTL of the acknowledgement. */
+  public record Acknowledged(long sentAt, long ttlNanos) {}
+
+  private final Map<Long, Long> keepalives = new HashMap<>();
+  private final Map<Long, Long> joins = new HashMap<>();
+  private final Map<Long, Acknowledged> tickets = new HashMap<>();
+  private Acknowledged last = new Acknowledged(0, 0);
+
+  public Acknowledged last() {
+    return last;
+  }
+
+  Acknowledged ofTicket(long index) {
+    return Objects.requireNonNull(tickets.get(index));
+  }
+
+  public void onSent(OutboundMessage message, long now) {
+    if (message instanceof OutboundMessage.KeepAlive keepAlive) {
+      keepalives.put(keepAlive.number(), now);
+    } else if (message instanceof OutboundMessage.Join join) {
+      joins.put(join.joinId(), now);
+    }
+  }
+
+  /** Records a message that was received on the current stream. */
+  public void onReceived(InboundMessage message) {
+    if (message instanceof InboundMessage.Ack ack && !ack.covered().isEmpty()) {
+      record(keepalives.remove(ack.number()), ack.covered().get(0), ack.ticket());
+    } else if (message instanceof InboundMessage.JoinAnswer answer && answer.joined() != null) {
+      record(joins.get(answer.joinId()), answer.joined(), answer.ticket());
+    }
+  }
+
+  private void record(
+      @Nullable Long sentAt, InboundMessage.Coverage coverage, @Nullable Ticket ticket) {
+    if (sentAt != null) {
+      last = new Acknowledged(sentAt, coverage.ttlMillis() * SimScheduler.MILLI);
+      if (ticket != null) {
+        tickets.put(ticket.index(), last);
+      }
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package io.baton.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.simulation.fault.FaultSchedule;
+import io.baton.simulation.platform.SimScheduler;
+import io.baton.testing.Tier;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the faults that extensions must outlast, and the sequences in which they once failed. */
+@Tag(Tier.SLOW)
+final class ExtensionsTest {
+  private static final Scenario SCENARIO =
+      new Scenario(
+          "",
+          Scenario.STANDARD.setup(),
+          Set.of(Feature.LOCKS, Feature.GRAY_FAILURES),
+          0,
+          FeatureLevel.LATEST);
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "stall-disks * for 20s",
+        "freeze-disks * for 45s",
+        "slow-disks * for 20s",
+        "pause leader for 5s",
+        "cut-link holder>leader for 20s"
+      })
+  void holdersOutlastAFaultAtTheShortestTtl(String fault) {
+    Coverage coverage = run(SCENARIO, 1, "2s ttl to 1s; 15s " + fault);
+
+    assertThat(coverage.count(CoverageCase.EXTENDED)).isPositive();
+    assertThat(coverage.count(CoverageCase.ENDED_AT_DEADLINE)).isZero();
+  }
+
+  @Test
+  void aRestoredClusterExtendsNoTicketOfTheLostOne() {
+    Scenario scenario = Scenario.mixed(Set.of(Feature.RESTORES, Feature.GRAY_FAILURES));
+
+    Coverage coverage = run(scenario, 1, "65s unplug agents-* for 1.2s; 65s restore for 0.1s");
+
+    assertThat(coverage.count(CoverageCase.ASKED_AFTER_RESTORE)).isPositive();
+  }
+
+  @Test
+  void aCleanHandoverLeavesTheTicketForTheSessionsLocksValid() {
+    AtomicReference<SimulatedCluster> cluster = new AtomicReference<>();
+    SimulationTrace stallAfterHandover =
+        (at, source, message) -> {
+          if (message.equals(CoverageCase.HANDED_OVER.toString())) {
+            Objects.requireNonNull(cluster.get())
+                .coordinators()
+                .forEach(each -> each.disk().stall(4 * SimScheduler.SECOND));
+          }
+        };
+    SimulatedCluster run = new SimulatedCluster(SCENARIO, 1, stallAfterHandover);
+    cluster.set(run);
+
+    run.run(
+        FaultSchedule.parse(
+            IntStream.rangeClosed(1, 15)
+                .mapToObj(i -> 8 * i + "s switchover")
+                .collect(Collectors.joining(";"))));
+
+    assertThat(run.coverage().count(CoverageCase.ASKED_FOR_LOCK)).isPositive();
+  }
+
+  private static Coverage run(Scenario scenario, long seed, String schedule) {
+    return Simulation.run(scenario, seed, FaultSchedule.parse(schedule), SimulationTrace.OFF)
+        .coverage();
+  }
+}
