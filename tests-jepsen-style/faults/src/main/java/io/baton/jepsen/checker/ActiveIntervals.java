@@ -1,9 +1,11 @@
 package io.baton.jepsen.checker;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -114,16 +116,27 @@ public final class ActiveIntervals {
     return overlaps;
   }
 
-  /** Returns the longest time between two consecutive intervals of the slot. */
-  public synchronized long longestGapNanos(SlotName slot) {
-    long longest = 0;
-    Interval previous = null;
-    for (Interval interval : intervals.getOrDefault(slot, new TreeMap<>()).values()) {
-      if (previous != null) {
-        longest = Math.max(longest, interval.fromNanos() - previous.untilNanos());
-      }
-      previous = interval;
+  /**
+   * Returns the longest time, after the first interval, in which none of the slots had an active
+   * member.
+   *
+   * @param endNanos the time until which a gap after the last interval counts, if it does
+   */
+  public synchronized long longestGapNanos(List<SlotName> slots, OptionalLong endNanos) {
+    List<Interval> all =
+        slots.stream()
+            .flatMap(slot -> intervals(slot).stream())
+            .sorted(Comparator.comparingLong(Interval::fromNanos))
+            .toList();
+    if (all.isEmpty()) {
+      return 0;
     }
-    return longest;
+    long longest = 0;
+    long covered = all.get(0).fromNanos();
+    for (Interval interval : all) {
+      longest = Math.max(longest, interval.fromNanos() - covered);
+      covered = Math.max(covered, interval.untilNanos());
+    }
+    return Math.max(longest, endNanos.orElse(covered) - covered);
   }
 }

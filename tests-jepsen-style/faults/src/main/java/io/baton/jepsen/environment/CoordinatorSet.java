@@ -118,6 +118,14 @@ public final class CoordinatorSet {
     rejoining.remove(index);
   }
 
+  boolean isRejoining(int index) {
+    return rejoining.contains(index);
+  }
+
+  boolean isLeaving(int index) {
+    return leaving.contains(index);
+  }
+
   /** Changes files in a data directory, while no other fault does so or starts a coordinator. */
   public synchronized void changeFiles(Runnable change) {
     change.run();

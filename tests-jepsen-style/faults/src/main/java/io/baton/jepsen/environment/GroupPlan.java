@@ -1,5 +1,6 @@
 package io.baton.jepsen.environment;
 
+import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Mode;
 import java.util.List;
@@ -37,6 +38,12 @@ public record GroupPlan(String name, GroupSpec spec, List<MemberPlan> members) {
    */
   public boolean mayWaitForOperator() {
     return isDecidedByOperator() || spec.getFailover().getFlapBudget() > 0;
+  }
+
+  /** Returns whether the group has {@code hold-if-peers-agree}. */
+  public boolean isHeldByPeers() {
+    return spec.getFailover().getOnCoordinatorLoss()
+        == CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE;
   }
 
   /** Returns whether members report replication positions. */

@@ -3,10 +3,12 @@ package io.baton.jepsen.environment;
 import io.baton.jepsen.checker.ProcessLifetime;
 import io.baton.jepsen.cluster.AgentArguments;
 import io.baton.jepsen.cluster.AgentProcess;
+import io.baton.jepsen.cluster.Distribution;
 import io.baton.jepsen.cluster.SlowAgentMain;
 import io.baton.jepsen.machine.ProcessLocation;
 import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.proto.v1.CoordinatorLoss;
+import io.baton.testing.Release;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ public final class MemberProcess {
    *
    * @param memberPlan the member's entry in the group plan
    * @param host the test host; it equals the member id, except for a twin
+   * @param oldAgent whether the agent is that of release 0.4.0, which knows no relays or extensions
    * @param writeMillis the interval between writes while the lease is valid, or 0 for no periodic
    *     writes
    * @param endpoints supplies the coordinators' addresses each time that a process starts
@@ -35,6 +38,7 @@ public final class MemberProcess {
       String host,
       String register,
       String stateDirectory,
+      boolean oldAgent,
       int faultPercent,
       long writeMillis,
       ProcessLocation location,
@@ -75,9 +79,18 @@ public final class MemberProcess {
             config.location().bindHost(),
             config.groupPlan().hasPositions(),
             true);
-    return AgentProcess.start(
-        new AgentProcess.Plan(arguments, config.location(), config.directory(), config.trueNanos()),
-        SlowAgentMain.class);
+    AgentProcess.Plan plan =
+        new AgentProcess.Plan(arguments, config.location(), config.directory(), config.trueNanos());
+    if (hasOldAgent()) {
+      plan =
+          plan.withClassPath(
+              new Distribution(Release.V0_4_0.home()).classPathFor(SlowAgentMain.class));
+    }
+    return AgentProcess.start(plan, SlowAgentMain.class);
+  }
+
+  boolean hasOldAgent() {
+    return config.oldAgent();
   }
 
   /** Returns the member's id. It is also the host name, except for a twin. */

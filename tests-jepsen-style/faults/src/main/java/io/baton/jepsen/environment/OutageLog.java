@@ -34,6 +34,10 @@ public final class OutageLog {
     return outage != null && !outage.frozen();
   }
 
+  synchronized boolean isFrozen(String host) {
+    return ongoing.containsKey(host) && !isDown(host);
+  }
+
   synchronized void frozen(String host) {
     ongoing.putIfAbsent(host, new Outage(host, true, System.nanoTime(), Long.MAX_VALUE));
   }

@@ -12,7 +12,10 @@ import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.machine.Machine;
 import io.baton.jepsen.net.TestNetwork;
 import io.baton.jepsen.testbed.Testbed;
-import io.baton.proto.v1.CoordinatorLoss;
+import io.baton.jepsen.uptime.Impairment;
+import io.baton.jepsen.uptime.ImpairmentLog;
+import io.baton.jepsen.uptime.LostRole;
+import io.baton.jepsen.uptime.RecordingNetwork;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Mode;
@@ -23,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The system under test. It consists of coordinators and the members of several groups, all running
@@ -60,6 +64,8 @@ public final class TestEnvironment implements AutoCloseable {
   private final ActiveIntervals activeIntervals;
   private final FenceChecker fencing = new FenceChecker();
   private final OutageLog outages = new OutageLog();
+  private final ImpairmentLog impairments = new ImpairmentLog();
+  private final Map<String, Long> longestTtlMillis = new ConcurrentHashMap<>();
   private final UnexpectedExits exits = new UnexpectedExits();
   private final LocalCluster cluster;
   private final CoordinatorSet coordinators;
@@ -121,7 +127,8 @@ public final class TestEnvironment implements AutoCloseable {
                     groupPlan,
                     memberPlan,
                     memberPlan.member(),
-                    stateDirectory(groupPlan, number))));
+                    stateDirectory(groupPlan, number),
+                    topology.oldAgents() && number % 4 == 1)));
       }
     }
     // The bound is for the recovery from one fault. A cold start of all JVMs at once takes longer.
@@ -130,6 +137,7 @@ public final class TestEnvironment implements AutoCloseable {
 
   /** Creates a group. The name must not be in use. */
   public void createGroup(GroupPlan groupPlan) {
+    longestTtlMillis.merge(groupPlan.name(), groupPlan.spec().getTtlMillis(), Math::max);
     var unused =
         admin.command(
             (stub, id) ->
@@ -176,21 +184,23 @@ public final class TestEnvironment implements AutoCloseable {
    * all members have one, because no other member may get the lease before that proof.
    */
   private String stateDirectory(GroupPlan groupPlan, int number) {
-    boolean canProveDeath =
-        number % 2 == 0
-            || groupPlan.spec().getFailover().getOnCoordinatorLoss()
-                == CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE;
+    boolean canProveDeath = number % 2 == 0 || groupPlan.isHeldByPeers();
     return canProveDeath ? directory.resolve("state-m" + number).toString() : "";
   }
 
   private MemberProcess.Config memberConfig(
-      GroupPlan groupPlan, GroupPlan.MemberPlan memberPlan, String host, String stateDirectory) {
+      GroupPlan groupPlan,
+      GroupPlan.MemberPlan memberPlan,
+      String host,
+      String stateDirectory,
+      boolean oldAgent) {
     return new MemberProcess.Config(
         groupPlan,
         memberPlan,
         host,
         database(groupPlan.name(), memberPlan.member()),
         stateDirectory,
+        oldAgent,
         FAULT_PERCENT,
         topology.membersWrite() ? WRITE_MILLIS.getOrDefault(groupPlan.mode(), 0L) : 0,
         withShim(machine(host)).location(),
@@ -213,7 +223,36 @@ public final class TestEnvironment implements AutoCloseable {
 
   /** Returns the network. */
   public TestNetwork network() {
-    return testbed.machines().network();
+    return new RecordingNetwork(testbed.machines().network(), impairments);
+  }
+
+  /** Returns the log in which the nemeses enter their effects. The network enters its own. */
+  public ImpairmentLog impairments() {
+    return impairments;
+  }
+
+  /** Records that a command to change the group's TTL is about to be sent. */
+  public void onTtlChange(String group, long ttlMillis) {
+    longestTtlMillis.merge(group, ttlMillis, Math::max);
+    impairments.note(Impairment.TTL_CHANGE.of(group));
+  }
+
+  /** Returns the roles that the members have lost so far. */
+  public List<LostRole> lostRoles() {
+    List<LostRole> lost = new ArrayList<>();
+    for (MemberProcess member : members) {
+      LostRole.Holder holder =
+          new LostRole.Holder(
+              member.id(),
+              member.group(),
+              Duration.ofMillis(longestTtlMillis.getOrDefault(member.group(), 0L)),
+              member.groupPlan().isHeldByPeers(),
+              member.hasOldAgent());
+      member
+          .lifetimes()
+          .forEach(life -> lost.addAll(LostRole.find(holder, life.events(), activeIntervals)));
+    }
+    return lost;
   }
 
   /** Returns the machine of a coordinator or member. */
@@ -248,7 +287,12 @@ public final class TestEnvironment implements AutoCloseable {
   public MemberProcess startTwin(MemberProcess member) {
     MemberProcess twin =
         new MemberProcess(
-            memberConfig(member.groupPlan(), member.memberPlan(), member.id() + "t", ""));
+            memberConfig(
+                member.groupPlan(),
+                member.memberPlan(),
+                member.id() + "t",
+                "",
+                member.hasOldAgent()));
     twins.add(twin);
     return twin;
   }

@@ -1,5 +1,9 @@
 package io.baton.jepsen.nemesis;
 
+import io.baton.jepsen.environment.TestEnvironment;
+import io.baton.jepsen.net.FaultRepair;
+import io.baton.jepsen.uptime.Impairment;
+
 /**
  * A fault that has been injected.
  *
@@ -37,5 +41,14 @@ public record ActiveFault(String detail, Extent extent, Runnable end) {
    */
   static ActiveFault selfEnding(String detail, Runnable settle) {
     return new ActiveFault(detail, Extent.UNTIL_SETTLED, settle);
+  }
+
+  /** Records an impairment from now until the returned fault is ended. */
+  ActiveFault causing(TestEnvironment env, Impairment impairment, String... hosts) {
+    FaultRepair repair = end::run;
+    for (String host : hosts) {
+      repair = env.impairments().until(impairment.of(host), repair);
+    }
+    return new ActiveFault(detail, extent, repair::repair);
   }
 }

@@ -12,7 +12,8 @@ import java.util.random.RandomGenerator;
  * majority of the coordinators always stays intact.
  */
 final class BitFlip implements Nemesis {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  /** A stalled disk can hold up the start for the rest of the storm. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @Override
   public String name() {

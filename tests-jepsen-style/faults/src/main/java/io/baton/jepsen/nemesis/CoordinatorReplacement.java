@@ -3,6 +3,7 @@ package io.baton.jepsen.nemesis;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.environment.LeaderAdminClient;
 import io.baton.jepsen.environment.TestEnvironment;
+import io.baton.jepsen.uptime.Impairment;
 import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusRequest;
@@ -156,6 +157,8 @@ final class CoordinatorReplacement {
     if (listed().stream().noneMatch(c -> c.getId().equals(id(oldIndex)))) {
       return true;
     }
+    // If it is the leader, an election follows.
+    env.impairments().note(Impairment.STALLING.of(id(oldIndex)));
     RemoveCoordinatorRequest request =
         RemoveCoordinatorRequest.newBuilder().setId(id(oldIndex)).build();
     var unused = env.admin().commandOnce(stub -> stub.removeCoordinator(request));

@@ -2,6 +2,7 @@ package io.baton.jepsen.nemesis;
 
 import io.baton.jepsen.environment.TestEnvironment;
 import io.baton.jepsen.machine.SmallDisk;
+import io.baton.jepsen.uptime.Impairment;
 import io.baton.testing.Need;
 import java.util.List;
 import java.util.Optional;
@@ -37,11 +38,15 @@ final class DiskFaults {
       env.coordinators().allowExit(victim);
       env.coordinators().changeFiles(() -> disk.fillTo(freeBytes));
       return ActiveFault.until(
-          env.cluster().id(victim),
-          () -> {
-            disk.empty();
-            env.coordinators().ensureRunning(victim);
-          });
+              env.cluster().id(victim),
+              () -> {
+                disk.empty();
+                env.coordinators().ensureRunning(victim);
+              })
+          .causing(
+              env,
+              freeBytes == 0 ? Impairment.DOWN : Impairment.STALLING,
+              env.cluster().id(victim));
     }
   }
 

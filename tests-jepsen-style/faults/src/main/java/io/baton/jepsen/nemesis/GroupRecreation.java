@@ -35,12 +35,15 @@ final class GroupRecreation {
     var unused =
         env.admin()
             .command(
-                (stub, id) ->
-                    stub.deleteGroup(
-                        DeleteGroupRequest.newBuilder()
-                            .setId(id)
-                            .setName(groupPlan.name())
-                            .build()));
+                TemporaryCommand.revoking(
+                    env,
+                    groupPlan.name(),
+                    (stub, id) ->
+                        stub.deleteGroup(
+                            DeleteGroupRequest.newBuilder()
+                                .setId(id)
+                                .setName(groupPlan.name())
+                                .build())));
   }
 
   private boolean exists() {

@@ -2,6 +2,7 @@ package io.baton.jepsen.nemesis;
 
 import io.baton.jepsen.environment.MemberProcess;
 import io.baton.jepsen.environment.TestEnvironment;
+import io.baton.jepsen.uptime.Impairment;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -21,14 +22,16 @@ final class HealthFaults {
   private static ActiveFault failHealthCheck(TestEnvironment env, RandomGenerator random) {
     MemberProcess member = victim(env, random);
     member.failHealthCheck();
-    return ActiveFault.until(member.id(), member::restoreHealth);
+    return ActiveFault.until(member.id(), member::restoreHealth)
+        .causing(env, Impairment.UNHEALTHY, member.id());
   }
 
   /** Stalls a member's monitored loop while its process stays responsive. */
   private static ActiveFault hang(TestEnvironment env, RandomGenerator random) {
     MemberProcess member = victim(env, random);
     member.hang();
-    return ActiveFault.until(member.id(), member::restoreHealth);
+    return ActiveFault.until(member.id(), member::restoreHealth)
+        .causing(env, Impairment.UNHEALTHY, member.id());
   }
 
   private static MemberProcess victim(TestEnvironment env, RandomGenerator random) {

@@ -1,6 +1,7 @@
 package io.baton.jepsen.nemesis;
 
 import io.baton.jepsen.environment.TestEnvironment;
+import io.baton.jepsen.uptime.Impairment;
 import io.baton.proto.v1.TransferLeadershipRequest;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -42,6 +43,7 @@ final class LeadershipTransfers implements Nemesis {
 
   private void transfer(TestEnvironment env, int leader, String to) {
     TransferLeadershipRequest request = TransferLeadershipRequest.newBuilder().setTo(to).build();
+    env.impairments().note(Impairment.STALLING.of(env.cluster().id(leader)));
     String result;
     try {
       result =

@@ -11,6 +11,11 @@ public final class Nemeses {
    */
   public static final String BEYOND_DRIFT_BOUND = "clock-wild";
 
+  /**
+   * The name of the nemesis that stalls a majority of the disks, so that leases need extensions.
+   */
+  public static final String STALL_LOG = "stall-log";
+
   private Nemeses() {}
 
   /** Returns the nemeses under which all guarantees must hold. Each has a unique name. */

@@ -34,6 +34,8 @@ final class NetworkFaults {
             "one-way-out", (s, r) -> oneWay(s, VictimPicker.leaderOrOther(s, r), false)),
         new SimpleNemesis("bridge", NetworkFaults::bridge),
         new SimpleNemesis("one-link", NetworkFaults::oneLink),
+        new SimpleNemesis("one-link-one-way", NetworkFaults::oneLinkOneWay),
+        new SimpleNemesis("silent-connections", NetworkFaults::silence),
         new SimpleNemesis("cut-active", (s, r) -> cutMember(s, VictimPicker.active(s, r))),
         new SimpleNemesis("cut-member-from-leader", NetworkFaults::cutFromLeader),
         new SimpleNemesis("cut-active-one-way", NetworkFaults::cutOneWay),
@@ -98,6 +100,25 @@ final class NetworkFaults {
     List<String> all = VictimPicker.names(env, VictimPicker.shuffled(env, random));
     FaultRepair repair = env.network().partition(all.subList(0, 1), all.subList(1, 2));
     return ActiveFault.until(all.get(0) + " and " + all.get(1), repair::repair);
+  }
+
+  /** Cuts one direction between a coordinator and either another one or an active member. */
+  private static ActiveFault oneLinkOneWay(TestEnvironment env, RandomGenerator random) {
+    String host = env.cluster().id(VictimPicker.leaderOrOther(env, random));
+    String other =
+        random.nextBoolean()
+            ? VictimPicker.active(env, random).id()
+            : VictimPicker.pick(others(coordinators(env), host), random);
+    boolean inbound = random.nextBoolean();
+    FaultRepair repair = cut(env, host, List.of(other), inbound);
+    return ActiveFault.until(
+        inbound ? other + " to " + host : host + " to " + other, repair::repair);
+  }
+
+  private static ActiveFault silence(TestEnvironment env, RandomGenerator random) {
+    String host = anyHost(env, random);
+    FaultRepair repair = env.network().silence(host);
+    return ActiveFault.until(host, repair::repair);
   }
 
   private static ActiveFault cutMember(TestEnvironment env, MemberProcess victim) {

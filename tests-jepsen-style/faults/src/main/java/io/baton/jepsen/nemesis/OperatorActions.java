@@ -28,13 +28,15 @@ final class OperatorActions {
     return TemporaryCommand.inBackground(
         env,
         group + " " + ttl + " ms",
-        (stub, id) ->
-            stub.updateGroup(
-                UpdateGroupRequest.newBuilder()
-                    .setId(id)
-                    .setName(group)
-                    .setSpec(GroupSpec.newBuilder().setTtlMillis(ttl))
-                    .build()));
+        (stub, id) -> {
+          env.onTtlChange(group, ttl);
+          return stub.updateGroup(
+              UpdateGroupRequest.newBuilder()
+                  .setId(id)
+                  .setName(group)
+                  .setSpec(GroupSpec.newBuilder().setTtlMillis(ttl))
+                  .build());
+        });
   }
 
   /** Deletes and recreates a group. Its members must rejoin on their own. */

@@ -84,7 +84,8 @@ final class PolicyActions {
     return TemporaryCommand.inBackground(
         env,
         from.group() + " from " + from.id() + (named ? " to " + to.member() : ""),
-        (stub, id) -> stub.switchover(request.setId(id).build()));
+        TemporaryCommand.revoking(
+            env, from.group(), (stub, id) -> stub.switchover(request.setId(id).build())));
   }
 
   private static ActiveFault revoke(TestEnvironment env, RandomGenerator random) {
@@ -100,7 +101,8 @@ final class PolicyActions {
     return TemporaryCommand.inBackground(
         env,
         from.group() + "/" + request.getSlot() + " of " + from.id(),
-        (stub, id) -> stub.revoke(request.setId(id).build()));
+        TemporaryCommand.revoking(
+            env, from.group(), (stub, id) -> stub.revoke(request.setId(id).build())));
   }
 
   /**

@@ -4,6 +4,7 @@ import io.baton.jepsen.environment.CoordinatorSet;
 import io.baton.jepsen.environment.MemberProcess;
 import io.baton.jepsen.environment.TestEnvironment;
 import io.baton.jepsen.machine.ProcessSuspension;
+import io.baton.jepsen.uptime.Impairment;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -69,6 +70,7 @@ final class ProcessFaults {
     String victims =
         List.of(member.id(), env.cluster().id(coordinator)).stream()
             .collect(Collectors.joining(" "));
-    return ActiveFault.until(victims, () -> suspensions.forEach(ProcessSuspension::release));
+    return ActiveFault.until(victims, () -> suspensions.forEach(ProcessSuspension::release))
+        .causing(env, Impairment.FROZEN, member.id(), env.cluster().id(coordinator));
   }
 }

@@ -6,6 +6,7 @@ import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.shim.DiskError;
 import io.baton.jepsen.shim.ShimControl;
+import io.baton.jepsen.uptime.Impairment;
 import io.baton.testing.Need;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Nemeses that use the shim library to inject clock and disk faults into a process. */
 final class ShimFaults {
@@ -25,6 +27,7 @@ final class ShimFaults {
   private static final long MAX_JUMP_SECONDS = TimeUnit.DAYS.toSeconds(2);
   private static final int MAX_SUSPEND_MILLIS = 6_000;
   private static final int MAX_FSYNC_DELAY_MILLIS = 4_000;
+  private static final Duration STALL = Duration.ofDays(1);
 
   private ShimFaults() {}
 
@@ -34,6 +37,14 @@ final class ShimFaults {
         new ShimNemesis("clock-drift", ShimFaults::drift),
         new ShimNemesis("suspend-active", ShimFaults::suspend),
         new ShimNemesis("slow-fsync", ShimFaults::slowFsync),
+        new ShimNemesis(
+            "stall-disks",
+            (env, random) -> delaySyncs(env, someCoordinators(env, 1, random), STALL)),
+        new ShimNemesis(
+            Nemeses.STALL_LOG,
+            (env, random) ->
+                delaySyncs(
+                    env, someCoordinators(env, env.coordinators().majority(), random), STALL)),
         new ShimNemesis("failing-fsync", ShimFaults::failFsync),
         new ShimNemesis("failing-writes", ShimFaults::failWrites));
   }
@@ -140,11 +151,31 @@ final class ShimFaults {
   }
 
   private static ActiveFault slowFsync(TestEnvironment env, RandomGenerator random) {
-    String host = env.cluster().id(VictimPicker.leaderOrOther(env, random));
-    long millis = 20L + random.nextInt(MAX_FSYNC_DELAY_MILLIS);
-    shim(env, host).fsyncDelay(Duration.ofMillis(millis));
+    return delaySyncs(
+        env,
+        someCoordinators(env, 1, random),
+        Duration.ofMillis(20L + random.nextInt(MAX_FSYNC_DELAY_MILLIS)));
+  }
+
+  /** Returns any set of at least that many coordinators, more often than not with the leader. */
+  private static List<String> someCoordinators(
+      TestEnvironment env, int atLeast, RandomGenerator random) {
+    List<Integer> all =
+        Stream.concat(
+                Stream.of(VictimPicker.leaderOrOther(env, random)),
+                VictimPicker.shuffled(env, random).stream())
+            .distinct()
+            .toList();
+    return VictimPicker.names(env, all.subList(0, random.nextInt(atLeast, all.size() + 1)));
+  }
+
+  private static ActiveFault delaySyncs(TestEnvironment env, List<String> hosts, Duration delay) {
+    List<ShimControl> disks = hosts.stream().map(host -> shim(env, host)).toList();
+    disks.forEach(disk -> disk.fsyncDelay(delay));
     return ActiveFault.until(
-        host + " " + millis + " ms", () -> shim(env, host).fsyncDelay(Duration.ZERO));
+            String.join(" ", hosts) + (delay.equals(STALL) ? "" : " " + delay.toMillis() + " ms"),
+            () -> disks.forEach(disk -> disk.fsyncDelay(Duration.ZERO)))
+        .causing(env, Impairment.STALLING, hosts.toArray(String[]::new));
   }
 
   private static ActiveFault failFsync(TestEnvironment env, RandomGenerator random) {
@@ -154,11 +185,12 @@ final class ShimFaults {
     long count = random.nextBoolean() ? 1 : ShimControl.ALWAYS;
     shim.failFsyncs(count);
     return ActiveFault.until(
-        env.cluster().id(victim) + (count == 1 ? " once" : ""),
-        () -> {
-          shim.failFsyncs(0);
-          env.coordinators().ensureRunning(victim);
-        });
+            env.cluster().id(victim) + (count == 1 ? " once" : ""),
+            () -> {
+              shim.failFsyncs(0);
+              env.coordinators().ensureRunning(victim);
+            })
+        .causing(env, Impairment.DOWN, env.cluster().id(victim));
   }
 
   private static ActiveFault failWrites(TestEnvironment env, RandomGenerator random) {
@@ -168,10 +200,11 @@ final class ShimFaults {
     DiskError error = random.nextBoolean() ? DiskError.EIO : DiskError.ENOSPC;
     shim.failWrites(error, 1 + random.nextInt(3));
     return ActiveFault.until(
-        env.cluster().id(victim) + " " + error,
-        () -> {
-          shim.failWrites(error, 0);
-          env.coordinators().ensureRunning(victim);
-        });
+            env.cluster().id(victim) + " " + error,
+            () -> {
+              shim.failWrites(error, 0);
+              env.coordinators().ensureRunning(victim);
+            })
+        .causing(env, Impairment.DOWN, env.cluster().id(victim));
   }
 }

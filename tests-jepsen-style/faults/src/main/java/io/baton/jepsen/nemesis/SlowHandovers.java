@@ -93,7 +93,10 @@ final class SlowHandovers {
     return holder.drain(
         env,
         random.nextLong(holder.millis),
-        (stub, id) -> stub.forceHandover(request.setId(id).build()));
+        TemporaryCommand.revoking(
+            env,
+            holder.member.group(),
+            (stub, id) -> stub.forceHandover(request.setId(id).build())));
   }
 
   private static ActiveFault abort(TestEnvironment env, RandomGenerator random) {

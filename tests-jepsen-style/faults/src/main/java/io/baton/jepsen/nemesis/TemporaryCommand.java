@@ -2,6 +2,7 @@ package io.baton.jepsen.nemesis;
 
 import io.baton.jepsen.environment.LeaderAdminClient;
 import io.baton.jepsen.environment.TestEnvironment;
+import io.baton.jepsen.uptime.Impairment;
 import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.baton.proto.v1.RequestId;
 import java.util.concurrent.TimeUnit;
@@ -60,6 +61,14 @@ final class TemporaryCommand {
     TemporaryCommand sender = new TemporaryCommand(env, detail);
     BackgroundTask work = BackgroundTask.start("operator", stop -> sender.attempt(action));
     return ActiveFault.selfEnding(detail, work::close);
+  }
+
+  /** Returns a command that records at each attempt that it may revoke a lease of the group. */
+  static Command revoking(TestEnvironment env, String group, Command command) {
+    return (stub, id) -> {
+      env.impairments().note(Impairment.REVOCATION.of(group));
+      return command.apply(stub, id);
+    };
   }
 
   private void send(Command command) {

@@ -58,6 +58,12 @@ final class FaultStorm {
     plan.add(0, new PlannedFault(nemesis, 0, millis, seed));
   }
 
+  /** Adds a fault that lasts from the given time to the end of the storm. */
+  void closeWith(Nemesis nemesis, long fromMillis, long millis, long seed) {
+    plan.add(new PlannedFault(nemesis, fromMillis, millis, seed));
+    plan.sort(Comparator.comparingLong(PlannedFault::fromMillis));
+  }
+
   /**
    * Runs the storm, and blocks until its last fault has ended. Background faults may still be
    * running (see {@link #awaitBackgroundFaults}).

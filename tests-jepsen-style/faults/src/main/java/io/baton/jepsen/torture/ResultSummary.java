@@ -86,6 +86,12 @@ final class ResultSummary {
             "acknowledged changes looked up in the history",
             result.watchChecker().acknowledged(),
             storms),
+        check(
+            exclusion,
+            TortureRun.UPTIME,
+            "leases checked for needless stops",
+            activeIntervalCount(),
+            1),
         check(true, TortureRun.PROGRESS, "times that the cluster had to recover", storms, 1),
         check(
             true,
@@ -129,6 +135,18 @@ final class ResultSummary {
         .flatMap(life -> life.events().stream())
         .filter(event -> event.kind() == AgentEvent.Kind.ACTIVATING)
         .count();
+  }
+
+  private String longestGaps() {
+    return result.env().groupPlans().stream()
+        .map(
+            group ->
+                "%s %.1f s%s"
+                    .formatted(
+                        group.name(),
+                        result.longestGapNanos(group) / 1e9,
+                        group.mayWaitForOperator() ? " (may wait for an operator)" : ""))
+        .collect(Collectors.joining(", "));
   }
 
   private String overlaps() {
@@ -190,8 +208,9 @@ final class ResultSummary {
             "leader changes", Integer.toString(Math.max(0, result.leaderTerms().size() - 1))),
         new SummaryLine("lease changes", writes ? Long.toString(result.handovers()) : NOT_MEASURED),
         new SummaryLine(
-            "longest gap without an active member",
-            writes ? "%.1f s".formatted(result.longestGapNanos() / 1e9) : NOT_MEASURED),
+            "longest gap without an active member", writes ? longestGaps() : NOT_MEASURED),
+        new SummaryLine(
+            "lost roles by exemption", writes ? counts(result.uptime().verdicts()) : NOT_MEASURED),
         new SummaryLine("overlaps", writes ? overlaps() : NOT_MEASURED),
         new SummaryLine(
             "stale writes that reached the fence",
@@ -203,6 +222,9 @@ final class ResultSummary {
         new SummaryLine(
             "maximum harness scheduling delay",
             "%.0f ms".formatted(result.maxSchedulingDelayMillis())),
+        new SummaryLine(
+            "processes starved by the machine",
+            "%.1f%% of the time".formatted(100 * result.starvedShare())),
         new SummaryLine("peak usage of a coordinator", result.resources().peakUsage()));
   }
 }

@@ -14,6 +14,7 @@ import io.baton.jepsen.report.HtmlReport;
 import io.baton.jepsen.report.SummaryLine;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.testing.Need;
+import io.baton.testing.Release;
 import io.baton.tls.Credentials;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -91,6 +92,11 @@ public final class TortureMain {
     selection.skipped().forEach(reason -> out.println("skipped: " + reason));
     if (selection.nemeses().isEmpty()) {
       System.err.println("torture: none of the selected nemeses can run here");
+      return EXIT_USAGE;
+    }
+    if (options.oldAgents && !Release.V0_4_0.isMet()) {
+      System.err.println(
+          "torture: --old-agents needs 0.4.0, which scripts/prove gate upgrades builds");
       return EXIT_USAGE;
     }
     InterruptHandler interruptHandler = InterruptHandler.install(out, options.folder());

@@ -79,6 +79,14 @@ public final class TortureOptions {
   @Option(names = "--tls", description = "Use mutual TLS on all connections.")
   boolean tls;
 
+  @Option(names = "--old-agents", description = "Give every fourth member the agent of 0.4.0.")
+  boolean oldAgents;
+
+  @Option(
+      names = "--restore",
+      description = "End with a restore from a backup, and one more storm.")
+  boolean restore;
+
   @Option(names = "--list", description = "List all faults.")
   boolean list;
 
@@ -158,7 +166,7 @@ public final class TortureOptions {
 
   /** Returns the arguments that reproduce the storms, if the same nemeses are available. */
   String toCommandLine() {
-    return "--seed %d --minutes %s --mode %s --coordinators %d --members %d --workload %s%s%s%s"
+    return "--seed %d --minutes %s --mode %s --coordinators %d --members %d --workload %s%s%s%s%s%s"
         .formatted(
             seed,
             minutes,
@@ -173,6 +181,8 @@ public final class TortureOptions {
                 ? ""
                 : " --nemesis " + nemeses.stream().sorted().collect(Collectors.joining(",")),
             tls ? " --tls" : "",
+            oldAgents ? " --old-agents" : "",
+            restore ? " --restore" : "",
             proxies ? " --proxies" : "");
   }
 

@@ -3,13 +3,14 @@ package io.baton.jepsen.torture;
 import io.baton.jepsen.checker.ActiveIntervals;
 import io.baton.jepsen.checker.CleanStopChecker;
 import io.baton.jepsen.checker.PolicyChecker;
+import io.baton.jepsen.checker.SlotName;
 import io.baton.jepsen.checker.WatchChecker;
 import io.baton.jepsen.environment.GroupPlan;
 import io.baton.jepsen.environment.TestEnvironment;
+import io.baton.jepsen.uptime.UptimeChecker;
 import io.baton.proto.v1.Mode;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.OptionalLong;
 
 /**
  * The result of a torture run.
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
  * @param durationNanos the duration of the whole run
  * @param maxSchedulingDelayMillis the harness's maximum scheduling delay, which indicates how busy
  *     the machine was
+ * @param starvedShare the share of the time for which the average process lacked a CPU
  */
 record TortureResult(
     TortureOptions options,
@@ -30,13 +32,15 @@ record TortureResult(
     WatchChecker watchChecker,
     PolicyChecker policy,
     CleanStopChecker stops,
+    UptimeChecker uptime,
     Workloads workloads,
     ResourceLeakChecker resources,
     int storms,
     long longestRecoveryNanos,
     boolean recovered,
     long durationNanos,
-    double maxSchedulingDelayMillis) {
+    double maxSchedulingDelayMillis,
+    double starvedShare) {
   /**
    * Returns how often a slot got a new lease after its first one, for the same or another holder.
    */
@@ -47,22 +51,22 @@ record TortureResult(
   }
 
   /**
-   * Returns the longest time that a slot had no active member. All-active groups are excluded,
-   * because their slots come and go with the members. So are groups in which a slot may wait for an
-   * operator.
+   * Returns the longest time that a slot of the group had no active member. An all-active group
+   * counts as one slot, because its slots come and go with the members.
    */
-  long longestGapNanos() {
-    Set<String> relevantGroups =
-        env.groupPlans().stream()
-            .filter(
-                groupPlan ->
-                    groupPlan.mode() != Mode.MODE_ALL_ACTIVE && !groupPlan.mayWaitForOperator())
-            .map(GroupPlan::name)
-            .collect(Collectors.toSet());
-    return activeIntervals.slots().stream()
-        .filter(slot -> relevantGroups.contains(slot.group()))
-        .mapToLong(activeIntervals::longestGapNanos)
-        .max()
-        .orElse(0);
+  long longestGapNanos(GroupPlan group) {
+    List<SlotName> slots =
+        activeIntervals.slots().stream().filter(slot -> slot.group().equals(group.name())).toList();
+    // After a recovery, the test itself has stopped the members.
+    OptionalLong end =
+        recovered
+            ? OptionalLong.empty()
+            : OptionalLong.of(durationNanos - env.history().sinceStart(0));
+    return group.mode() == Mode.MODE_ALL_ACTIVE
+        ? activeIntervals.longestGapNanos(slots, end)
+        : slots.stream()
+            .mapToLong(slot -> activeIntervals.longestGapNanos(List.of(slot), end))
+            .max()
+            .orElse(0);
   }
 }

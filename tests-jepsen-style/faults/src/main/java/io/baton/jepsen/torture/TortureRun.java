@@ -13,18 +13,23 @@ import io.baton.jepsen.environment.GroupPlans;
 import io.baton.jepsen.environment.MemberProcess;
 import io.baton.jepsen.environment.NotRecoveredException;
 import io.baton.jepsen.environment.OnCallOperator;
+import io.baton.jepsen.environment.ProcessProbe;
 import io.baton.jepsen.environment.TestEnvironment;
 import io.baton.jepsen.environment.Topology;
 import io.baton.jepsen.history.HistoryFile;
 import io.baton.jepsen.machine.TemporaryDirectories;
+import io.baton.jepsen.nemesis.ClusterRestore;
 import io.baton.jepsen.nemesis.Nemeses;
 import io.baton.jepsen.nemesis.Nemesis;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.torture.TortureOptions.Workload;
+import io.baton.jepsen.uptime.LostRole;
+import io.baton.jepsen.uptime.UptimeChecker;
 import io.baton.jepsen.workload.TargetCluster;
 import io.baton.proto.v1.Mode;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -55,6 +60,7 @@ public final class TortureRun {
   static final String POLICY = "policy";
   static final String STOPS = "stops";
   static final String LOST = "lost acknowledgements";
+  static final String UPTIME = "uptime";
   static final String PROGRESS = "progress";
   static final String AGENTS = "agents";
   static final String REPLICAS = "replicas";
@@ -68,6 +74,12 @@ public final class TortureRun {
   private static final long MAX_STORM_MILLIS = 22_000;
   private static final long CALM_MILLIS = 2_000;
 
+  /** One in so many storms also stalls the log, so that all other faults meet lease extensions. */
+  private static final int STORMS_PER_STALL = 3;
+
+  /** The default of {@code lease.max-ttl}, for which a group waits if it is new after a restore. */
+  private static final Duration RESTORE_WAIT = Duration.ofMinutes(1);
+
   private final TortureOptions options;
   private final List<Nemesis> nemeses;
   private final TestEnvironment env;
@@ -80,6 +92,7 @@ public final class TortureRun {
   private final PolicyChecker policy;
   private final CauseChecker causes;
   private final CleanStopChecker stops = new CleanStopChecker();
+  private final UptimeChecker uptime;
   private final CheckerFindings findings;
   private final FaultLog faults;
   private final AtomicLong newest = new AtomicLong();
@@ -105,6 +118,7 @@ public final class TortureRun {
     this.history = env.history();
     this.policy = policyOf(env.groupPlans());
     this.causes = causesOf(env);
+    this.uptime = new UptimeChecker(env.impairments());
     this.findings = new CheckerFindings(history);
     this.faults = new FaultLog(history);
     scheduled.removeIf(each -> nemeses.stream().noneMatch(n -> n.name().equals(each.name())));
@@ -128,6 +142,7 @@ public final class TortureRun {
             GroupPlans.generate(
                 options.modes(), options.members(), new SplittableRandom(options.seed())),
             options.has(Workload.EXCLUSION),
+            options.oldAgents,
             options.recoveryTimeout());
     ActiveIntervals activeIntervals = new ActiveIntervals(TOLERANCE_NANOS);
     try (UncaughtExceptions uncaught = new UncaughtExceptions();
@@ -164,6 +179,7 @@ public final class TortureRun {
     TargetCluster target = new TargetCluster(env.coordinators()::targets, newest, history);
     ResourceLeakChecker resources = new ResourceLeakChecker(env);
     try (LeaderLog leaders = new LeaderLog(target);
+        ProcessProbe processProbe = new ProcessProbe(env);
         SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start()) {
       Workloads workloads =
           new Workloads(options, target, env.groupPlans().get(0).name(), watchChecker, random);
@@ -179,13 +195,15 @@ public final class TortureRun {
           watchChecker,
           policy,
           stops,
+          uptime,
           workloads,
           resources,
           storms,
           longestRecoveryNanos,
           recovered,
           history.now(),
-          delayProbe.maxDelayMillis());
+          delayProbe.maxDelayMillis(),
+          processProbe.starvedShare());
     } catch (InterruptedException e) {
       keepLogs();
       throw e;
@@ -218,6 +236,7 @@ public final class TortureRun {
   private void end(Workloads workloads, boolean recovered) throws InterruptedException {
     try {
       workloads.stop(recovered, findings);
+      boolean healthy = recovered && (!options.restore || shouldStopEarly() || restore(workloads));
       for (List<MemberProcess> all : List.of(env.members(), env.twins())) {
         all.forEach(member -> findings.add(CALLBACKS, findRoleViolations(member)));
       }
@@ -226,7 +245,7 @@ public final class TortureRun {
       env.members()
           .forEach(member -> findings.add(STOPS, stops.findViolations(member.lifetimes())));
       findings.add(FAULTS, faults.findIneffectiveNemeses());
-      if (recovered) {
+      if (healthy) {
         findings.add(REPLICAS, env.compareReplicas(options.recoveryTimeout()));
       }
     } catch (IllegalStateException failure) {
@@ -246,28 +265,11 @@ public final class TortureRun {
    */
   private boolean runStorm(Workloads workloads, ResourceLeakChecker resources)
       throws InterruptedException {
-    storms++;
-    long millis = random.nextLong(MIN_STORM_MILLIS, MAX_STORM_MILLIS);
-    FaultStorm storm = new FaultStorm(env, faults, nemeses, millis, random.split());
-    if (!scheduled.isEmpty()) {
-      storm.openWith(scheduled.remove(), millis, random.nextLong());
-    }
+    FaultStorm storm = planStorm();
     injectFaults(storm);
     long stopped = System.nanoTime();
-    try {
-      env.heal();
-      storm.awaitBackgroundFaults();
-      env.awaitRecovery(options.recoveryTimeout());
-    } catch (NotRecoveredException failure) {
-      findings.add(
-          failure.isMember() ? AGENTS : PROGRESS, List.of(String.valueOf(failure.getMessage())));
+    if (!recover(workloads, storm::awaitBackgroundFaults, options.recoveryTimeout())) {
       return false;
-    } catch (IllegalStateException failure) {
-      findings.add(PROGRESS, List.of(String.valueOf(failure.getMessage())));
-      return false;
-    } finally {
-      check(workloads);
-      history.flush();
     }
     long recoveryNanos = System.nanoTime() - stopped;
     longestRecoveryNanos = Math.max(longestRecoveryNanos, recoveryNanos);
@@ -284,6 +286,67 @@ public final class TortureRun {
         recoveryNanos / 1e9,
         findings.violations().size());
     return true;
+  }
+
+  private FaultStorm planStorm() {
+    storms++;
+    long millis = random.nextLong(MIN_STORM_MILLIS, MAX_STORM_MILLIS);
+    FaultStorm storm = new FaultStorm(env, faults, nemeses, millis, random.split());
+    if (!scheduled.isEmpty()) {
+      storm.openWith(scheduled.remove(), millis, random.nextLong());
+    }
+    for (Nemesis nemesis : nemeses) {
+      if (nemesis.name().equals(Nemeses.STALL_LOG) && storms % STORMS_PER_STALL == 0) {
+        storm.closeWith(nemesis, random.nextLong(millis / 3), millis, random.nextLong());
+      }
+    }
+    return storm;
+  }
+
+  /** Heals all faults, and returns whether the cluster recovers in time. */
+  private boolean recover(Workloads workloads, Runnable awaitFaults, Duration timeout)
+      throws InterruptedException {
+    try {
+      env.heal();
+      awaitFaults.run();
+      env.awaitRecovery(timeout);
+      return true;
+    } catch (NotRecoveredException failure) {
+      findings.add(
+          failure.isMember() ? AGENTS : PROGRESS, List.of(String.valueOf(failure.getMessage())));
+      return false;
+    } catch (IllegalStateException failure) {
+      findings.add(PROGRESS, List.of(String.valueOf(failure.getMessage())));
+      return false;
+    } finally {
+      check(workloads);
+      history.flush();
+    }
+  }
+
+  /**
+   * Restores the cluster and runs one more storm, in which only the members work. Returns whether
+   * the cluster recovered from both.
+   */
+  private boolean restore(Workloads workloads) throws InterruptedException {
+    Duration timeout = options.recoveryTimeout().plus(RESTORE_WAIT);
+    long began = System.nanoTime();
+    faults.recordStart("restore", "all coordinators", began);
+    try {
+      ClusterRestore.run(env, timeout);
+    } catch (IllegalStateException failure) {
+      findings.add(PROGRESS, List.of(String.valueOf(failure.getMessage())));
+      return false;
+    }
+    faults.recordEnd("restore", "all coordinators", began, System.nanoTime());
+    if (!recover(workloads, () -> {}, timeout)) {
+      return false;
+    }
+    FaultStorm storm = planStorm();
+    injectFaults(storm);
+    out.printf(
+        "%5.1f min  restore, and storm %d: %s%n", history.now() / 60e9, storms, storm.describe());
+    return recover(workloads, storm::awaitBackgroundFaults, timeout);
   }
 
   /**
@@ -317,6 +380,20 @@ public final class TortureRun {
     findings.add(PROCESSES, env.exits().drain());
     findings.add(HARNESS, uncaught.drain());
     workloads.check(findings);
+    env.lostRoles().forEach(this::checkUptime);
+  }
+
+  private void checkUptime(LostRole lost) {
+    uptime
+        .judge(lost, System.nanoTime())
+        .ifPresent(
+            verdict -> {
+              if (verdict.violation()) {
+                findings.add(UPTIME, verdict.text(), lost.nanos());
+              } else {
+                history.add("note", lost.nanos(), Map.of("by", UPTIME, "says", verdict.text()));
+              }
+            });
   }
 
   private static List<String> findRoleViolations(MemberProcess member) {

@@ -2,6 +2,8 @@ package io.baton.jepsen.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 final class ActiveIntervalsTest {
@@ -88,6 +90,7 @@ final class ActiveIntervalsTest {
     intervals.recordActive(G, "m2", 2, 150);
     intervals.recordActive(G, "m3", 3, 400);
 
-    assertThat(intervals.longestGapNanos(G)).isEqualTo(250);
+    assertThat(intervals.longestGapNanos(List.of(G), OptionalLong.empty())).isEqualTo(250);
+    assertThat(intervals.longestGapNanos(List.of(G), OptionalLong.of(900))).isEqualTo(500);
   }
 }

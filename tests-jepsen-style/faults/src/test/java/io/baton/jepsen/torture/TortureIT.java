@@ -38,8 +38,9 @@ final class TortureIT {
 
   @Test
   @Tag(Tier.SOAK)
+  @Requires(Need.RELEASES)
   void aSecuredClusterKeepsItsGuaranteesForTwentyMinutes() throws Exception {
-    torture("--minutes 20 --tls");
+    torture("--minutes 20 --tls --old-agents --restore");
   }
 
   @Test

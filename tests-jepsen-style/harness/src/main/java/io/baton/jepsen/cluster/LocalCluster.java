@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +49,7 @@ public final class LocalCluster implements AutoCloseable {
   private final Map<Integer, ChildProcess> processes = new ConcurrentHashMap<>();
   private final Map<Integer, Path> homes = new ConcurrentHashMap<>();
   private final Map<Integer, List<String>> flags = new ConcurrentHashMap<>();
+  private final Set<CoordinatorNode> unlisted = ConcurrentHashMap.newKeySet();
   private boolean keepFiles;
 
   private LocalCluster(ClusterPlan plan, Path directory) {
@@ -94,6 +96,13 @@ public final class LocalCluster implements AutoCloseable {
     plan(1);
     writeConfig();
     return nodes.size() - 1;
+  }
+
+  /** Removes all other coordinators from the configuration file, as a restore requires. */
+  public void listOnly(List<Integer> indexes) {
+    unlisted.addAll(nodes);
+    indexes.forEach(index -> unlisted.remove(nodes.get(index)));
+    writeConfig();
   }
 
   private void plan(int more) {
@@ -431,7 +440,9 @@ public final class LocalCluster implements AutoCloseable {
         nodes.stream().anyMatch(node -> !node.location().bindHost().startsWith("127."));
     StringBuilder text = new StringBuilder("cluster: trials\n");
     text.append("insecure: ").append(exposed).append("\ncoordinators:\n");
-    nodes.forEach(node -> text.append(node.configuration()));
+    nodes.stream()
+        .filter(node -> !unlisted.contains(node))
+        .forEach(node -> text.append(node.configuration()));
     try {
       Files.createDirectories(temporaryDirectory());
       Files.writeString(config(), text);

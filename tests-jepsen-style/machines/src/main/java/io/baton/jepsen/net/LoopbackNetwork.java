@@ -111,6 +111,11 @@ public final class LoopbackNetwork implements TestNetwork {
     throw needsNamespaces();
   }
 
+  @Override
+  public FaultRepair silence(String host) {
+    throw needsNamespaces();
+  }
+
   private static IllegalStateException needsNamespaces() {
     return new IllegalStateException("network faults need @Requires(Need.NAMESPACES)");
   }

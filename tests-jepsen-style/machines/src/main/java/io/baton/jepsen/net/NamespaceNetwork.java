@@ -187,6 +187,20 @@ public final class NamespaceNetwork implements TestNetwork {
             .toList());
   }
 
+  @Override
+  public synchronized FaultRepair silence(String host) {
+    if (!hosts.containsKey(host)) {
+      return NO_REPAIR;
+    }
+    List<String> addresses = others(host).stream().map(this::address).toList();
+    return rules(
+        host,
+        TcpConnection.list(enter(host)).stream()
+            .filter(connection -> addresses.contains(connection.remoteAddress()))
+            .flatMap(connection -> connection.dropRules().stream())
+            .toList());
+  }
+
   private List<String> others(String host) {
     return hosts.keySet().stream()
         .filter(other -> hosts.containsKey(host) && !other.equals(host))

@@ -30,6 +30,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
   private long lastDueNanos;
   private boolean scheduled;
   private boolean sourceClosed;
+  private boolean silenced;
 
   Pipe(LinkCondition condition, Channel from) {
     this.condition = condition;
@@ -72,7 +73,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
   /** Writes all chunks that are due, unless this direction is cut. */
   void forward() {
     Channel target = to;
-    if (target == null || condition.isCut()) {
+    if (target == null || silenced || condition.isCut()) {
       return;
     }
     long now = System.nanoTime();
@@ -102,6 +103,11 @@ final class Pipe extends ChannelInboundHandlerAdapter {
               nanos,
               TimeUnit.NANOSECONDS);
     }
+  }
+
+  /** Stops forwarding for good. */
+  void silence() {
+    silenced = true;
   }
 
   /** Discards all queued data. */

@@ -118,6 +118,13 @@ public final class ProxyLink implements AutoCloseable {
     onLoop(() -> List.copyOf(connections).forEach(Connection::reset));
   }
 
+  /** Stops forwarding on the current connections. The repair resets them. */
+  public FaultRepair silence() {
+    List<Connection> current = List.copyOf(connections);
+    onLoop(() -> current.forEach(Connection::silence));
+    return FaultRepair.once(() -> onLoop(() -> current.forEach(Connection::reset)));
+  }
+
   /** Runs the action on the event loop, after any pending work, and waits for it. */
   private static void onLoop(Runnable action) {
     LOOP.submit(action).syncUninterruptibly();
@@ -187,6 +194,13 @@ public final class ProxyLink implements AutoCloseable {
       Pipe pipe = down;
       if (pipe != null) {
         pipe.forward();
+      }
+    }
+
+    void silence() {
+      up.silence();
+      if (down != null) {
+        down.silence();
       }
     }
 

@@ -53,6 +53,7 @@ public final class ProxyNetwork implements TestNetwork {
   private final Map<String, Integer> agents = new LinkedHashMap<>();
   private final Map<Pair, List<ProxyLink>> links = new LinkedHashMap<>();
   private final List<Fault> faults = new ArrayList<>();
+  private final List<FaultRepair> silences = new ArrayList<>();
   private int lastHostNumber;
 
   /**
@@ -218,7 +219,22 @@ public final class ProxyNetwork implements TestNetwork {
   }
 
   @Override
+  public synchronized FaultRepair silence(String host) {
+    FaultRepair repair =
+        FaultRepair.all(
+            links.entrySet().stream()
+                .filter(link -> link.getKey().touches(host))
+                .flatMap(link -> link.getValue().stream())
+                .map(ProxyLink::silence)
+                .toList());
+    silences.add(repair);
+    return repair;
+  }
+
+  @Override
   public synchronized void heal() {
+    silences.forEach(FaultRepair::repair);
+    silences.clear();
     faults.clear();
     links.keySet().forEach(this::applyFaults);
   }

@@ -52,6 +52,12 @@ public interface TestNetwork extends AutoCloseable {
    */
   FaultRepair reset(String host);
 
+  /**
+   * Drops all traffic of the host's current connections without closing them, as a firewall does
+   * that has lost its state. New connections work.
+   */
+  FaultRepair silence(String host);
+
   /** Clears all faults. */
   void heal();
 

@@ -65,6 +65,18 @@ final class ProxyLinkTest {
   }
 
   @Test
+  void aSilencedConnectionStaysOpenAndNewOnesWork() throws IOException {
+    try (Socket old = connect()) {
+      old.getOutputStream().write(1);
+      assertThat(old.getInputStream().read()).isEqualTo(1);
+      var unused = link.silence();
+      old.getOutputStream().write(2);
+      assertNoResponse(old);
+      forwardsBytesInBothDirections();
+    }
+  }
+
+  @Test
   void aCutLinkAcceptsConnectionsButDoesNotRespond() throws IOException {
     link.setFaults(new LinkFaults(true, true, 0, 0));
     try (Socket client = connect()) {
