@@ -55,7 +55,20 @@ public enum BenchmarkMetric {
   SITE_LOST("a site with 2,000 of 3,000 sessions is lost, TTL 10 s", "s", PreferredDirection.LESS),
   SITE_LOST_BUSY("that site is lost beside two busy loops", "s", PreferredDirection.LESS),
   PAUSE_FROZEN_IMPATIENT(
-      "longest write pause, leader frozen, 100 ms per try", "s", PreferredDirection.LESS);
+      "longest write pause, leader frozen, 100 ms per try", "s", PreferredDirection.LESS),
+  STOP_DISKS_STALL("all disks stall for 20 s, TTL 5 s", "s", PreferredDirection.LESS),
+  STOP_DISKS_STALL_SHORTEST("all disks stall for 20 s, minimum TTL", "s", PreferredDirection.LESS),
+  STOP_DISKS_SLOW("syncs take 1 s for 90 s, TTL 5 s", "s", PreferredDirection.LESS),
+  STOP_DISKS_SLOW_SHORTEST("syncs take 1 s for 90 s, minimum TTL", "s", PreferredDirection.LESS),
+  STOP_LEADER_KILLED("leader killed, minimum TTL", "s", PreferredDirection.LESS),
+  STOP_LEADER_FROZEN("leader frozen for 10 s, minimum TTL", "s", PreferredDirection.LESS),
+  STOP_LEADER_DISK("leader's disk stalls for 10 s, minimum TTL", "s", PreferredDirection.LESS),
+  STOP_LEADER_UNREACHABLE("holder cut off from the leader, TTL 5 s", "s", PreferredDirection.LESS),
+  STOP_SILENT_CONNECTIONS(
+      "holder's connections dropped silently, TTL 5 s", "s", PreferredDirection.LESS),
+  MACHINE_LOST("failover: holder's machine lost, minimum TTL", "s", PreferredDirection.LESS),
+  MACHINE_LOST_SLOW(
+      "failover: the same while syncs take 1 s, TTL 5 s", "s", PreferredDirection.LESS);
 
   /** Whether lower or higher values are better. */
   enum PreferredDirection {

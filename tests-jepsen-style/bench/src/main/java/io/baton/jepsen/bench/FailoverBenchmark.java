@@ -1,9 +1,13 @@
 package io.baton.jepsen.bench;
 
+import io.baton.jepsen.bench.uptime.DelayedSyncs;
+import io.baton.jepsen.bench.uptime.Outage;
 import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.machine.ProcessSuspension;
+import io.baton.jepsen.net.FaultRepair;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
@@ -74,6 +78,34 @@ final class FailoverBenchmark {
     suspension.join().release();
     Await.until("the frozen node to serve again", RECOVERY_TIMEOUT, () -> system.isServing(frozen));
     return seconds;
+  }
+
+  /** Returns the time from the loss of the holder's machine until the standby is active. */
+  static double lostMachineSeconds(SystemUnderTest system, int ttlMillis, boolean slowDisks)
+      throws InterruptedException {
+    Candidacy candidacy = system.createElections(1, ttlMillis);
+    try (CandidateProcess holder = new CandidateProcess(candidacy, "holder")) {
+      long unused = holder.await(CandidateMain.Step.ELECTED);
+      try (CandidateProcess standby = new CandidateProcess(candidacy, "standby")) {
+        unused = standby.await(CandidateMain.Step.REGISTERED);
+        FaultRepair disks =
+            slowDisks ? DelayedSyncs.inject(system, system.pids(), Outage.SLOW_SYNC) : () -> {};
+        try {
+          // The machine is lost anywhere between two renewals.
+          TimeUnit.MILLISECONDS.sleep(
+              (slowDisks ? ttlMillis : 500L) + ThreadLocalRandom.current().nextInt(ttlMillis / 2));
+          if (holder.hasTaken(CandidateMain.Step.LOST)
+              || standby.hasTaken(CandidateMain.Step.ELECTED)) {
+            throw new IllegalStateException("the holder lost its role while it was healthy");
+          }
+          holder.freeze();
+          long lostNanos = System.nanoTime();
+          return (standby.await(CandidateMain.Step.ELECTED) - lostNanos) / 1e9;
+        } finally {
+          disks.repair();
+        }
+      }
+    }
   }
 
   private void failOver(BenchmarkMetric metric, Candidacy candidacy) throws InterruptedException {

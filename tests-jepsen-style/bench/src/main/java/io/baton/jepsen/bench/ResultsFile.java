@@ -11,19 +11,27 @@ import java.util.Locale;
 final class ResultsFile {
   private ResultsFile() {}
 
-  /** Replaces the lines of one comparison, and keeps all others. */
-  static void update(Path file, String comparison, BenchmarkResults results, List<String> systems)
+  /**
+   * Replaces the lines of what was measured, and keeps all others.
+   *
+   * @param quantile which of a measurement's values the page shows
+   */
+  static void update(
+      Path file, String comparison, BenchmarkResults results, List<String> systems, double quantile)
       throws IOException {
     List<String> lines = new ArrayList<>(Files.readAllLines(file));
-    lines.removeIf(line -> line.startsWith(comparison + "\t"));
+
     for (BenchmarkMetric metric : BenchmarkMetric.values()) {
       for (String system : systems) {
         List<Double> values = results.of(metric, system);
         if (!values.isEmpty()) {
-          String median = ResultsTable.text(results.median(metric, system));
-          lines.add(
-              String.join(
-                  "\t", comparison, title(metric), system, median, range(values), "", "yes"));
+          String key = String.join("\t", comparison, title(metric), system, "");
+          String shown = ResultsTable.text(BenchmarkResults.quantile(quantile, values));
+          String line = key + String.join("\t", shown, range(values), "", "yes");
+          lines.replaceAll(old -> old.startsWith(key) ? line : old);
+          if (!lines.contains(line)) {
+            lines.add(line);
+          }
         }
       }
     }

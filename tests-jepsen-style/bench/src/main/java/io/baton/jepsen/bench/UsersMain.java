@@ -32,6 +32,7 @@ public final class UsersMain implements Callable<Integer> {
   private static final int MAX_PAUSED_SECONDS = 15;
 
   private enum Workload {
+    IDLE,
     LOCKS,
     HANDOVERS,
     FREEZE,
@@ -87,7 +88,7 @@ public final class UsersMain implements Callable<Integer> {
     System.out.printf("%n%s", new ResultsTable(results, names));
     if (resultsFile != null && complete) {
       ResultsFile.update(
-          resultsFile, "users", results, names.stream().filter(peers::contains).toList());
+          resultsFile, "users", results, names.stream().filter(peers::contains).toList(), 0.5);
     }
     return complete ? 0 : 1;
   }
@@ -100,6 +101,7 @@ public final class UsersMain implements Callable<Integer> {
 
   private void run(Workload workload) throws Exception {
     switch (workload) {
+      case IDLE -> IdleBenchmark.compare(systems, results);
       case LOCKS -> new TurnBenchmark(systems, results).runLocks(WARM_UP);
       case HANDOVERS -> new TurnBenchmark(systems, results).runHandovers(WARM_UP.dividedBy(3));
       case FREEZE -> {

@@ -15,8 +15,9 @@ import io.baton.jepsen.bench.IdleMembers;
 import io.baton.jepsen.bench.LoadClients;
 import io.baton.jepsen.bench.LockService;
 import io.baton.jepsen.bench.SessionSet;
-import io.baton.jepsen.bench.SystemUnderTest;
 import io.baton.jepsen.bench.WatcherSet;
+import io.baton.jepsen.bench.uptime.ElectionService;
+import io.baton.jepsen.bench.uptime.Holder;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.CoordinatorPlacement;
 import io.baton.jepsen.cluster.LocalCluster;
@@ -33,6 +34,7 @@ import io.baton.proto.v1.RequestId;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.WatchRequest;
 import io.grpc.StatusRuntimeException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +46,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** A Baton cluster that runs from an unpacked distribution. */
-public final class BatonNodes implements SystemUnderTest {
+public final class BatonNodes implements ElectionService {
   static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
   private static final int SHORTEST_TTL_MILLIS = 1_000;
@@ -249,6 +251,16 @@ public final class BatonNodes implements SystemUnderTest {
     long nanos = System.nanoTime();
     var unused = admin.drain(drain);
     return nanos;
+  }
+
+  @Override
+  public Holder startHolder(int ttlMillis) throws InterruptedException {
+    return new BatonHolder(this, ttlMillis);
+  }
+
+  @Override
+  public int clientPort(int node) {
+    return URI.create("//" + cluster.harnessAddress(node)).getPort();
   }
 
   @Override

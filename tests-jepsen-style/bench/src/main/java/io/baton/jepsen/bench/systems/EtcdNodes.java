@@ -9,8 +9,9 @@ import io.baton.jepsen.bench.LoadClients;
 import io.baton.jepsen.bench.LockService;
 import io.baton.jepsen.bench.ServerProcesses;
 import io.baton.jepsen.bench.SessionSet;
-import io.baton.jepsen.bench.SystemUnderTest;
 import io.baton.jepsen.bench.WatcherSet;
+import io.baton.jepsen.bench.uptime.ElectionService;
+import io.baton.jepsen.bench.uptime.Holder;
 import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.jepsen.machine.TemporaryDirectories;
@@ -36,7 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** An etcd cluster with default settings that runs the {@code etcd} binary on the path. */
-public final class EtcdNodes implements SystemUnderTest {
+public final class EtcdNodes implements ElectionService {
   /** The TTL of a member's session, equal to Baton's default. */
   static final long TTL_SECONDS = 5;
 
@@ -186,6 +187,16 @@ public final class EtcdNodes implements SystemUnderTest {
   @Override
   public Candidacy createElections(int count, int ttlMillis) throws InterruptedException {
     return Candidacy.of(name(), List.of(address(leader())), count, ttlMillis);
+  }
+
+  @Override
+  public Holder startHolder(int ttlMillis) throws InterruptedException {
+    return new EtcdHolder(this, ttlMillis);
+  }
+
+  @Override
+  public int clientPort(int node) {
+    return ports.get(node);
   }
 
   @Override

@@ -8,8 +8,9 @@ import io.baton.jepsen.bench.LoadClients;
 import io.baton.jepsen.bench.LockService;
 import io.baton.jepsen.bench.ServerProcesses;
 import io.baton.jepsen.bench.SessionSet;
-import io.baton.jepsen.bench.SystemUnderTest;
 import io.baton.jepsen.bench.WatcherSet;
+import io.baton.jepsen.bench.uptime.ElectionService;
+import io.baton.jepsen.bench.uptime.Holder;
 import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.jepsen.machine.TemporaryDirectories;
@@ -39,7 +40,7 @@ import org.apache.zookeeper.ZooKeeper;
  * A ZooKeeper cluster that runs from this program's class path, with the heap size that ZooKeeper's
  * start scripts use.
  */
-public final class ZooKeeperNodes implements SystemUnderTest {
+public final class ZooKeeperNodes implements ElectionService {
   private static final int RESERVED_FILE_DESCRIPTORS = 1_000;
   private static final int PORTS = 3;
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -222,6 +223,16 @@ public final class ZooKeeperNodes implements SystemUnderTest {
   @Override
   public Candidacy createElections(int count, int ttlMillis) throws InterruptedException {
     return Candidacy.of(name(), List.of(address(leader())), count, ttlMillis);
+  }
+
+  @Override
+  public Holder startHolder(int ttlMillis) {
+    return new ZooKeeperHolder(addresses(), ttlMillis);
+  }
+
+  @Override
+  public int clientPort(int node) {
+    return port(node, 0);
   }
 
   @Override
