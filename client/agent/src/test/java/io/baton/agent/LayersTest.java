@@ -1,6 +1,5 @@
 package io.baton.agent;
 
-import io.baton.tls.internal.AddressSelector;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -14,6 +13,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.baton.agent.replication.ReplicaOperations;
 import io.baton.files.internal.LeaseFormulas;
 import io.baton.testing.Tier;
+import io.baton.tls.internal.AddressSelector;
 
 /** Enforces the allowed dependencies between the agent's packages. */
 @AnalyzeClasses(packages = "io.baton.agent", importOptions = DoNotIncludeTests.class)
@@ -34,7 +34,8 @@ class LayersTest {
                   .or(
                       belongToAnyOf(
                           ActiveMember.class,
-                          LeaseFormulas.class, AddressSelector.class,
+                          LeaseFormulas.class,
+                          AddressSelector.class,
                           AgentProblem.class,
                           ProblemCode.class,
                           Cause.class,

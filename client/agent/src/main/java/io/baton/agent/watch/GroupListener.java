@@ -15,4 +15,13 @@ public interface GroupListener {
    * @param snapshot the group's state
    */
   void changed(GroupSnapshot snapshot);
+
+  /**
+   * Called when the watch has had no current view for three seconds, and when it has one again. In
+   * between, the last snapshot may be out of date. Calls do not overlap with those of {@link
+   * #changed}. The default does nothing.
+   *
+   * @param connected whether the view is current; if not, {@link GroupWatch#problem} has the reason
+   */
+  default void connectionChanged(boolean connected) {}
 }

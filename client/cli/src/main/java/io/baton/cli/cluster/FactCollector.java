@@ -6,7 +6,6 @@ import io.baton.cli.doctor.ClusterRoster;
 import io.baton.cli.doctor.ContactFailure;
 import io.baton.cli.doctor.ContactResult;
 import io.baton.cli.doctor.CoordinatorFacts;
-import io.baton.operator.internal.ChannelPool;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Deadline;
@@ -16,6 +15,7 @@ import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.JobRecord;
 import io.baton.tls.Credentials;
 import io.baton.tls.HostPort;
+import io.baton.tls.internal.ConnectionPool;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ public final class FactCollector implements AutoCloseable {
 
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
 
-  private final ChannelPool channels;
+  private final ConnectionPool channels;
   private final SingleEndpointClient endpointClient;
   private final Duration timeout;
   private final ExecutorService threads =
@@ -61,7 +61,7 @@ public final class FactCollector implements AutoCloseable {
 
   /** Creates a collector without opening a connection. The timeout applies to each call. */
   public FactCollector(Credentials credentials, Duration timeout) {
-    this.channels = new ChannelPool(credentials);
+    this.channels = new ConnectionPool(credentials);
     this.endpointClient = new SingleEndpointClient(channels, credentials, timeout);
     this.timeout = timeout;
   }

@@ -5,7 +5,6 @@ import io.baton.cli.doctor.ContactFailure;
 import io.baton.cli.doctor.ContactResult;
 import io.baton.cli.doctor.CoordinatorFacts;
 import io.baton.operator.internal.CallFailure;
-import io.baton.operator.internal.ChannelPool;
 import io.baton.operator.internal.Deadline;
 import io.baton.operator.internal.Endpoint;
 import io.baton.proto.v1.AdminServiceGrpc;
@@ -21,6 +20,7 @@ import io.baton.proto.v1.ReadClocksRequest;
 import io.baton.proto.v1.ReadClocksResponse;
 import io.baton.tls.Credentials;
 import io.baton.tls.HostPort;
+import io.baton.tls.internal.ConnectionPool;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
@@ -66,11 +66,11 @@ final class SingleEndpointClient {
    */
   private static final Duration SAMPLING_TIME_LIMIT = Duration.ofSeconds(2);
 
-  private final ChannelPool channels;
+  private final ConnectionPool channels;
   private final Credentials credentials;
   private final Duration timeout;
 
-  SingleEndpointClient(ChannelPool channels, Credentials credentials, Duration timeout) {
+  SingleEndpointClient(ConnectionPool channels, Credentials credentials, Duration timeout) {
     this.channels = channels;
     this.credentials = credentials;
     this.timeout = timeout;
@@ -215,12 +215,12 @@ final class SingleEndpointClient {
   }
 
   private AdminServiceGrpc.AdminServiceBlockingStub admin(HostPort endpoint) {
-    return AdminServiceGrpc.newBlockingStub(channels.channelTo(endpoint))
+    return AdminServiceGrpc.newBlockingStub(channels.channelTo(endpoint.toString()))
         .withDeadlineAfter(timeout);
   }
 
   private DoctorServiceGrpc.DoctorServiceBlockingStub doctor(HostPort endpoint) {
-    return DoctorServiceGrpc.newBlockingStub(channels.channelTo(endpoint))
+    return DoctorServiceGrpc.newBlockingStub(channels.channelTo(endpoint.toString()))
         .withDeadlineAfter(timeout);
   }
 

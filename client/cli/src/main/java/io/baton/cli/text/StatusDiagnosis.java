@@ -20,10 +20,14 @@ public record StatusDiagnosis(ProblemFacts facts, Problems problems) {
   /**
    * Diagnoses the cluster and the groups of a status.
    *
-   * @param responding the API addresses at which a coordinator responded to this client
+   * @param responding the API addresses at which a coordinator responded to this client. If there
+   *     are none, the client uses a balancer or a forwarded port, and relies on the leader's view
    */
   public static StatusDiagnosis of(
       GetStatusResponse status, List<JobRecord> problemJobs, Set<String> responding) {
+    if (responding.isEmpty()) {
+      return of(ProblemFacts.of(status, problemJobs));
+    }
     Map<String, String> unreachable =
         status.getCoordinatorsList().stream()
             .filter(coordinator -> !responding.contains(coordinator.getApiAddress()))

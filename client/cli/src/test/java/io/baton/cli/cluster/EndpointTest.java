@@ -3,11 +3,11 @@ package io.baton.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.baton.operator.internal.ChannelPool;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Endpoint;
 import io.baton.tls.Credentials;
 import io.baton.tls.HostPort;
+import io.baton.tls.internal.ConnectionPool;
 import io.grpc.ManagedChannel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,8 +34,8 @@ class EndpointTest {
     HostPort endpoint = Endpoint.parse(text);
 
     assertThat(endpoint).hasToString(expected);
-    try (ChannelPool channels = new ChannelPool(Credentials.NONE)) {
-      ManagedChannel channel = channels.channelTo(endpoint);
+    try (ConnectionPool channels = new ConnectionPool(Credentials.NONE)) {
+      ManagedChannel channel = channels.channelTo(endpoint.toString());
       assertThat(channel.authority()).isEqualTo(expected);
     }
   }

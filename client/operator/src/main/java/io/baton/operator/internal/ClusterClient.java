@@ -9,27 +9,35 @@ import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.HelloResponse;
+import io.baton.proto.v1.LeaderAddress;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.RequestId;
 import io.baton.tls.Credentials;
 import io.baton.tls.HostPort;
+import io.baton.tls.internal.AddressSelector;
+import io.baton.tls.internal.ConnectionPool;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to the cluster through any of its coordinators. The client follows leader hints,
- * skips coordinators that do not respond, and retries while no leader is known, until the timeout
- * expires. A command keeps its request id across retries, so it is executed at most once.
+ * Sends requests to the cluster through any of its coordinators. A follower relays a request while
+ * the client has no connection to the leader. The client follows leader hints, skips coordinators
+ * that do not respond, and retries while no leader is known, until the timeout expires. A command
+ * keeps its request id across retries, so it is executed at most once.
  *
  * <p>Methods throw {@link CommandFailure} if they fail. They block for at most the timeout, plus
  * one second to probe which coordinators are reachable if no attempt got a response. This class is
@@ -38,12 +46,16 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterClient implements AutoCloseable {
   /**
    * The time limit for one attempt. A frozen coordinator still accepts connections, so the client
-   * must move on to another one.
+   * must move on to another one. The limit doubles whenever a request that was sent times out,
+   * because commits may be slow.
    */
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(1_500);
 
   private static final Duration PROBE_TIMEOUT = CoordinatorProbe.TIMEOUT;
   private static final long BACKOFF_MILLIS = 100;
+
+  /** How long redirects are endured on one connection. A balancer may pick better next time. */
+  private static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(1);
 
   /**
    * The minimum time that an attempt needs. A shorter attempt would probably time out, and turn an
@@ -66,8 +78,12 @@ public final class ClusterClient implements AutoCloseable {
     ONCE
   }
 
-  private final ChannelPool channels;
-  private final CoordinatorSelector selector;
+  private final ConnectionPool channels;
+
+  /** Selects for local reads and watches, which stay with the first endpoint that responds. */
+  private final AddressSelector selector;
+
+  private final AddressSelector leaderSelector;
   private final Duration timeout;
   private final Consumer<String> notices;
 
@@ -100,7 +116,7 @@ public final class ClusterClient implements AutoCloseable {
       Credentials credentials,
       Duration timeout,
       Consumer<String> notices) {
-    this(endpoints, new ChannelPool(credentials), timeout, notices);
+    this(endpoints, new ConnectionPool(credentials), timeout, notices);
   }
 
   /**
@@ -108,9 +124,17 @@ public final class ClusterClient implements AutoCloseable {
    * all of its users.
    */
   ClusterClient(
-      List<HostPort> endpoints, ChannelPool channels, Duration timeout, Consumer<String> notices) {
+      List<HostPort> endpoints,
+      ConnectionPool channels,
+      Duration timeout,
+      Consumer<String> notices) {
     this.channels = channels;
-    this.selector = new CoordinatorSelector(endpoints);
+    List<String> addresses = new ArrayList<>();
+    for (HostPort endpoint : endpoints) {
+      addresses.add(endpoint.toString());
+    }
+    this.selector = new AddressSelector(addresses, 0, address -> false);
+    this.leaderSelector = new AddressSelector(addresses, 0, channels::isConnected);
     this.timeout = timeout;
     this.notices = notices;
   }
@@ -181,9 +205,13 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private RequestId nextId() {
-    long base = hello().getRevision();
+    HelloResponse hello = hello();
+    long base = hello.getRevision();
     if (client == null) {
       client = UUID.randomUUID().toString();
+    } else {
+      // From the second command on, a direct connection is worth its handshake.
+      preferLeader(hello).ifPresent(leader -> channels.channelTo(leader).getState(true));
     }
     sequence++;
     return RequestId.newBuilder()
@@ -196,8 +224,38 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Sends a command that has no request id. It is not retried once it may have been executed. */
   public <T> T sendWithoutRetry(Function<AdminServiceBlockingStub, T> request) {
-    hello();
+    // These commands can change the leader, which would end a relay and hide their outcome.
+    var unused = preferLeader(hello()).map(this::revisionAt);
     return execute(Kind.ONCE, request);
+  }
+
+  /**
+   * Notes the leader that a follower has named, and returns its address if it has no connection.
+   */
+  private Optional<String> preferLeader(HelloResponse hello) {
+    String leader = addressOf(hello.getLeader());
+    if (leader.isEmpty() || hello.getLeader().getId().equals(hello.getCoordinatorId())) {
+      leaderSelector.setLeader(hello.getLeader().getTerm(), leader.isEmpty() ? "" : selector.any());
+      return Optional.empty();
+    }
+    leaderSelector.setLeader(hello.getLeader().getTerm(), leader);
+    return channels.isConnected(leader) ? Optional.empty() : Optional.of(leader);
+  }
+
+  private static String addressOf(LeaderAddress hint) {
+    try {
+      return hint.getAddress().isEmpty() ? "" : Endpoint.parse(hint.getAddress()).toString();
+    } catch (CommandFailure invalid) {
+      return "";
+    }
+  }
+
+  /** Returns the channel to an endpoint, unless the client has been closed. */
+  public static ManagedChannel channel(ConnectionPool pool, HostPort endpoint) {
+    if (pool.isClosed()) {
+      throw new CommandFailure(ExitCode.INTERRUPTED, "the client is closed");
+    }
+    return pool.channelTo(endpoint.toString());
   }
 
   /** Returns the Hello response of the first coordinator that responds. */
@@ -250,12 +308,10 @@ public final class ClusterClient implements AutoCloseable {
    */
   public boolean isGroupMissing(String name) {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(name).build();
-    for (HostPort endpoint : selector.known()) {
+    for (String address : selector.known()) {
+      HostPort endpoint = HostPort.parse(address);
       try {
-        var unused =
-            AdminServiceGrpc.newBlockingStub(channels.channelTo(endpoint))
-                .withDeadlineAfter(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .getGroup(request);
+        var unused = stub(endpoint, Kind.READ, PROBE_TIMEOUT).getGroup(request);
         return false;
       } catch (StatusRuntimeException failure) {
         if (CallFailure.of(endpoint, failure, true).detail().getCode()
@@ -287,12 +343,18 @@ public final class ClusterClient implements AutoCloseable {
     CallFailure last;
     CallFailure lastRejection = null;
     inDoubt = null;
+    Duration attemptTimeout = ATTEMPT_TIMEOUT;
+    Deadline reconnectAt = Deadline.in(RECONNECT_INTERVAL);
+    int failures = 0;
     do {
-      HostPort endpoint = kind == Kind.LOCAL_READ ? selector.any() : selector.leaderOrAny();
+      HostPort endpoint =
+          HostPort.parse(kind == Kind.LOCAL_READ ? selector.any() : leaderSelector.forLeader());
+      Duration limit =
+          kind == Kind.ONCE ? deadline.remaining() : deadline.remainingAtMost(attemptTimeout);
       DeliveryTracker delivery = new DeliveryTracker();
       try {
-        T response = request.apply(stub(endpoint, kind, deadline).withInterceptors(delivery));
-        selector.onSuccess();
+        T response = request.apply(stub(endpoint, kind, limit).withInterceptors(delivery));
+        leaderSelector.onSuccess();
         return response;
       } catch (StatusRuntimeException failure) {
         last = CallFailure.of(endpoint, failure, delivery.wasSent());
@@ -302,18 +364,24 @@ public final class ClusterClient implements AutoCloseable {
       }
       lastRejection = last.isFromCoordinator() ? last : lastRejection;
       inDoubt = last.isOutcomeUnknown() ? last : inDoubt;
-      reroute(last);
-    } while (backOff(deadline));
+      attemptTimeout =
+          attemptTimeout.multipliedBy(last.timedOutAfterSend() && kind != Kind.LOCAL_READ ? 2 : 1);
+      if (last.timedOut() || (last.isNotLeader() && reconnectAt.hasPassed())) {
+        channels.reconnect(endpoint.toString());
+        reconnectAt = Deadline.in(RECONNECT_INTERVAL);
+      }
+      reroute(kind, last);
+    } while (backOff(deadline, ++failures));
     if (kind == Kind.COMMAND && inDoubt != null) {
       throw inDoubt.unknownOutcome();
     }
     throw timeoutFailure(last, lastRejection);
   }
 
-  private AdminServiceBlockingStub stub(HostPort endpoint, Kind kind, Deadline deadline) {
-    Duration limit =
-        kind == Kind.ONCE ? deadline.remaining() : deadline.remainingAtMost(ATTEMPT_TIMEOUT);
-    return AdminServiceGrpc.newBlockingStub(channels.channelTo(endpoint))
+  private AdminServiceBlockingStub stub(HostPort endpoint, Kind kind, Duration limit) {
+    Metadata headers = kind == Kind.LOCAL_READ ? new Metadata() : ConnectionPool.relayHeaders();
+    return AdminServiceGrpc.newBlockingStub(channel(channels, endpoint))
+        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
         .withDeadlineAfter(Math.max(1, limit.toMillis()), TimeUnit.MILLISECONDS);
   }
 
@@ -321,13 +389,24 @@ public final class ClusterClient implements AutoCloseable {
     return failure.wasNotExecuted() || (kind != Kind.ONCE && failure.isOutcomeUnknown());
   }
 
-  private void reroute(CallFailure failure) {
-    if (failure.isNotLeader()) {
-      selector.onNotLeader(failure.endpoint(), failure.detail().getLeader());
-    } else if (failure.isFromCoordinator()) {
-      selector.onTemporaryError();
-    } else {
-      selector.onUnreachable(failure.endpoint());
+  /** After any other error of a coordinator than a redirect, the same one is tried again. */
+  private void reroute(Kind kind, CallFailure failure) {
+    if (failure.isFromCoordinator() && !failure.isNotLeader()) {
+      return;
+    }
+    String address = failure.endpoint().toString();
+    String leader = addressOf(failure.detail().getLeader());
+    if (!leader.isEmpty()) {
+      List<String> known = new ArrayList<>(selector.known());
+      known.add(leader);
+      selector.discover(known, 0);
+      leaderSelector.discover(known, 0);
+      leaderSelector.onHint(failure.detail().getLeader().getTerm(), leader);
+    }
+    leaderSelector.onFailure(address);
+    leaderSelector.retryLeader(leader);
+    if (kind == Kind.LOCAL_READ || leader.isEmpty()) {
+      selector.onFailure(address);
     }
   }
 
@@ -335,11 +414,11 @@ public final class ClusterClient implements AutoCloseable {
    * Backs off if every coordinator has been tried. Returns false if there is no time left for
    * another attempt.
    */
-  private boolean backOff(Deadline deadline) {
+  private boolean backOff(Deadline deadline, int failures) {
     if (!allowsAttempt(deadline)) {
       return false;
     }
-    if (selector.isExhausted()) {
+    if (failures % (selector.known().size() + 1) == 0) {
       try {
         Thread.sleep(deadline.remainingAtMost(Duration.ofMillis(BACKOFF_MILLIS)).toMillis());
       } catch (InterruptedException interrupted) {
@@ -358,9 +437,7 @@ public final class ClusterClient implements AutoCloseable {
       return lastRejection.toFailure();
     }
     List<String> reachable =
-        lastRejection != null
-            ? List.of()
-            : reachableAddresses(selector.known().stream().map(HostPort::toString).toList());
+        lastRejection != null ? List.of() : reachableAddresses(selector.known());
     if (lastRejection == null && reachable.isEmpty()) {
       return unreachable(last);
     }
@@ -383,8 +460,7 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private CommandFailure unreachable(CallFailure last) {
-    String all =
-        selector.known().stream().map(HostPort::toString).collect(Collectors.joining(", "));
+    String all = String.join(", ", selector.known());
     return new CommandFailure(
         ExitCode.UNREACHABLE,
         "no coordinator is reachable at %s (%s); %s".formatted(all, last.message(), remedy(last)));

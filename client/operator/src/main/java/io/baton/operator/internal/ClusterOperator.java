@@ -35,6 +35,7 @@ import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
 import io.baton.tls.Credentials;
 import io.baton.tls.HostPort;
+import io.baton.tls.internal.ConnectionPool;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -74,7 +75,7 @@ public final class ClusterOperator implements Operator {
       Duration timeout,
       Consumer<String> notices,
       String actorName) {
-    ChannelPool channels = new ChannelPool(credentials);
+    ConnectionPool channels = new ConnectionPool(credentials);
     ThreadLocal<ClusterClient> perThread =
         ThreadLocal.withInitial(() -> new ClusterClient(endpoints, channels, timeout, notices));
     return new ClusterOperator(perThread::get, actorName);

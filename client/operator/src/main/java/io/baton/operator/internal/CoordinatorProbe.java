@@ -3,6 +3,7 @@ package io.baton.operator.internal;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.HelloResponse;
+import io.baton.tls.internal.ConnectionPool;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.Collection;
@@ -18,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * Checks whether coordinators respond at given addresses, by sending a Hello request with a timeout
  * of one second. This record is thread-safe.
  */
-record CoordinatorProbe(ChannelPool channels) {
+record CoordinatorProbe(ConnectionPool channels) {
   static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   /** Probes all addresses in parallel, and returns the responses that arrived, by address. */
@@ -46,7 +47,7 @@ record CoordinatorProbe(ChannelPool channels) {
   Optional<HelloResponse> probe(String address) {
     try {
       return Optional.of(
-          AdminServiceGrpc.newBlockingStub(channels.channelTo(Endpoint.parse(address)))
+          AdminServiceGrpc.newBlockingStub(channels.channelTo(Endpoint.parse(address).toString()))
               .withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
               .hello(HelloRequest.getDefaultInstance()));
     } catch (StatusRuntimeException | CommandFailure unreachable) {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * Watches a group on every coordinator and uses whichever reports a revision first. The active
@@ -61,7 +62,12 @@ final class MultiCoordinatorWatch implements GroupWatch {
         group,
         (address, watchListener) ->
             RunningGroupWatch.open(
-                new WatchSettings(List.of(address), group, watchListener, shared), cluster),
+                new WatchSettings(
+                    Stream.concat(Stream.of(address), endpoints.stream()).toList(),
+                    group,
+                    watchListener,
+                    shared),
+                cluster),
         listener,
         shared::close);
   }

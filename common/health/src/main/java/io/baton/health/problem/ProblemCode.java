@@ -160,6 +160,11 @@ public enum ProblemCode {
   COORDINATOR_UNHEARD(Area.COORDINATORS, Severity.WARNING),
   /** A coordinator is more than 5,000 log entries or 10 s behind the leader. */
   COORDINATOR_BEHIND(Area.COORDINATORS, Severity.WARNING),
+  /**
+   * For 40 s, members have been unable to reach a running coordinator. Members that use only a
+   * balancer do not count.
+   */
+  PATH_BROKEN(Area.COORDINATORS, Severity.WARNING),
   /** A coordinator is being added or removed, or that operation was interrupted. */
   COORDINATOR_WITHOUT_VOTE(Area.COORDINATORS, Severity.WARNING),
   /** A coordinator has stopped, because its state differs from the majority's. */

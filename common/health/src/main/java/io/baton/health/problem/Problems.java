@@ -31,11 +31,12 @@ public final class Problems {
       List.of(
           ClusterRules::check, //
           DiskRules::check,
-PeerPathRule::check,
+          PeerPathRule::check,
           BackupRules::check,
           CertificateRules::check,
           CredentialFileRule::check,
           RefusalRules::check,
+          BrokenPathRule::check,
           DrainRules::checkCluster,
           OldTokenRule::check,
           CrashLoopRule::check);

@@ -1,13 +1,15 @@
 package io.baton.coordinator.condition;
 
-import io.baton.coordinator.raft.fitness.PeerPaths;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.baton.coordinator.raft.fitness.ConditionExchange;
 import io.baton.coordinator.raft.fitness.Fitness;
+import io.baton.coordinator.raft.fitness.PeerPaths;
 import io.baton.coordinator.rpc.auth.ConnectedClients;
 import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.query.StatusFacts;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Session;
+import io.baton.proto.v1.BrokenPath;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.CoordinatorCondition;
 import io.baton.proto.v1.GetStatusResponse;
@@ -31,12 +33,15 @@ import java.util.stream.Stream;
 public final class ConditionBoard implements ConditionExchange, StatusFacts {
   private static final int MAX_PEERS = 16;
   private static final int MAX_UNUSABLE_CREDENTIALS = 50;
+  private static final int MAX_BROKEN_PATHS = 50;
 
-  /** Refusals and paths count only from a peer that has reported since the last two polls were due. */
+  /**
+   * Refusals and paths count only from a peer that has reported since the last two polls were due.
+   */
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(40);
 
   private final OwnCondition own;
-private final PeerPaths paths;
+  private final PeerPaths paths;
   private final ConnectedClients clients;
   private final Supplier<ClusterState> states;
   private final Map<String, Report> peers = new LinkedHashMap<>();
@@ -47,10 +52,11 @@ private final PeerPaths paths;
   /**
    * Creates a board. {@code states} supplies the applied state, and is called on the core thread.
    */
-  public ConditionBoard(OwnCondition own, PeerPaths paths, ConnectedClients clients, Supplier<ClusterState> states) {
+  public ConditionBoard(
+      OwnCondition own, PeerPaths paths, ConnectedClients clients, Supplier<ClusterState> states) {
     this.states = states;
     this.own = own;
-this.paths = paths;
+    this.paths = paths;
     this.clients = clients;
   }
 
@@ -68,23 +74,27 @@ this.paths = paths;
             .limit(RefusalView.MAX_REFUSALS)
             .toList();
     return ownWithPaths().addAllRefusals(refusals).build().toByteArray();
-}
+  }
 
-private CoordinatorCondition.Builder ownWithPaths() {
-return own.describe().addAllUnreachableRaftPorts(paths.unreachable(PeerPaths.Port.RAFT)).addAllUnreachableApiPorts(paths.unreachable(PeerPaths.Port.API));
-}
+  private CoordinatorCondition.Builder ownWithPaths() {
+    return own.describe()
+        .addAllUnreachableRaftPorts(paths.unreachable(PeerPaths.Port.RAFT))
+        .addAllUnreachableApiPorts(paths.unreachable(PeerPaths.Port.API));
+  }
 
-private CoordinatorCondition.Builder withConfirmedPaths(Report report) {
-CoordinatorCondition condition = report.condition();
-String id = condition.getCoordinatorId();
-return withoutPaths(condition)
-.addAllUnreachableRaftPorts(paths.confirmed(id, condition.getUnreachableRaftPortsList(), report.receivedNanos()))
-.addAllUnreachableApiPorts(paths.confirmed(id, condition.getUnreachableApiPortsList(), report.receivedNanos()));
-}
+  private CoordinatorCondition.Builder withConfirmedPaths(Report report) {
+    CoordinatorCondition condition = report.condition();
+    String id = condition.getCoordinatorId();
+    return withoutPaths(condition)
+        .addAllUnreachableRaftPorts(
+            paths.confirmed(id, condition.getUnreachableRaftPortsList(), report.receivedNanos()))
+        .addAllUnreachableApiPorts(
+            paths.confirmed(id, condition.getUnreachableApiPortsList(), report.receivedNanos()));
+  }
 
-private static CoordinatorCondition.Builder withoutPaths(CoordinatorCondition condition) {
-return condition.toBuilder().clearUnreachableRaftPorts().clearUnreachableApiPorts();
-}
+  private static CoordinatorCondition.Builder withoutPaths(CoordinatorCondition condition) {
+    return condition.toBuilder().clearUnreachableRaftPorts().clearUnreachableApiPorts();
+  }
 
   @Override
   public synchronized List<byte[]> allReports() {
@@ -150,6 +160,7 @@ return condition.toBuilder().clearUnreachableRaftPorts().clearUnreachableApiPort
     status
         .addAllRefusals(RefusalView.of(refusals, state, scope))
         .addAllUnusableCredentials(unusableCredentials(state, scope))
+        .addAllBrokenPaths(brokenPaths(state, scope, status))
         .addAllMemberCertificates(
             MemberCertificates.due(state, clients, scope, status.getAtMillis()));
   }
@@ -157,7 +168,7 @@ return condition.toBuilder().clearUnreachableRaftPorts().clearUnreachableApiPort
   private synchronized Optional<CoordinatorCondition.Builder> conditionOf(String id) {
     if (id.equals(own.id())) {
       Report report = new Report(ownWithPaths().build(), System.nanoTime());
-return Optional.of(withConfirmedPaths(report).addAllRefusals(clients.refusals().recent()));
+      return Optional.of(withConfirmedPaths(report).addAllRefusals(clients.refusals().recent()));
     }
     return Optional.ofNullable(peers.get(id))
         .map(
@@ -165,6 +176,33 @@ return Optional.of(withConfirmedPaths(report).addAllRefusals(clients.refusals().
                 System.nanoTime() - report.receivedNanos() < FRESH_NANOS
                     ? withConfirmedPaths(report)
                     : withoutPaths(report.condition()).clearRefusals());
+  }
+
+  /** Only the leader has current reports. */
+  private List<BrokenPath> brokenPaths(
+      ClusterState state, GroupScope scope, GetStatusResponse.Builder status) {
+    if (!status.getLeaderId().equals(own.id())) {
+      return List.of();
+    }
+    List<BrokenPath> paths = new ArrayList<>();
+    for (Session session : state.sessions()) {
+      for (String id : clients.paths().confirmed(session.id())) {
+        session
+            .memberships()
+            .forEach(
+                (group, member) -> {
+                  if (scope.covers(group) && paths.size() < MAX_BROKEN_PATHS) {
+                    paths.add(
+                        BrokenPath.newBuilder()
+                            .setGroup(group)
+                            .setMember(member)
+                            .setCoordinatorId(id)
+                            .build());
+                  }
+                });
+      }
+    }
+    return paths;
   }
 
   private List<UnusableCredentials> unusableCredentials(ClusterState state, GroupScope scope) {

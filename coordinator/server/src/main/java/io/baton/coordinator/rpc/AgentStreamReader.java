@@ -1,11 +1,11 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.rpc.relay.CallRoute;
 import io.baton.coordinator.rpc.auth.SessionAuthorizer;
 import io.baton.coordinator.rpc.codec.AgentMessageCodec;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.rpc.codec.InvalidRequestException;
 import io.baton.coordinator.rpc.query.LocalRead;
+import io.baton.coordinator.rpc.relay.CallRoute;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ResponseHandler;
@@ -40,7 +40,7 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
   private final AgentStreamWriter outbound;
   private final SessionAuthorizer authorizer;
   private final GroupCreationOnJoin groupCreation;
-private final CallRoute route = CallRoute.current();
+  private final CallRoute route = CallRoute.current();
   private boolean opened;
   private CoordinatorApi.@Nullable AgentConnection connection;
   private long resumedSession;
@@ -96,11 +96,11 @@ private final CallRoute route = CallRoute.current();
         () -> {
           ended = true;
           if (connection != null) {
-if (route.relayFailed().getAsBoolean()) {
-connection.relayFailed();
-} else {
-connection.closed();
-}
+            if (route.relayFailed().getAsBoolean()) {
+              connection.relayFailed();
+            } else {
+              connection.closed();
+            }
             connection = null;
           }
         });
@@ -149,6 +149,9 @@ connection.closed();
   private Runnable messageTask(AgentMessage wire) {
     FromAgent message = AgentMessageCodec.decode(wire);
     return () -> {
+      if (wire.hasKeepAlive()) {
+        authorizer.onKeepAlive(wire.getKeepAlive().getUnreachableCoordinatorsList());
+      }
       Optional<StatusRuntimeException> denied = authorizer.checkSession(session());
       if (denied.isPresent()) {
         failStream(denied.get());

@@ -4,20 +4,29 @@ import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.tls.Credentials;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sets up mutual TLS for a cluster that is prepared but not started. */
 public final class MutualTls {
   private MutualTls() {}
 
   /** Issues a certificate for each coordinator, and the certificate "admin" for this process. */
-  public static void require(Testbed testbed) throws InterruptedException {
+  public static void require(Testbed testbed, String... sharedHosts) throws InterruptedException {
     LocalCluster cluster = testbed.cluster();
     testbed.shell().run("baton certs init; baton certs issue admin");
     for (int i = 0; i < cluster.size(); i++) {
       String name = "coordinator-" + cluster.id(i);
       testbed
           .shell()
-          .run("baton certs issue " + name + " --host " + testbed.machine(cluster.id(i)).address());
+          .run(
+              "baton certs issue "
+                  + name
+                  + " --host "
+                  + testbed.machine(cluster.id(i)).address()
+                  + Stream.of(sharedHosts)
+                      .map(host -> " --host " + host)
+                      .collect(Collectors.joining()));
       cluster.configure(i, OperatorShell.tlsFlags(testbed.directory().resolve(name), "require"));
     }
     authenticateAs(testbed, "admin");

@@ -6,7 +6,9 @@ import io.baton.proto.v1.AccessServiceGrpc;
 import io.baton.proto.v1.GetAudienceRequest;
 import io.baton.proto.v1.GetAudienceResponse;
 import io.baton.tls.Credentials;
+import io.baton.tls.internal.ConnectionPool;
 import io.grpc.Status;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -144,6 +146,7 @@ public final class PortAccessWatch implements AutoCloseable {
   private void requestPolicy(String address) {
     int denialsBefore = denials.get();
     AccessServiceGrpc.newStub(runtime.channels().channelTo(address))
+        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(ConnectionPool.relayHeaders()))
         .withDeadlineAfter(REQUEST_TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .getAudience(
             GetAudienceRequest.newBuilder().setVersion(policy.version()).build(),

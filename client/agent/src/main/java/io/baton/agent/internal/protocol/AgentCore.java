@@ -504,6 +504,11 @@ public final class AgentCore {
     return stream.address();
   }
 
+  /** Returns the route for other calls to the newest stream's coordinator. */
+  public String streamRoute() {
+    return context.effects().connections().routeTo(stream.address());
+  }
+
   /** Returns the addresses of all known coordinators, including the configured ones. */
   public Collection<String> coordinators() {
     return stream.coordinators();

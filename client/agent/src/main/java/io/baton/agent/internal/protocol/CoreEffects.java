@@ -1,6 +1,5 @@
 package io.baton.agent.internal.protocol;
 
-import io.baton.agent.internal.protocol.stream.Connections;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
@@ -9,6 +8,7 @@ import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
+import io.baton.agent.internal.protocol.stream.Connections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public interface CoreEffects {
   /**
-   * Opens a stream to a coordinator and sends {@code open} on it. Every earlier stream is ignored from now on, and is closed once the new one has been welcomed.
+   * Opens a stream to a coordinator and sends {@code open} on it. Every earlier stream is ignored
+   * from now on, and is closed once the new one has been welcomed.
    */
   void openStream(long number, String address, OutboundMessage.Open open);
 
@@ -32,7 +33,8 @@ public interface CoreEffects {
   void closeStream(long number);
 
   /**
-   * Gives up a stream that has stopped responding. It may stay open until a later one is welcomed, so that a leader that is only slow does not start {@code disconnect-grace}.
+   * Gives up a stream that has stopped responding. It may stay open until a later one is welcomed,
+   * so that a leader that is only slow does not start {@code disconnect-grace}.
    */
   default void abandonStream(long number) {
     closeStream(number);

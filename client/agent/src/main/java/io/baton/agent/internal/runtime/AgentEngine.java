@@ -185,7 +185,7 @@ public final class AgentEngine {
   }
 
   private synchronized Optional<String> leader() {
-    return core.isConnected() && !local ? Optional.of(core.streamAddress()) : Optional.empty();
+    return core.isConnected() && !local ? Optional.of(core.streamRoute()) : Optional.empty();
   }
 
   /** Returns the member's current state in the group, for the role endpoints and the metrics. */

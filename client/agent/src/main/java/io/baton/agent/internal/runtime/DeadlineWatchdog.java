@@ -22,6 +22,9 @@ public final class DeadlineWatchdog implements AutoCloseable {
   private static final long MAX_SLEEP_NANOS = 50_000_000L;
   private static final long PAUSE_AFTER_FAILURE_NANOS = 50_000_000L;
 
+  /** Short, because several failed wake-ups must fit into a lease's margin. */
+  private static final long REFIRE_NANOS = 10_000_000L;
+
   private final AgentClock clock;
   private final AsyncLog log;
   private final ReentrantLock lock = new ReentrantLock();
@@ -183,7 +186,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
       if (due == null || due.at > now.nanos()) {
         return null;
       }
-      due.at = now.nanos() + PAUSE_AFTER_FAILURE_NANOS;
+      due.at = now.nanos() + REFIRE_NANOS;
       due.firing = true;
       earliestAt = Long.MAX_VALUE; // this thread may stall, so the next change must wake the other
       return due;

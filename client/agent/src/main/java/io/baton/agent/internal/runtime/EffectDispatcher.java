@@ -21,6 +21,7 @@ import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
+import io.baton.agent.internal.protocol.stream.Connections;
 import io.baton.agent.internal.transport.GrpcTransport;
 import io.baton.agent.internal.transport.LocalTransport;
 import io.baton.agent.internal.transport.SessionStream;
@@ -102,7 +103,8 @@ final class EffectDispatcher implements CoreEffects {
     this.transport =
         settings.isLocal()
             ? new LocalTransport(runtime, outbox, inputs)
-            : new GrpcTransport(runtime.channels(), inputs);
+            : new GrpcTransport(
+                runtime.channels(), runtime.leaderWatches(), outbox::execute, inputs);
     this.peers = new PeerRequester(runtime.channels(), runtime.log());
     this.observerExecutor = runtime.observers();
     this.emergencyExecutor =
@@ -149,6 +151,11 @@ final class EffectDispatcher implements CoreEffects {
   @Override
   public void closeStream(long number) {
     outbox.execute(() -> transport.close(number));
+  }
+
+  @Override
+  public Connections connections() {
+    return transport.connections();
   }
 
   @Override

@@ -170,7 +170,7 @@ public class SharedRuntime implements AutoCloseable {
     return channels.errors();
   }
 
-  LeaderWatches leaderWatches() {
+  public LeaderWatches leaderWatches() {
     return leaderWatches;
   }
 

@@ -1,30 +1,51 @@
 package io.baton.agent.internal.transport;
 
 import io.baton.agent.internal.protocol.OutboundMessage;
+import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.agent.internal.protocol.extension.ExtensionRequest;
+import io.baton.agent.internal.protocol.stream.Connections;
+import io.baton.tls.internal.ConnectionPool;
+import io.grpc.Metadata;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Carries the session stream to a coordinator over gRPC. */
-public final class GrpcTransport implements SessionTransport {
+/**
+ * Carries the session stream to a coordinator over gRPC, on the best route to it.
+ *
+ * <p>The last stream that worked stays open until its successor is welcomed. The leader therefore
+ * sees one stream replace another, and does not start {@code disconnect-grace}.
+ */
+public final class GrpcTransport implements SessionTransport, Connections {
   private final CoordinatorChannels channels;
+  private final LeaderWatches watches;
+  private final Executor outbox;
   private final SessionStream.Receiver receiver;
-  private @Nullable SessionStream stream;
-  private String streamAddress = "";
+  private volatile @Nullable SessionStream stream;
+  private volatile String cluster = "";
+  private @Nullable SessionStream predecessor;
 
-  public GrpcTransport(CoordinatorChannels channels, SessionStream.Receiver receiver) {
+  public GrpcTransport(
+      CoordinatorChannels channels,
+      LeaderWatches watches,
+      Executor outbox,
+      SessionStream.Receiver receiver) {
     this.channels = channels;
+    this.watches = watches;
+    this.outbox = outbox;
     this.receiver = receiver;
   }
 
   @Override
   public void open(long number, String address, OutboundMessage.Open open) {
     try {
-      closeCurrent();
-      stream =
-          SessionStream.open(
-              number, channels.channelTo(address), channels.agentHeaders(), receiver);
-      streamAddress = address;
-      stream.send(open);
+      giveUpCurrent();
+      cluster = open.clusterId();
+      Metadata headers = ConnectionPool.relayHeaders();
+      headers.merge(channels.agentHeaders());
+      SessionStream opened =
+          SessionStream.open(number, channels.channelTo(routeTo(address)), headers, receiver);
+      stream = opened;
+      opened.send(open);
     } catch (Error e) {
       channels.errors().record(e);
       throw e;
@@ -33,41 +54,106 @@ public final class GrpcTransport implements SessionTransport {
 
   @Override
   public void send(long number, OutboundMessage message) {
-    if (stream != null && stream.number() == number) {
-      try {
-        stream.send(message);
-      } catch (Error e) {
-        channels.errors().record(e);
-        throw e;
+    SessionStream current = stream;
+    if (current == null || current.number() != number) {
+      return;
+    }
+    try {
+      if (message instanceof OutboundMessage.KeepAlive keepAlive && current.isWelcomed()) {
+        cluster = current.cluster();
+        current.send(keepAlive, watches.routes().unreachable(cluster));
+        closePredecessor();
+      } else {
+        current.send(message);
       }
+    } catch (Error e) {
+      channels.errors().record(e);
+      throw e;
     }
   }
 
   @Override
   public void close(long number) {
-    if (stream != null && stream.number() == number) {
-      closeCurrent();
-    }
+    abandon(number);
+    closePredecessor();
   }
 
   @Override
   public void abandon(long number) {
-    if (stream != null && stream.number() == number) {
-      closeCurrent();
-      channels.reconnectAfterTimeout(streamAddress, System.nanoTime());
+    SessionStream current = stream;
+    if (current != null && current.number() == number) {
+      giveUpCurrent();
     }
   }
 
   @Override
   public void extend(String address, ExtensionRequest request, Runnable onConfirmed) {
-    ExtensionCall.start(channels.channelTo(address), request, onConfirmed);
+    ExtensionCall.start(channels.channelTo(routeTo(address)), request, onConfirmed);
   }
 
-  private void closeCurrent() {
+  @Override
+  public void stop() {
+    giveUpCurrent();
+    closePredecessor();
+  }
+
+  private void giveUpCurrent() {
     SessionStream current = stream;
     stream = null;
-    if (current != null) {
+    if (current != null && current.isWelcomed()) {
+      closePredecessor();
+      predecessor = current;
+    } else if (current != null) {
       current.close();
     }
+  }
+
+  private void closePredecessor() {
+    SessionStream old = predecessor;
+    predecessor = null;
+    if (old != null) {
+      old.close();
+    }
+  }
+
+  // ------------------------------------------------------------------ called on any thread
+
+  @Override
+  public Connections connections() {
+    return this;
+  }
+
+  @Override
+  public String routeTo(String address) {
+    return watches.routeTo(cluster, address);
+  }
+
+  @Override
+  public boolean isConnected(String address) {
+    return channels.isConnected(routeTo(address));
+  }
+
+  @Override
+  public String coordinatorAt(String address) {
+    return watches.routes().coordinatorAt(routeTo(address));
+  }
+
+  @Override
+  public boolean isRelayed() {
+    SessionStream current = stream;
+    return current != null && current.isRelayed();
+  }
+
+  @Override
+  public void check(long timeoutNanos) {
+    outbox.execute(
+        () -> {
+          watches.check(timeoutNanos);
+          SessionStream current = stream;
+          if (current != null && current.isOnReplacedConnection()) {
+            receiver.ended(
+                current.number(), new StreamCloseReason.Broken("no response on the connection"));
+          }
+        });
   }
 }

@@ -3,26 +3,36 @@ package io.baton.agent.internal.transport;
 import io.baton.agent.internal.grpc.InboundCodec;
 import io.baton.agent.internal.protocol.Backoff;
 import io.baton.agent.internal.protocol.KnownLeader;
+import io.baton.proto.v1.CoordinatorAddress;
 import io.baton.proto.v1.SessionServiceGrpc;
 import io.baton.proto.v1.WatchLeaderRequest;
+import io.baton.tls.Dialer;
+import io.baton.tls.internal.RouteMap;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a leader watch open to every coordinator that any agent of the runtime uses, so that each
- * agent learns of a leader change from whichever coordinator detects it first.
+ * agent learns of a leader change from whichever coordinator detects it first. The watches also
+ * keep the connections open for relays and extensions, and yield the {@link RouteMap}.
  *
  * <p>An unreachable coordinator is retried with exponential backoff, and immediately when a new
  * leader is announced. The connection to an address is closed once no agent uses it. Thread-safe.
@@ -34,9 +44,13 @@ public final class LeaderWatches implements AutoCloseable {
   /** The maximum backoff, which limits the retries to a removed coordinator or a wrong address. */
   private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+  /** Limits the futile search for more coordinators behind a forwarded port. */
+  private static final long MAX_SEARCH_DELAY_NANOS = TimeUnit.MINUTES.toNanos(2);
+
   private final CoordinatorChannels channels;
   private final ScheduledExecutorService io;
-  private final Map<String, Watch> watches = new HashMap<>();
+  private final Map<String, Watch> watches = new LinkedHashMap<>();
+  private volatile RouteMap routes = new RouteMap(List.of());
   private boolean closed;
   private long repairedErrors;
 
@@ -53,17 +67,17 @@ public final class LeaderWatches implements AutoCloseable {
     Set<Watch> replay = new HashSet<>();
     synchronized (this) {
       for (String address : addresses) {
-        Watch watch = watches.computeIfAbsent(address, Watch::new);
+        Watch watch = watches.computeIfAbsent(address, key -> new Watch(key, new HashSet<>()));
         if (watch.listeners.add(listener)) {
           replay.add(watch);
         }
       }
       for (Watch watch : watches.values()) {
-        if (!addresses.contains(watch.address)) {
+        if (!addresses.contains(RouteMap.addressOf(watch.route))) {
           watch.listeners.remove(listener);
         }
       }
-      dropUnused();
+      updateRoutes();
     }
     for (Watch watch : replay) {
       watch.startOrReplay(listener);
@@ -80,8 +94,8 @@ public final class LeaderWatches implements AutoCloseable {
    * lease at risk.
    */
   public synchronized void reconnect() {
-    for (Watch watch : watches.values()) {
-      channels.onNewConnection(watch.address, watch::reopen);
+    for (Watch watch : List.copyOf(watches.values())) {
+      channels.onNewConnection(watch.route, watch::reopen);
     }
   }
 
@@ -89,9 +103,23 @@ public final class LeaderWatches implements AutoCloseable {
   public synchronized void repair() {
     long errors = channels.errors().count();
     if (errors != repairedErrors) {
-      watches.values().forEach(Watch::reopen);
+      List.copyOf(watches.values()).forEach(Watch::reopen);
       repairedErrors = errors;
     }
+  }
+
+  /** Tests all connections, and restarts the watches of those that are replaced. */
+  public synchronized void check(long timeoutNanos) {
+    List.copyOf(watches.values()).forEach(watch -> watch.check(timeoutNanos));
+  }
+
+  /** Returns the best route to a coordinator of the given cluster. Takes no lock. */
+  public String routeTo(String cluster, String address) {
+    return routes.routeTo(cluster, address, channels::isConnected);
+  }
+
+  RouteMap routes() {
+    return routes;
   }
 
   /** Returns whether there are no subscriptions. */
@@ -99,39 +127,56 @@ public final class LeaderWatches implements AutoCloseable {
     return watches.isEmpty();
   }
 
-  private void dropUnused() {
-    watches
-        .values()
-        .removeIf(
-            watch -> {
-              boolean unused = watch.listeners.isEmpty();
-              if (unused) {
-                watch.cancel();
-                channels.drop(watch.address);
-              }
-              return unused;
-            });
+  /** Drops the routes that are not needed, and searches for those that are missing. */
+  private void updateRoutes() {
+    RouteMap all = currentRoutes();
+    for (Watch watch : List.copyOf(watches.values())) {
+      if (watch.listeners.isEmpty() || all.isRedundant(watch.route)) {
+        watch.drop();
+      }
+    }
+    routes = currentRoutes();
+    for (Watch watch : watches.values()) {
+      watch.scheduleSearch();
+    }
+  }
+
+  private RouteMap currentRoutes() {
+    List<RouteMap.Link> links = new ArrayList<>();
+    for (Watch watch : watches.values()) {
+      if (watch.link != null) {
+        links.add(watch.link);
+      }
+    }
+    return new RouteMap(links);
   }
 
   @Override
   public synchronized void close() {
     closed = true;
     watches.values().forEach(Watch::cancel);
+    watches.values().forEach(Watch::restartSearch);
     watches.clear();
   }
 
-  /** The leader watch on one coordinator. */
+  /** The leader watch on one route. The routes to one address share their listeners. */
   private final class Watch {
-    private final String address;
-    private final Set<Consumer<KnownLeader>> listeners = new HashSet<>();
+    private final String route;
+    private final Set<Consumer<KnownLeader>> listeners;
+    private @Nullable ManagedChannel channel;
+    private RouteMap.@Nullable Link link;
+    private boolean dropped;
+    private @Nullable ScheduledFuture<?> search;
+    private long searchDelay = MIN_BACKOFF_NANOS;
     private @Nullable ClientCall<WatchLeaderRequest, io.baton.proto.v1.LeaderHint> call;
     private @Nullable KnownLeader latest;
     private @Nullable ScheduledFuture<?> retry;
     private final Backoff backoff =
         new Backoff(new SplittableRandom(), MIN_BACKOFF_NANOS, MAX_BACKOFF_NANOS);
 
-    Watch(String address) {
-      this.address = address;
+    Watch(String route, Set<Consumer<KnownLeader>> listeners) {
+      this.route = route;
+      this.listeners = listeners;
     }
 
     void startOrReplay(Consumer<KnownLeader> listener) {
@@ -148,13 +193,12 @@ public final class LeaderWatches implements AutoCloseable {
     }
 
     private void start() {
-      if (closed || listeners.isEmpty()) {
+      if (closed || dropped) {
         return;
       }
+      channel = channels.channelTo(route);
       ClientCall<WatchLeaderRequest, io.baton.proto.v1.LeaderHint> next =
-          channels
-              .channelTo(address)
-              .newCall(SessionServiceGrpc.getWatchLeaderMethod(), CallOptions.DEFAULT);
+          channel.newCall(SessionServiceGrpc.getWatchLeaderMethod(), CallOptions.DEFAULT);
       call = next;
       next.start(new HintListener(this, next), channels.agentHeaders());
       next.request(1);
@@ -164,18 +208,84 @@ public final class LeaderWatches implements AutoCloseable {
 
     void cancel() {
       if (call != null) {
-        call.cancel("no listeners remain", null);
+        ClientCall<?, ?> cancelled = call;
         call = null;
+        cancelled.cancel("the watch has ended", null);
       }
       if (retry != null) {
         retry.cancel(false);
       }
     }
 
-    private void onHint(KnownLeader hint) {
+    private void drop() {
+      dropped = true;
+      cancel();
+      restartSearch();
+      watches.remove(route);
+      channels.drop(route);
+    }
+
+    private void check(long timeoutNanos) {
+      channels.check(route, timeoutNanos);
+      if (channel != null && channel.isShutdown()) {
+        reopen();
+      }
+    }
+
+    private void restartSearch() {
+      searchDelay = MIN_BACKOFF_NANOS;
+      if (search != null) {
+        search.cancel(false);
+        search = null;
+      }
+    }
+
+    private void scheduleSearch() {
+      if (search == null && !closed && !dropped && routes.needsExtraRoute(route)) {
+        long delay = ThreadLocalRandom.current().nextLong(searchDelay / 2, searchDelay);
+        search = io.schedule(this::search, delay, TimeUnit.NANOSECONDS);
+        searchDelay = Math.min(MAX_SEARCH_DELAY_NANOS, searchDelay * 3 / 2);
+      }
+    }
+
+    /** Opens an extra route to this address, unless the last one has yet to respond. */
+    private void search() {
+      synchronized (LeaderWatches.this) {
+        search = null;
+        for (int number = 1; !closed && !dropped && routes.needsExtraRoute(route); number++) {
+          Watch extra =
+              watches.computeIfAbsent(
+                  RouteMap.extraRoute(route, number), key -> new Watch(key, listeners));
+          if (extra.call == null) {
+            extra.start();
+          }
+          if (extra.link == null) {
+            extra.check(0);
+            break;
+          }
+        }
+        scheduleSearch();
+      }
+    }
+
+    private void unlink() {
+      if (link != null) {
+        link = null;
+        watches.values().forEach(Watch::restartSearch);
+        updateRoutes();
+      }
+    }
+
+    private void onHint(ClientCall<?, ?> source, KnownLeader hint, RouteMap.Link responder) {
       Set<Consumer<KnownLeader>> recipients;
       synchronized (LeaderWatches.this) {
-        boolean newLeader = !hint.equals(latest) && !hint.address().isEmpty();
+        if (call != source) {
+          return;
+        }
+        boolean newLeader =
+            !hint.equals(latest) && !hint.address().isEmpty() && !RouteMap.isExtra(route);
+        link = responder;
+        updateRoutes();
         latest = hint;
         backoff.reset();
         if (newLeader) {
@@ -190,8 +300,12 @@ public final class LeaderWatches implements AutoCloseable {
       channels.errors().record(status.getCause());
       synchronized (LeaderWatches.this) {
         if (call == failedCall && !closed) {
-          channels.stopReconnecting(address);
-          retry = io.schedule(this::restart, backoff.next(), TimeUnit.NANOSECONDS);
+          if (RouteMap.isExtra(route)) {
+            drop();
+          } else {
+            retry = io.schedule(this::restart, backoff.next(), TimeUnit.NANOSECONDS);
+          }
+          unlink();
         }
       }
     }
@@ -199,6 +313,7 @@ public final class LeaderWatches implements AutoCloseable {
     private void reopen() {
       synchronized (LeaderWatches.this) {
         cancel();
+        unlink();
         backoff.reset();
         start();
       }
@@ -227,6 +342,7 @@ public final class LeaderWatches implements AutoCloseable {
       extends ClientCall.Listener<io.baton.proto.v1.LeaderHint> {
     private final Watch watch;
     private final ClientCall<WatchLeaderRequest, io.baton.proto.v1.LeaderHint> call;
+    private String id = "";
 
     HintListener(Watch watch, ClientCall<WatchLeaderRequest, io.baton.proto.v1.LeaderHint> call) {
       this.watch = watch;
@@ -234,8 +350,21 @@ public final class LeaderWatches implements AutoCloseable {
     }
 
     @Override
+    public void onHeaders(Metadata headers) {
+      id = Objects.requireNonNullElse(headers.get(Dialer.COORDINATOR), "");
+    }
+
+    @Override
     public void onMessage(io.baton.proto.v1.LeaderHint message) {
-      watch.onHint(InboundCodec.hint(message));
+      Map<String, String> coordinators = new HashMap<>();
+      for (CoordinatorAddress each : message.getCoordinatorsList()) {
+        coordinators.put(each.getId(), each.getAddress());
+      }
+      watch.onHint(
+          call,
+          InboundCodec.hint(message),
+          new RouteMap.Link(
+              watch.route, message.getClusterId(), id, coordinators, message.getRevision()));
       call.request(1);
     }
 

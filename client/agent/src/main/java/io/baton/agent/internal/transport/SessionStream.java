@@ -8,11 +8,15 @@ import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.SessionServiceGrpc;
+import io.baton.tls.Dialer;
 import io.grpc.CallOptions;
-import io.grpc.Channel;
 import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One session stream to a coordinator. Its methods run on the agent's outbox. Incoming messages are
@@ -34,17 +38,20 @@ public final class SessionStream {
 
   private final long number;
   private final ClientCall<AgentMessage, CoordinatorMessage> call;
+  private final ManagedChannel channel;
   private boolean closed;
+  private volatile boolean relayed;
+  private volatile @Nullable String cluster;
 
-  private SessionStream(long number, ClientCall<AgentMessage, CoordinatorMessage> call) {
+  private SessionStream(long number, ManagedChannel channel) {
     this.number = number;
-    this.call = call;
+    this.channel = channel;
+    this.call = channel.newCall(SessionServiceGrpc.getSessionMethod(), ON_NETWORK_THREAD);
   }
 
-  static SessionStream open(long number, Channel channel, Metadata headers, Receiver receiver) {
-    SessionStream stream =
-        new SessionStream(
-            number, channel.newCall(SessionServiceGrpc.getSessionMethod(), ON_NETWORK_THREAD));
+  static SessionStream open(
+      long number, ManagedChannel channel, Metadata headers, Receiver receiver) {
+    SessionStream stream = new SessionStream(number, channel);
     stream.call.start(stream.new Listener(receiver), headers);
     stream.call.request(1);
     return stream;
@@ -52,6 +59,35 @@ public final class SessionStream {
 
   long number() {
     return number;
+  }
+
+  boolean isWelcomed() {
+    return cluster != null;
+  }
+
+  /** Returns the cluster that has welcomed the stream. */
+  String cluster() {
+    return Objects.requireNonNull(cluster);
+  }
+
+  boolean isRelayed() {
+    return relayed;
+  }
+
+  boolean isOnReplacedConnection() {
+    return channel.isShutdown();
+  }
+
+  /** Sends a keepalive with the IDs of the coordinators that the agent cannot reach. */
+  void send(OutboundMessage.KeepAlive keepAlive, List<String> unreachable) {
+    if (unreachable.isEmpty()) {
+      send(keepAlive);
+    } else if (!closed) {
+      AgentMessage.Builder message = keepAlive.accept(OutboundCodec.INSTANCE).toBuilder();
+      message.setKeepAlive(
+          message.getKeepAlive().toBuilder().addAllUnreachableCoordinators(unreachable));
+      call.sendMessage(message.build());
+    }
   }
 
   /** Passes a message to gRPC, which sends it asynchronously. */
@@ -76,7 +112,15 @@ public final class SessionStream {
     }
 
     @Override
+    public void onHeaders(Metadata headers) {
+      relayed = headers.containsKey(Dialer.RELAYED);
+    }
+
+    @Override
     public void onMessage(CoordinatorMessage message) {
+      if (message.hasWelcome()) {
+        cluster = message.getWelcome().getClusterId();
+      }
       InboundMessage inbound = InboundCodec.message(message);
       if (inbound != null) {
         receiver.received(number, inbound);

@@ -2,13 +2,14 @@ package io.baton.agent.internal.transport;
 
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.extension.ExtensionRequest;
+import io.baton.agent.internal.protocol.stream.Connections;
 
 /**
- * Carries an agent's session stream. Only the newest stream is open; calls for an earlier one are
- * ignored. All methods run on the agent's outbox, one at a time.
+ * Carries an agent's session stream. Only the newest stream is used; calls for an earlier one are
+ * ignored. Unless noted, methods run on the agent's outbox, one at a time.
  */
 public interface SessionTransport {
-  /** Closes the current stream, opens a new one, and sends its first message. */
+  /** Gives up the current stream, opens a new one, and sends its first message. */
   void open(long number, String address, OutboundMessage.Open open);
 
   void send(long number, OutboundMessage message);
@@ -18,9 +19,14 @@ public interface SessionTransport {
   /** Asks a coordinator for an extension. This needs no stream. */
   default void extend(String address, ExtensionRequest request, Runnable onConfirmed) {}
 
-  /** Closes a stream that has stopped responding. Its connection must not be reused. */
+  /** Gives up a stream that has stopped responding. */
   default void abandon(long number) {
     close(number);
+  }
+
+  /** Returns the state of the connections. May be called on any thread. */
+  default Connections connections() {
+    return Connections.UNKNOWN;
   }
 
   /** Frees the transport's resources, because the agent has shut down. */

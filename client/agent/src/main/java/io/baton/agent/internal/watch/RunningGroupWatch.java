@@ -2,6 +2,7 @@ package io.baton.agent.internal.watch;
 
 import io.baton.agent.internal.grpc.InboundCodec;
 import io.baton.agent.internal.protocol.Backoff;
+import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.runtime.LatestValueMailbox;
 import io.baton.agent.internal.runtime.SharedRuntime;
 import io.baton.agent.runtime.AgentRuntime;
@@ -12,19 +13,20 @@ import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.WatchGroupRequest;
 import io.baton.proto.v1.WatchGroupResponse;
 import io.baton.proto.v1.WatchServiceGrpc;
+import io.baton.tls.internal.AddressSelector;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +34,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The watch moves to the next coordinator if the stream is closed, or if it delivers nothing
  * useful for three bookmark intervals. A bookmark is not useful if its coordinator is behind the
- * highest revision seen, or has no leader. Thread-safe. The listener is called on a separate
- * thread.
+ * highest revision seen, or has no leader. After its first view, the watch follows the runtime's
+ * leader watches, which discover coordinators and keep connections to them. Thread-safe. The
+ * listener is called on a separate thread.
  */
 public final class RunningGroupWatch implements GroupWatch {
   private static final long STALL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -44,8 +47,13 @@ public final class RunningGroupWatch implements GroupWatch {
   private final WatchSettings settings;
   private final SharedRuntime runtime;
   private final KnownCluster cluster;
-  private final LatestValueMailbox<GroupSnapshot> mailbox;
-  private final List<String> endpoints;
+  private final LatestValueMailbox<Runnable> mailbox;
+  private final AddressSelector selector;
+  private final Consumer<KnownLeader> hintListener = this::onHint;
+
+  /** The address to which the watch returns whenever it can, or an empty string. */
+  private final String home;
+
   private final GroupViewAssembler assembler;
   private final CountDownLatch firstView = new CountDownLatch(1);
   private final ScheduledFuture<?> stallCheckTask;
@@ -53,7 +61,13 @@ public final class RunningGroupWatch implements GroupWatch {
       new Backoff(new SplittableRandom(), MIN_BACKOFF_NANOS, MAX_BACKOFF_NANOS);
 
   private @Nullable ClientCall<WatchGroupRequest, WatchGroupResponse> call;
-  private int endpointIndex;
+  private String address = "";
+  private String route = "";
+  private List<String> subscribed = List.of();
+  private long openedAtNanos;
+  private long lastReceivedNanos;
+  private long lastConnectedNanos = System.nanoTime();
+  private boolean outageReported;
 
   /**
    * Whether the next stream must start with a snapshot, because the history has been compacted past
@@ -72,24 +86,28 @@ public final class RunningGroupWatch implements GroupWatch {
   /** When the next stream is due, while there is none. */
   private long connectAtNanos = System.nanoTime();
 
-  private boolean responded;
   private boolean confirmed;
   private boolean closed;
   private volatile GroupSnapshot latest;
   private volatile @Nullable String problem;
 
-  private RunningGroupWatch(WatchSettings settings, SharedRuntime runtime, KnownCluster cluster) {
+  private RunningGroupWatch(
+      WatchSettings settings, SharedRuntime runtime, KnownCluster cluster, String home) {
+    this.home = home;
     this.settings = settings;
     this.runtime = runtime;
     this.cluster = cluster;
     this.mailbox =
         new LatestValueMailbox<>(
             "a listener",
-            (unused, view) -> settings.listener().changed(view),
+            (unused, notification) -> notification.run(),
             runtime.observers(),
             runtime.log());
-    this.endpoints = new ArrayList<>(settings.endpoints());
-    Collections.shuffle(endpoints);
+    this.selector =
+        new AddressSelector(
+            settings.endpoints(),
+            new SplittableRandom().nextInt(settings.endpoints().size()),
+            this::hasConnection);
     this.assembler = new GroupViewAssembler(settings.group());
     this.latest = GroupSnapshot.unknown(settings.group());
     this.stallCheckTask =
@@ -104,14 +122,22 @@ public final class RunningGroupWatch implements GroupWatch {
 
   /** Opens a watch, which connects in the background. */
   public static GroupWatch open(WatchSettings settings) {
-    return open(settings, new KnownCluster());
+    return open(settings, new KnownCluster(), "");
   }
 
-  /** Opens one of several watches that are bound to the same cluster. */
+  /**
+   * Opens one of several watches that are bound to the same cluster. Each prefers its first
+   * endpoint, so that they stay on different coordinators.
+   */
   public static GroupWatch open(WatchSettings settings, KnownCluster cluster) {
+    return open(settings, cluster, settings.endpoints().get(0));
+  }
+
+  private static GroupWatch open(WatchSettings settings, KnownCluster cluster, String home) {
     SharedRuntime shared = settings.runtime();
     RunningGroupWatch watch =
-        new RunningGroupWatch(settings, shared == null ? new AgentRuntime() : shared, cluster);
+        new RunningGroupWatch(
+            settings, shared == null ? new AgentRuntime() : shared, cluster, home);
     WatchWarmUp.runOnce(watch.runtime.blocking());
     watch.connect();
     return watch;
@@ -122,24 +148,26 @@ public final class RunningGroupWatch implements GroupWatch {
   private synchronized void connect() {
     if (!closed && call == null) {
       try {
-        openStream();
+        openStream(address.isEmpty() && !home.isEmpty() ? home : selector.any());
       } catch (Error e) {
         runtime.errors().record(e);
       }
     }
   }
 
-  private void openStream() {
-    responded = false;
-    String address = endpoints.get(endpointIndex);
+  private void openStream(String to) {
+    address = to;
+    route = runtime.leaderWatches().routeTo(cluster.id(), to);
+    openedAtNanos = System.nanoTime();
+    lastReceivedNanos = openedAtNanos;
     ClientCall<WatchGroupRequest, WatchGroupResponse> next =
         runtime
             .channels()
-            .channelTo(address)
+            .channelTo(route)
             .newCall(WatchServiceGrpc.getWatchGroupMethod(), CallOptions.DEFAULT);
     call = next;
     lastProgressNanos = System.nanoTime();
-    next.start(new ResponseListener(next, address), new Metadata());
+    next.start(new ResponseListener(next), new Metadata());
     next.request(1);
     next.sendMessage(request());
     next.halfClose();
@@ -158,9 +186,9 @@ public final class RunningGroupWatch implements GroupWatch {
     if (call != source) {
       return;
     }
-    responded = true;
+    lastReceivedNanos = System.nanoTime();
     if (!cluster.admit(message.getSnapshot().getClusterId())) {
-      switchCoordinator(endpoints.get(endpointIndex) + " belongs to another cluster");
+      switchCoordinator(address + " belongs to another cluster");
       source.cancel("the coordinator belongs to another cluster", null);
       return;
     }
@@ -185,8 +213,9 @@ public final class RunningGroupWatch implements GroupWatch {
       confirmed = message.getMore() ? confirmed : fresh;
       problem = null;
       backoff.reset();
+      selector.onSuccess();
     } else if (!message.getBookmark().getLeaderKnown()) {
-      problem = endpoints.get(endpointIndex) + " reports no leader";
+      problem = address + " reports no leader";
     }
   }
 
@@ -194,7 +223,8 @@ public final class RunningGroupWatch implements GroupWatch {
     if (unpublished) {
       latest = assembler.snapshot();
       firstView.countDown();
-      mailbox.changed(latest.group(), latest);
+      GroupSnapshot view = latest;
+      mailbox.changed(view.group(), () -> settings.listener().changed(view));
       unpublished = false;
     }
   }
@@ -204,29 +234,87 @@ public final class RunningGroupWatch implements GroupWatch {
    * error has prevented that.
    */
   private synchronized void checkForStall() {
+    if (closed) {
+      return;
+    }
     mailbox.retry();
+    followCoordinators();
+    reportConnection();
+    if (System.nanoTime() - lastReceivedNanos > STALL_TIMEOUT_NANOS / 2) {
+      runtime.channels().check(route, 0);
+      runtime.leaderWatches().check(0);
+    }
     ClientCall<?, ?> current = call;
     if (current != null && System.nanoTime() - lastProgressNanos > STALL_TIMEOUT_NANOS) {
-      if (!responded) {
-        runtime.channels().replaceIfOld(endpoints.get(endpointIndex));
+      if (subscribed.isEmpty()) {
+        runtime.channels().reconnect(route); // behind a balancer, this is the only other way
       }
       String reason = problem;
-      switchCoordinator(
-          reason == null
-              ? endpoints.get(endpointIndex) + " has stopped sending current updates"
-              : reason);
+      switchCoordinator(reason == null ? address + " has stopped sending current updates" : reason);
       current.cancel("no current updates within the timeout", null);
     } else if (current == null && System.nanoTime() - connectAtNanos > STALL_TIMEOUT_NANOS) {
       switchCoordinator("an error has interrupted the watch");
+    } else if (current != null
+        && !address.equals(home)
+        && System.nanoTime() - openedAtNanos > STALL_TIMEOUT_NANOS
+        && runtime.channels().isConnected(home)) {
+      assembler.discardBuffered();
+      openStream(home);
+      current.cancel("returning to " + home, null);
     }
+  }
+
+  private boolean hasConnection(String to) {
+    return runtime.channels().isConnected(runtime.leaderWatches().routeTo(cluster.id(), to));
+  }
+
+  private synchronized void onHint(KnownLeader hint) {
+    if (hint.clusterId().equals(cluster.id())) {
+      selector.discover(hint.coordinators(), hint.revision());
+    }
+  }
+
+  /** Waits for the first view, which tells the cluster whose hints count. */
+  private void followCoordinators() {
+    List<String> known = selector.known();
+    if (highestRevision > 0 && !known.equals(subscribed)) {
+      runtime.leaderWatches().subscribe(hintListener, Set.copyOf(known));
+      subscribed = known;
+    }
+    runtime.leaderWatches().repair();
+  }
+
+  private void reportConnection() {
+    if (isConnected()) {
+      lastConnectedNanos = System.nanoTime();
+    }
+    boolean outage = System.nanoTime() - lastConnectedNanos > STALL_TIMEOUT_NANOS;
+    if (outage == outageReported) {
+      return;
+    }
+    String subject = "the watch of group " + settings.group();
+    if (outage) {
+      runtime
+          .log()
+          .warn(
+              subject
+                  + " has no current view; check the coordinators at "
+                  + String.join(", ", selector.known())
+                  + ". Last error: "
+                  + problem().orElse("no response"));
+    } else {
+      runtime.log().info(subject + " is connected to " + address);
+    }
+    mailbox.changed(
+        settings.group() + " (connection)", () -> settings.listener().connectionChanged(!outage));
+    outageReported = outage;
   }
 
   private synchronized void onStreamClosed(
       ClientCall<?, ?> source, String reason, boolean compacted) {
     if (call == source) {
       needsSnapshot |= compacted;
-      runtime.channels().stopReconnecting(endpoints.get(endpointIndex));
-      switchCoordinator(reason);
+      switchCoordinator(address + ": " + reason);
     }
   }
 
@@ -235,7 +323,7 @@ public final class RunningGroupWatch implements GroupWatch {
     confirmed = false;
     problem = reason;
     assembler.discardBuffered();
-    endpointIndex = (endpointIndex + 1) % endpoints.size();
+    selector.onFailure(address);
     if (!closed) {
       long delayNanos = backoff.next();
       connectAtNanos = System.nanoTime() + delayNanos;
@@ -247,11 +335,9 @@ public final class RunningGroupWatch implements GroupWatch {
   /** Forwards the events of a gRPC call to the watch. */
   private final class ResponseListener extends ClientCall.Listener<WatchGroupResponse> {
     private final ClientCall<WatchGroupRequest, WatchGroupResponse> watchCall;
-    private final String address;
 
-    ResponseListener(ClientCall<WatchGroupRequest, WatchGroupResponse> watchCall, String address) {
+    ResponseListener(ClientCall<WatchGroupRequest, WatchGroupResponse> watchCall) {
       this.watchCall = watchCall;
-      this.address = address;
     }
 
     @Override
@@ -269,7 +355,7 @@ public final class RunningGroupWatch implements GroupWatch {
           detail == null
               ? status.getCode() + " " + status.getDescription()
               : InboundCodec.describe(detail);
-      onStreamClosed(watchCall, address + ": " + description, compacted);
+      onStreamClosed(watchCall, description, compacted);
     }
   }
 
@@ -320,6 +406,7 @@ public final class RunningGroupWatch implements GroupWatch {
         call = null;
       }
     }
+    runtime.leaderWatches().unsubscribe(hintListener);
     mailbox.close();
     firstView.countDown();
     if (settings.runtime() == null) {

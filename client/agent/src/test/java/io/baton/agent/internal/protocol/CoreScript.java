@@ -56,6 +56,7 @@ public final class CoreScript implements CoreEffects {
   public long demoteMillis = 5_000;
   public long revision = JOIN_REVISION;
   public Connections connections = Connections.UNKNOWN;
+  final List<String> extendedAt = new ArrayList<>();
   public long stream;
   public String address = "";
   OutboundMessage.Open lastOpen = new OutboundMessage.Open("", 0, 0, "", 0, false);
@@ -415,6 +416,7 @@ public final class CoreScript implements CoreEffects {
 
   @Override
   public void requestExtension(String to, ExtensionRequest request) {
+    extendedAt.add(to);
     extensions.add(request);
   }
 

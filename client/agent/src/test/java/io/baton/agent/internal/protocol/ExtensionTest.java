@@ -3,6 +3,7 @@ package io.baton.agent.internal.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.internal.protocol.extension.Ticket;
+import io.baton.agent.internal.protocol.stream.Connections;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +17,23 @@ class ExtensionTest {
   void receiveATicket() {
     script.ticket = new Ticket(40, 1, 60_000);
     script.ackLatest();
+  }
+
+  @Test
+  void aRequestGoesToDifferentCoordinatorsAndPrefersOpenConnections() {
+    script.activate(30);
+    script.connections =
+        new Connections() {
+          @Override
+          public boolean isConnected(String address) {
+            return !address.equals("n3:1");
+          }
+        };
+    script.advance(3_000);
+    assertThat(script.extendedAt).containsExactlyInAnyOrder("n1:1", "n2:1");
+
+    script.advance(1_000);
+    assertThat(script.extendedAt).as("after a retry").contains("n3:1");
   }
 
   @Test

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.runtime.FakeCoordinator;
 import io.baton.proto.v1.CoordinatorAddress;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -81,11 +83,12 @@ class LeaderWatchesTest {
     }
     RecordingScheduler retries = new RecordingScheduler(false);
     try (LeaderWatches watches = new LeaderWatches(channels, retries)) {
+      ManagedChannel channel = channels.channelTo(dead);
       watches.subscribe(listener, Set.of(dead));
 
       await().until(() -> retries.millis.size() == 1);
 
-      await().until(() -> !channels.isReconnecting(dead));
+      await().until(() -> channel.getState(false) == ConnectivityState.IDLE);
     } finally {
       retries.shutdownNow();
     }

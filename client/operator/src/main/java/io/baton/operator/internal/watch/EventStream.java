@@ -1,9 +1,7 @@
 package io.baton.operator.internal.watch;
 
 import io.baton.operator.ExitCode;
-import io.baton.operator.internal.ChannelPool;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.operator.internal.CoordinatorSelector;
 import io.baton.operator.internal.Deadline;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.HelloResponse;
@@ -11,6 +9,9 @@ import io.baton.proto.v1.WatchRequest;
 import io.baton.proto.v1.WatchResponse;
 import io.baton.proto.v1.WatchServiceGrpc.WatchServiceStub;
 import io.baton.tls.HostPort;
+import io.baton.tls.internal.AddressSelector;
+import io.baton.tls.internal.ConnectionPool;
+import io.grpc.ManagedChannel;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -31,8 +32,8 @@ public final class EventStream extends WatchStream<WatchResponse> {
   private long nextRevision;
 
   public EventStream(
-      CoordinatorSelector selector,
-      ChannelPool channels,
+      AddressSelector selector,
+      ConnectionPool channels,
       Supplier<HelloResponse> hello,
       LongSupplier oldestRevision,
       Consumer<String> notices,
@@ -67,10 +68,10 @@ public final class EventStream extends WatchStream<WatchResponse> {
   }
 
   @Override
-  WatchCall<?, WatchResponse> open(HostPort endpoint, ChannelPool pool) {
+  WatchCall<?, WatchResponse> open(HostPort endpoint, ManagedChannel channel) {
     WatchRequest request =
         WatchRequest.newBuilder().setFromRevision(nextRevision).setGroup(group).build();
-    return new WatchCall<>(endpoint, pool.channelTo(endpoint), WatchServiceStub::watch, request);
+    return new WatchCall<>(endpoint, channel, WatchServiceStub::watch, request);
   }
 
   @Override

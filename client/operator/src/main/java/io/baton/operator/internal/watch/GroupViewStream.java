@@ -1,12 +1,13 @@
 package io.baton.operator.internal.watch;
 
-import io.baton.operator.internal.ChannelPool;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.operator.internal.CoordinatorSelector;
 import io.baton.proto.v1.WatchGroupRequest;
 import io.baton.proto.v1.WatchGroupResponse;
 import io.baton.proto.v1.WatchServiceGrpc.WatchServiceStub;
 import io.baton.tls.HostPort;
+import io.baton.tls.internal.AddressSelector;
+import io.baton.tls.internal.ConnectionPool;
+import io.grpc.ManagedChannel;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -25,8 +26,8 @@ public final class GroupViewStream extends WatchStream<WatchGroupResponse> {
   private long highestRevision;
 
   public GroupViewStream(
-      CoordinatorSelector selector,
-      ChannelPool channels,
+      AddressSelector selector,
+      ConnectionPool channels,
       Consumer<String> notices,
       Duration timeout) {
     super(selector, channels, notices, timeout);
@@ -47,15 +48,14 @@ public final class GroupViewStream extends WatchStream<WatchGroupResponse> {
   }
 
   @Override
-  WatchCall<?, WatchGroupResponse> open(HostPort endpoint, ChannelPool pool) {
+  WatchCall<?, WatchGroupResponse> open(HostPort endpoint, ManagedChannel channel) {
     WatchGroupRequest request =
         WatchGroupRequest.newBuilder()
             .setGroup(group)
             .setFromRevision(nextRevision)
             .setClusterId(clusterId)
             .build();
-    return new WatchCall<>(
-        endpoint, pool.channelTo(endpoint), WatchServiceStub::watchGroup, request);
+    return new WatchCall<>(endpoint, channel, WatchServiceStub::watchGroup, request);
   }
 
   /** Detects a snapshot that is older than a message that was already delivered. */

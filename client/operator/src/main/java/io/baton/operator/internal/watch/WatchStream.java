@@ -2,13 +2,14 @@ package io.baton.operator.internal.watch;
 
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CallFailure;
-import io.baton.operator.internal.ChannelPool;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.operator.internal.CoordinatorSelector;
 import io.baton.operator.internal.Deadline;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.tls.HostPort;
+import io.baton.tls.internal.AddressSelector;
+import io.baton.tls.internal.ConnectionPool;
+import io.grpc.ManagedChannel;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +31,8 @@ public abstract class WatchStream<R> {
    */
   private static final Duration RECONNECT_TIMEOUT = Duration.ofMinutes(1);
 
-  private final CoordinatorSelector selector;
-  private final ChannelPool channels;
+  private final AddressSelector selector;
+  private final ConnectionPool channels;
   private final Consumer<String> notices;
   private final Duration timeout;
   private Deadline reconnectDeadline;
@@ -41,8 +42,8 @@ public abstract class WatchStream<R> {
   private boolean receivedSinceLoss;
 
   WatchStream(
-      CoordinatorSelector selector,
-      ChannelPool channels,
+      AddressSelector selector,
+      ConnectionPool channels,
       Consumer<String> notices,
       Duration timeout) {
     this.selector = selector;
@@ -53,7 +54,7 @@ public abstract class WatchStream<R> {
   }
 
   /** Opens a stream that continues where the previous one stopped. */
-  abstract WatchCall<?, R> open(HostPort endpoint, ChannelPool pool);
+  abstract WatchCall<?, R> open(HostPort endpoint, ManagedChannel channel);
 
   /**
    * Returns whether the sending coordinator lags behind what was already delivered. If so, the
@@ -92,8 +93,8 @@ public abstract class WatchStream<R> {
     deadline = end;
     reconnectDeadline = Deadline.in(timeout);
     while (deadline == null || !deadline.hasPassed()) {
-      HostPort endpoint = selector.any();
-      try (WatchCall<?, R> call = open(endpoint, channels)) {
+      HostPort endpoint = HostPort.parse(selector.any());
+      try (WatchCall<?, R> call = open(endpoint, ClusterClient.channel(channels, endpoint))) {
         if (deliver(call)) {
           return true;
         }
@@ -161,7 +162,8 @@ public abstract class WatchStream<R> {
       notice("lost the watch on " + endpoint + " (" + cause + "); " + describeResume());
     }
     receivedSinceLoss = false;
-    selector.onUnreachable(endpoint);
+    selector.onFailure(endpoint.toString());
+    channels.reconnect(endpoint.toString());
     backOff();
   }
 

@@ -25,6 +25,7 @@ public final class ConnectedClients {
   private final Map<Long, Caller> sessions = new HashMap<>();
   private final Map<Object, Watcher> watches = new ConcurrentHashMap<>();
   private final AgentProcesses processes = new AgentProcesses();
+  private final PathReports paths = new PathReports(System::nanoTime);
   private final Refusals refusals = new Refusals(processes, System::nanoTime);
 
   /**
@@ -67,6 +68,10 @@ public final class ConnectedClients {
     return processes;
   }
 
+  public PathReports paths() {
+    return paths;
+  }
+
   public Refusals refusals() {
     return refusals;
   }
@@ -80,7 +85,9 @@ public final class ConnectedClients {
   void sessionOpened(long session, Caller caller, ClusterState state) {
     if (sessions.size() >= 2 * state.sessions().size() + SPARE_SESSIONS) {
       sessions.keySet().removeIf(id -> state.session(id) == null);
+      paths.retainSessions(sessions.keySet());
     }
+    paths.forget(session);
     sessions.put(session, caller);
     Session opened = state.session(session);
     refusals.allowed(caller, opened == null ? List.of() : opened.groups());

@@ -5,6 +5,7 @@ import io.baton.coordinator.rpc.query.LocalRead;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.RollbackDetector;
+import io.baton.coordinator.service.port.LogStatus;
 import io.baton.coordinator.service.session.FromAgent;
 import io.baton.coordinator.service.session.OpenRequest;
 import io.baton.coordinator.state.ClusterState;
@@ -19,6 +20,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ public final class SessionAuthorizer {
   private final AccountQuotas quotas;
   private @Nullable AccessControl checkedAccess;
   private long checkedSession;
+  private long servedSession;
   private String lastAudited = "";
 
   public SessionAuthorizer(CoordinatorApi api, AuthInterceptor auth, Caller caller) {
@@ -49,9 +52,31 @@ public final class SessionAuthorizer {
 
   /** Records that the stream now serves the session. */
   public void onWelcome(long session) {
+    servedSession = session;
     Optional<ClusterState> state =
         LocalRead.of(api, view -> Optional.of(view.state()), Optional.empty());
     state.ifPresent(current -> auth.clients().sessionOpened(session, caller, current));
+  }
+
+  /** Records which coordinators the agent cannot reach, once the stream serves a session. */
+  public void onKeepAlive(List<String> unreachable) {
+    if (servedSession != 0) {
+      auth.clients()
+          .paths()
+          .onReport(
+              servedSession,
+              unreachable,
+              () -> LocalRead.of(api, view -> running(view.log()), List.of()));
+    }
+  }
+
+  private static List<String> running(LogStatus log) {
+    return Stream.concat(
+            Stream.of(log.leaderId()),
+            log.peers().stream()
+                .filter(peer -> !peer.isUnreachable())
+                .map(LogStatus.PeerStatus::id))
+        .toList();
   }
 
   /**

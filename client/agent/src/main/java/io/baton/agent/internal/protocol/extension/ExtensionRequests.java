@@ -3,7 +3,11 @@ package io.baton.agent.internal.protocol.extension;
 import io.baton.agent.internal.protocol.CoreEffects;
 import io.baton.agent.internal.protocol.NanoTimes;
 import io.baton.agent.internal.protocol.SessionState;
+import io.baton.agent.internal.protocol.stream.Connections;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +42,10 @@ public final class ExtensionRequests {
     return Math.max(neededFrom, retryAt);
   }
 
-  /** Asks two coordinators. Each request that is not confirmed moves on to the next two. */
+  /**
+   * Asks two different coordinators, over open connections if possible. Each request that is not
+   * confirmed moves on to the next two, and also tries one that has no connection.
+   */
   public void send(long now, long keepAlive, List<Extendable> covered, List<String> coordinators) {
     retryAt = now + Math.max(MIN_RETRY, keepAlive / 2);
     if (covered.isEmpty()) {
@@ -50,8 +57,22 @@ public final class ExtensionRequests {
     }
     pending.put(request.number(), new Sent(now, covered));
     pending.remove(request.number() - MAX_PENDING);
-    for (int i = 0; i < Math.min(2, coordinators.size()); i++) {
-      int position = Math.floorMod(session.id() + 2L * attempts + i, coordinators.size());
+    Connections connections = effects.connections();
+    List<String> connected = new ArrayList<>();
+    List<String> others = new ArrayList<>();
+    Set<String> seen = new HashSet<>();
+    for (String address : coordinators) {
+      if (seen.add(connections.coordinatorAt(address))) {
+        (connections.isConnected(address) ? connected : others).add(address);
+      }
+    }
+    ask(connected, 2, request);
+    ask(others, Math.max(2 - connected.size(), pending.size() > 1 ? 1 : 0), request);
+  }
+
+  private void ask(List<String> coordinators, int count, ExtensionRequest request) {
+    for (int i = 0; i < Math.min(count, coordinators.size()); i++) {
+      int position = Math.floorMod(session.id() + (long) count * attempts + i, coordinators.size());
       effects.requestExtension(coordinators.get(position), request);
     }
   }

@@ -16,9 +16,9 @@ final class CommitTimeout {
     return nanos;
   }
 
-  /** The estimate rises at once and falls slowly, because the times of slow commits vary widely. */
+  /** Leaves ample room, because the times of slow commits vary widely. */
   void onResponse(long latency) {
-    nanos = Math.min(MAX, Math.max(4 * latency, nanos - nanos / 8));
+    nanos = Math.min(MAX, Math.max(4 * latency, nanos / 4));
   }
 
   void onTimeout(long waited) {

@@ -15,6 +15,16 @@ public interface Connections {
     return false;
   }
 
+  /** Returns the name of the connection that calls to the address use. */
+  default String routeTo(String address) {
+    return address;
+  }
+
+  /** Returns the same value for all addresses that are known to lead to the same coordinator. */
+  default String coordinatorAt(String address) {
+    return address;
+  }
+
   /** Returns whether a follower relays the newest stream. Valid once it has been welcomed. */
   default boolean isRelayed() {
     return false;

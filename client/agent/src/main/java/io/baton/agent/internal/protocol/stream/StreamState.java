@@ -1,6 +1,5 @@
 package io.baton.agent.internal.protocol.stream;
 
-import io.baton.tls.internal.AddressSelector;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.CoreContext;
@@ -12,6 +11,7 @@ import io.baton.agent.internal.protocol.OutboundMessage.KeepAlive;
 import io.baton.agent.internal.protocol.SessionState;
 import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.agent.internal.protocol.stream.ReconnectPolicy.FailureKind;
+import io.baton.tls.internal.AddressSelector;
 import java.util.List;
 import java.util.Map;
 
@@ -29,8 +29,9 @@ import java.util.Map;
  * any       CLOSED    the stream was closed or timed out, or another coordinator became the leader
  * </pre>
  *
- * <p>A stream times out after two keepalive intervals of silence. The {@link Connections} are tested
- * before that. If the stream's connection works, the log is slow, and {@link CommitTimeout} applies.
+ * <p>A stream times out after two keepalive intervals of silence. The {@link Connections} are
+ * tested before that. If the stream's connection works, the log is slow, and {@link CommitTimeout}
+ * applies.
  */
 public final class StreamState {
   private enum Phase {
@@ -87,7 +88,11 @@ public final class StreamState {
   public StreamState(CoreContext context, SessionState session, List<String> endpoints) {
     this.context = context;
     this.session = session;
-    this.leaders = new AddressSelector(endpoints, context.random().nextInt(endpoints.size()), each -> connections().isConnected(each));
+    this.leaders =
+        new AddressSelector(
+            endpoints,
+            context.random().nextInt(endpoints.size()),
+            each -> connections().isConnected(each));
     this.stagger = new ReconnectStagger(context.random());
     this.retries = new ReconnectPolicy(context.random());
   }
@@ -143,7 +148,10 @@ public final class StreamState {
       leaders.onSilence(address);
       context.effects().abandonStream(streamNumber);
       closeAndRetry(now, stake, unreachableMessage("no response for two keepalive intervals"));
-    } else if (overdue && phase == Phase.OPENING && leaders.hasBetterThan(address)) {
+    } else if (overdue
+        && phase == Phase.OPENING
+        && leaders.hasBetterThan(address)
+        && !isUnlistedLeader(address)) {
       context.effects().abandonStream(streamNumber);
       phase = Phase.CLOSED;
       leaders.onFailure(address);
@@ -155,8 +163,15 @@ public final class StreamState {
     }
     returnDue = false;
     if (phase == Phase.CLOSED && now >= reconnectAt(timing)) {
-      open(now, leaders.forLeader());
+      open(now, isUnlistedLeader(leaders.leader()) ? leaders.leader() : leaders.forLeader());
     }
+  }
+
+  /** Nothing has tried to connect to such a leader, so its lack of a connection means nothing. */
+  private boolean isUnlistedLeader(String candidate) {
+    return leaders.hasUsableLeader()
+        && candidate.equals(leaders.leader())
+        && !leaders.known().contains(candidate);
   }
 
   /** Stops waiting for other agents to reconnect first. */
@@ -182,14 +197,18 @@ public final class StreamState {
   }
 
   private long timeoutAt(SessionTiming timing) {
-    return lastReceivedAt + busyLeaderDelay()
-        + Math.max(connectionWorks ? commitTimeout.nanos() : 0, phase == Phase.OPENING
-            ? Math.max(MIN_CONNECT_TIMEOUT, timing.connectTimeout())
-            : 2 * timing.keepAlive());
+    return lastReceivedAt
+        + busyLeaderDelay()
+        + Math.max(
+            connectionWorks ? commitTimeout.nanos() : 0,
+            phase == Phase.OPENING
+                ? Math.max(MIN_CONNECT_TIMEOUT, timing.connectTimeout())
+                : 2 * timing.keepAlive());
   }
 
   private long checkAt(SessionTiming timing) {
-    long expectedAt = lastReceivedAt + busyLeaderDelay() + (phase == Phase.OPENING ? 0 : timing.keepAlive());
+    long expectedAt =
+        lastReceivedAt + busyLeaderDelay() + (phase == Phase.OPENING ? 0 : timing.keepAlive());
     return Math.max(expectedAt, checkedAt) + Math.max(MIN_CHECK_INTERVAL, timing.keepAlive() / 4);
   }
 
@@ -375,7 +394,10 @@ public final class StreamState {
 
   /** Returns whether the opening stream is the best way to a leader that has no connection. */
   private boolean mayBeRelayedTo(String leader) {
-    return phase == Phase.OPENING && session.id() == 0 && !connections().isConnected(leader) && connections().isConnected(address);
+    return phase == Phase.OPENING
+        && session.id() == 0
+        && !connections().isConnected(leader)
+        && connections().isConnected(address);
   }
 
   private boolean applyHint(KnownLeader hint) {
@@ -430,7 +452,9 @@ public final class StreamState {
    */
   private long keepAliveAt(SessionTiming timing) {
     boolean backlog = keepAliveNumber - acknowledgedNumber >= KeepAliveSendTimes.CAPACITY / 2;
-    return keepAliveOwed ? NanoTimes.DISTANT_PAST : keepAliveSentAt + Math.max(timing.keepAlive(), backlog ? BACKLOG_KEEPALIVE : 0);
+    return keepAliveOwed
+        ? NanoTimes.DISTANT_PAST
+        : keepAliveSentAt + Math.max(timing.keepAlive(), backlog ? BACKLOG_KEEPALIVE : 0);
   }
 
   /**

@@ -46,7 +46,8 @@ final class StreamConnectionsTest {
     KnownLeader hint = new KnownLeader(1, leader, List.of());
     script.receive(new InboundMessage.Welcome("cluster", CoreScript.SESSION, 10, 5_000, hint));
     var assignments = List.of(script.assignment(CoreScript.hold(30)));
-    script.receive(new InboundMessage.CompleteSet(CoreScript.SESSION, script.revision, assignments));
+    script.receive(
+        new InboundMessage.CompleteSet(CoreScript.SESSION, script.revision, assignments));
   }
 
   @Test
@@ -121,7 +122,10 @@ final class StreamConnectionsTest {
     script.advance(2_000);
 
     for (int i = 0; i < 2; i++) {
-      script.core.onStreamClosed(script.now(), script.stream, new StreamCloseReason.NotLeader(new KnownLeader(1, leader, List.of())));
+      script.core.onStreamClosed(
+          script.now(),
+          script.stream,
+          new StreamCloseReason.NotLeader(new KnownLeader(1, leader, List.of())));
       script.advance(100);
     }
 

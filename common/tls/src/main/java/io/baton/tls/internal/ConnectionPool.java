@@ -1,0 +1,182 @@
+package io.baton.tls.internal;
+
+import io.baton.tls.Credentials;
+import io.baton.tls.Dialer;
+import io.baton.tls.HostPort;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds one connection per route, and opens each on first use. A route is an address, with a suffix
+ * for any {@linkplain RouteMap further connection} to it. Connections bypass the machine's web
+ * proxy, which cannot reach the coordinators.
+ *
+ * <p>The pool has no timers. A caller that misses a response calls {@link #check}, so an idle
+ * client pays nothing. A replaced connection stays open until its calls have ended. Thread-safe.
+ */
+public class ConnectionPool implements AutoCloseable {
+  /** A status response can list a thousand members with 4 KB of metadata each. */
+  private static final int MAX_RESPONSE_BYTES = 64 << 20;
+
+  private final Map<String, Connection> connections = new ConcurrentHashMap<>();
+  private final Map<String, HostResolver> resolvers = new ConcurrentHashMap<>();
+  private final Set<ManagedChannel> retired = ConcurrentHashMap.newKeySet();
+  private final Credentials credentials;
+  private final Dialer dialer;
+  private volatile boolean closed;
+
+  /** Creates a pool, which closes the credentials when it is closed. */
+  public ConnectionPool(Credentials credentials) {
+    this.credentials = credentials;
+    this.dialer = new Dialer(credentials);
+  }
+
+  /** Returns the headers of a call that needs the leader, and that a follower may relay. */
+  public static Metadata relayHeaders() {
+    Metadata headers = new Metadata();
+    headers.put(Dialer.RELAY, "true");
+    return headers;
+  }
+
+  /** Returns the credentials of all connections. */
+  public Credentials credentials() {
+    return credentials;
+  }
+
+  /** Adjusts the settings of a new channel. */
+  protected void configure(NettyChannelBuilder builder) {}
+
+  /** Returns a number that grows whenever the existing channels must no longer be used. */
+  protected long generation() {
+    return credentials.isSecure() ? 1 : 0;
+  }
+
+  /** Returns the route's channel without blocking. After {@link #close}, its calls fail. */
+  public ManagedChannel channelTo(String route) {
+    Connection connection = connections.get(route);
+    if (connection == null || connection.generation() < generation()) {
+      connection = replace(route, connection);
+    }
+    if (closed) {
+      return connection.channel().shutdownNow();
+    }
+    connection.prepare();
+    return connection.channel();
+  }
+
+  /** Returns whether the route has an established connection that has not missed a ping. */
+  public boolean isConnected(String route) {
+    Connection connection = connections.get(route);
+    return connection != null
+        && connection.isEstablished()
+        && !connection.health().isSuspect(System.nanoTime());
+  }
+
+  /**
+   * Pings the route's connection if it is quiet, or replaces it if an earlier ping or its handshake
+   * has timed out. The old channel is then {@linkplain ManagedChannel#isShutdown shut down}.
+   */
+  public void check(String route, long timeoutNanos) {
+    Connection connection = connections.get(route);
+    if (connection == null || closed) {
+      return;
+    }
+    ConnectionHealth health = connection.health();
+    long now = System.nanoTime();
+    ConnectionHealth.Action action =
+        connection.isEstablished()
+            ? health.checkEstablished(now, timeoutNanos)
+            : health.checkHandshake(now);
+    if (action == ConnectionHealth.Action.PING) {
+      Ping.send(connection.channel(), health);
+    } else if (action == ConnectionHealth.Action.REPLACE) {
+      replace(route, connection);
+    }
+  }
+
+  /**
+   * Gives later calls a new connection, which may lead to another coordinator. A handshake in
+   * progress still gets its time.
+   */
+  public void reconnect(String route) {
+    Connection connection = connections.get(route);
+    if (connection != null && connection.isEstablished()) {
+      replace(route, connection);
+    } else {
+      check(route, 0);
+    }
+  }
+
+  /** Forgets a route. Its connection is closed once its calls have ended. */
+  public void drop(String route) {
+    resolvers.remove(route);
+    retire(connections.remove(route));
+  }
+
+  private Connection replace(String route, @Nullable Connection old) {
+    Connection current;
+    synchronized (connections) {
+      current = connections.get(route);
+      if (current == null || current.equals(old)) {
+        current =
+            open(RouteMap.addressOf(route), old == null ? new ConnectionHealth() : old.health());
+        connections.put(route, current);
+      }
+    }
+    retire(old);
+    return current;
+  }
+
+  @SuppressWarnings("deprecation") // the alternative is a registry that the application shares
+  private Connection open(String address, ConnectionHealth health) {
+    HostPort endpoint = HostPort.parse(address);
+    HostResolver resolver = resolvers.getOrDefault(address, new HostResolver(endpoint));
+    resolvers.put(address, resolver);
+    NettyChannelBuilder builder =
+        NettyChannelBuilder.forTarget(resolver.getDefaultScheme() + ":///server")
+            .nameResolverFactory(resolver)
+            .maxInboundMessageSize(MAX_RESPONSE_BYTES);
+    configure(builder);
+    health.onDisconnected();
+    return new Connection(dialer, builder, health, generation());
+  }
+
+  private void retire(@Nullable Connection connection) {
+    if (connection != null) {
+      retired.removeIf(ManagedChannel::isTerminated);
+      retired.add(connection.channel());
+      connection.channel().shutdown();
+    }
+  }
+
+  /** Returns all channels that may still have calls. */
+  protected final List<ManagedChannel> allChannels() {
+    List<ManagedChannel> all = new ArrayList<>(retired);
+    for (Connection connection : connections.values()) {
+      all.add(connection.channel());
+    }
+    return all;
+  }
+
+  /** Returns whether {@link #close} has been called. */
+  public boolean isClosed() {
+    return closed;
+  }
+
+  /** Cancels all calls. */
+  @Override
+  public void close() {
+    closed = true;
+    for (ManagedChannel channel : allChannels()) {
+      channel.shutdownNow();
+    }
+    credentials.close();
+  }
+}

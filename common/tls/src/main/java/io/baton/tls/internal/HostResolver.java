@@ -1,0 +1,163 @@
+package io.baton.tls.internal;
+
+import io.baton.tls.HostPort;
+import io.grpc.EquivalentAddressGroup;
+import io.grpc.NameResolver;
+import io.grpc.Status;
+import io.grpc.StatusOr;
+import io.grpc.SynchronizationContext;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves one host name for all connections to it. Unlike gRPC's resolver, it keeps the last
+ * addresses while DNS is down or slow, and starts each connection at the next address, because the
+ * server at the previous one may hang. Thread-safe.
+ */
+final class HostResolver extends NameResolver.Factory {
+  /** How long a connection waits for a lookup if earlier addresses are known. */
+  private static final long LOOKUP_WAIT_MILLIS = 200;
+
+  /** The age at which a lookup is no longer shared, in case an {@link Error} has ended it. */
+  private static final long LOOKUP_LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+  private final HostPort endpoint;
+  private List<InetAddress> addresses = List.of();
+  private int turn;
+  private @Nullable CompletableFuture<Boolean> lookup;
+  private long lookupStartedAt;
+
+  HostResolver(HostPort endpoint) {
+    this.endpoint = endpoint;
+  }
+
+  @Override
+  public String getDefaultScheme() {
+    return "baton-host";
+  }
+
+  @Override
+  public NameResolver newNameResolver(URI target, NameResolver.Args args) {
+    return new Resolver(args);
+  }
+
+  /** Starts a lookup unless one is running, so that a DNS outage blocks few threads. */
+  private synchronized CompletableFuture<Boolean> lookUp(Executor executor) {
+    if (lookup != null
+        && !lookup.isDone()
+        && System.nanoTime() - lookupStartedAt < LOOKUP_LIFETIME_NANOS) {
+      return lookup;
+    }
+    CompletableFuture<Boolean> started = new CompletableFuture<>();
+    executor.execute(
+        () -> {
+          try {
+            update(List.of(InetAddress.getAllByName(endpoint.host())));
+            started.complete(true);
+          } catch (UnknownHostException | RuntimeException | Error e) {
+            started.completeExceptionally(e);
+          }
+        });
+    lookup = started;
+    lookupStartedAt = System.nanoTime();
+    return started;
+  }
+
+  /** Keeps the order of an unchanged set, because a rotation by DNS could cancel out this one. */
+  private synchronized void update(List<InetAddress> found) {
+    if (!addresses.containsAll(found) || !found.containsAll(addresses)) {
+      addresses = found;
+    }
+  }
+
+  private synchronized boolean hasAddresses() {
+    return !addresses.isEmpty();
+  }
+
+  /** Rotates only the preferred IP version, because the other one often has no route. */
+  private synchronized List<EquivalentAddressGroup> nextOrder() {
+    List<EquivalentAddressGroup> preferred = new ArrayList<>();
+    List<EquivalentAddressGroup> others = new ArrayList<>();
+    for (InetAddress address : addresses) {
+      (address.getClass() == addresses.get(0).getClass() ? preferred : others)
+          .add(new EquivalentAddressGroup(new InetSocketAddress(address, endpoint.port())));
+    }
+    Collections.rotate(preferred, turn--);
+    preferred.addAll(others);
+    return preferred;
+  }
+
+  /** The resolver of one channel. Its state belongs to the channel's synchronization context. */
+  private final class Resolver extends NameResolver {
+    private final NameResolver.Args args;
+    private NameResolver.@Nullable Listener2 listener;
+    private boolean resolving;
+
+    Resolver(NameResolver.Args args) {
+      this.args = args;
+    }
+
+    @Override
+    public String getServiceAuthority() {
+      return endpoint.toString();
+    }
+
+    @Override
+    public void start(NameResolver.Listener2 receiver) {
+      listener = receiver;
+      refresh();
+    }
+
+    @Override
+    public void refresh() {
+      if (resolving) {
+        return;
+      }
+      resolving = true;
+      SynchronizationContext context = args.getSynchronizationContext();
+      if (hasAddresses()) {
+        var unused =
+            context.schedule(
+                () -> publish(null),
+                LOOKUP_WAIT_MILLIS,
+                TimeUnit.MILLISECONDS,
+                args.getScheduledExecutorService());
+      }
+      var unused =
+          lookUp(Objects.requireNonNull(args.getOffloadExecutor()))
+              .whenCompleteAsync((none, failure) -> publish(failure), context);
+    }
+
+    private void publish(@Nullable Throwable failure) {
+      if (listener == null || !resolving) {
+        return;
+      }
+      resolving = false;
+      StatusOr<List<EquivalentAddressGroup>> result =
+          hasAddresses()
+              ? StatusOr.fromValue(nextOrder())
+              : StatusOr.fromStatus(
+                  Status.UNAVAILABLE
+                      .withDescription("Unable to resolve host " + endpoint.host())
+                      .withCause(failure));
+      var unused =
+          listener.onResult2(
+              NameResolver.ResolutionResult.newBuilder().setAddressesOrError(result).build());
+    }
+
+    @Override
+    public void shutdown() {
+      listener = null;
+    }
+  }
+}
