@@ -85,7 +85,8 @@ public final class UptimeMain implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     Map<String, Supplier<ElectionService>> factories = new LinkedHashMap<>();
-    factories.put("Baton", () -> new BatonNodes("Baton", ClusterPlan.of(1).home()));
+    factories.put(
+        "Baton", () -> BatonNodes.inGroup("Baton", ClusterPlan.of(1).home(), Outage.SERVER_GID));
     factories.put("etcd", EtcdNodes::new);
     factories.put("ZooKeeper", ZooKeeperNodes::new);
     if (!FAULTS.containsAll(faults)
@@ -100,7 +101,9 @@ public final class UptimeMain implements Callable<Integer> {
     factories.keySet().retainAll(systems);
     otherVersions.forEach(
         (version, home) ->
-            factories.put("Baton " + version, () -> new BatonNodes("Baton " + version, home)));
+            factories.put(
+                "Baton " + version,
+                () -> BatonNodes.inGroup("Baton " + version, home, Outage.SERVER_GID)));
     try {
       measureOutages(factories.values());
       closeSpareClusters();

@@ -15,7 +15,21 @@ public record TcpConnection(int localPort, String remoteAddress, int remotePort)
   public static List<TcpConnection> list(List<String> prefix) {
     List<String> command = new ArrayList<>(prefix);
     command.addAll(List.of("ss", "-Htn", "state", "established"));
-    return ENDS.matcher(Programs.run(Path.of("/"), command))
+    return parse(Programs.run(Path.of("/"), command));
+  }
+
+  /** Lists the connections of this process. */
+  public static List<TcpConnection> ofThisProcess() {
+    String owner = "pid=" + ProcessHandle.current().pid() + ",";
+    return Programs.run(Path.of("/"), List.of("ss", "-Htnp", "state", "established"))
+        .lines()
+        .filter(line -> line.contains(owner))
+        .flatMap(line -> parse(line).stream())
+        .toList();
+  }
+
+  private static List<TcpConnection> parse(String output) {
+    return ENDS.matcher(output)
         .results()
         .map(
             ends ->

@@ -71,6 +71,17 @@ public final class BatonNodes implements ElectionService {
     this.cluster = LocalCluster.prepared(plan);
   }
 
+  /** Prepares a cluster whose coordinators run in the given Unix group, which needs root. */
+  public static BatonNodes inGroup(String name, Path home, int gid) {
+    List<String> prefix = List.of("setpriv", "--regid=" + gid, "--keep-groups");
+    CoordinatorPlacement placement =
+        ids ->
+            CoordinatorPlacement.LOOPBACK.locations(ids).stream()
+                .map(location -> location.withPrefix(prefix))
+                .toList();
+    return new BatonNodes(name, new ClusterPlan(3, home, List.of(), options(), placement));
+  }
+
   static List<String> options() {
     String more = System.getenv().getOrDefault("BATON_JAVA_OPTS", "").strip();
     return more.isEmpty() ? List.of() : List.of(more.split("\\s+"));

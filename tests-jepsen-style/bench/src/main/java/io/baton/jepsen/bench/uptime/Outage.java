@@ -31,6 +31,12 @@ public enum Outage {
   /** The time of each sync on a slow disk. */
   public static final Duration SLOW_SYNC = Duration.ofSeconds(1);
 
+  /**
+   * The Unix group whose packets no filter drops. Baton's coordinators need it, because they also
+   * call each other's client ports.
+   */
+  public static final int SERVER_GID = 65_534;
+
   private static final Duration STALL = Duration.ofMinutes(10);
 
   private final Duration duration;
@@ -71,24 +77,29 @@ public enum Outage {
         yield system::start;
       }
       case LEADER_FROZEN -> system.freeze(leader)::release;
-      case LEADER_UNREACHABLE ->
-          filter(
-              Stream.of("--sport=", "--dport=")
-                  .map(
-                      end ->
-                          List.of(
-                              "INPUT", "-p", "tcp", end + system.clientPort(leader), "-j", "DROP"))
-                  .toList());
-      case SILENT_CONNECTIONS -> {
-        List<Integer> ports =
-            IntStream.range(0, ServerProcesses.COUNT).mapToObj(system::clientPort).toList();
+      case LEADER_UNREACHABLE -> {
+        int port = system.clientPort(leader);
+        String connecting =
+            "OUTPUT -p tcp --syn --dport %d -m owner ! --gid-owner %d -j DROP"
+                .formatted(port, SERVER_GID);
         yield filter(
-            TcpConnection.list(List.of()).stream()
-                .filter(connection -> ports.contains(connection.remotePort()))
-                .flatMap(connection -> connection.dropRules().stream())
+            Stream.concat(Stream.of(List.of(connecting.split(" "))), dropConnections(List.of(port)))
                 .toList());
       }
+      case SILENT_CONNECTIONS ->
+          filter(
+              dropConnections(
+                      IntStream.range(0, ServerProcesses.COUNT)
+                          .mapToObj(system::clientPort)
+                          .toList())
+                  .toList());
     };
+  }
+
+  private static Stream<List<String>> dropConnections(List<Integer> ports) {
+    return TcpConnection.ofThisProcess().stream()
+        .filter(connection -> ports.contains(connection.remotePort()))
+        .flatMap(connection -> connection.dropRules().stream());
   }
 
   private static FaultRepair filter(List<List<String>> rules) {
