@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Remembers that a leader's peers were slow to store a round. Equally slow disks take turns at being
- * ahead, so the leader then gets twice their time before its own disk counts as stalled. The commit
- * time would not do, because it grows just as much if only the leader's disk is slow.
+ * Remembers that a leader's peers were slow to store a round. Equally slow disks take turns at
+ * being ahead, so the leader then gets twice their time before its own disk counts as stalled. The
+ * commit time would not do, because it grows just as much if only the leader's disk is slow.
  */
 public final class PeerPace {
   /** Limits the leader's extra time after a single long stall of all disks. */

@@ -358,7 +358,11 @@ public final class RoundBatcher {
 
   /** Returns the age of the round in flight that has so many older ones, or 0 if there is none. */
   long ageInFlightNanos(long olderRounds, long nowNanos) {
-    return inFlight.values().stream().skip(olderRounds).mapToLong(flight -> nowNanos - flight.proposedNanos()).findFirst().orElse(0);
+    return inFlight.values().stream()
+        .skip(olderRounds)
+        .mapToLong(flight -> nowNanos - flight.proposedNanos())
+        .findFirst()
+        .orElse(0);
   }
 
   /** Returns the longest time that a round takes at the log's present pace, or 0 if unknown. */

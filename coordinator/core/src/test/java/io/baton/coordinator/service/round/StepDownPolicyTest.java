@@ -34,7 +34,8 @@ final class StepDownPolicyTest {
                 .reason(
                     new LogStatus(
                         LogStatus.RaftRole.LEADER, 1, "n1", 5, 5, 5, incoming, outgoing, Map.of()),
-                    Long.MAX_VALUE, false);
+                    Long.MAX_VALUE,
+                    false);
 
     assertThat(reason.apply(List.of(0L, 900L, 5_000L))).isPresent();
     assertThat(reason.apply(List.of(0L, 900L, 10L))).isEmpty();
