@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Supplies Ratis with the timeouts of an {@link ElectionTimeoutPolicy}. Ratis has no API for
- * changing them at runtime, so this class replaces the object from which Ratis reads them.
- * Thread-safe.
+ * Supplies Ratis with the timeouts of an {@link ElectionTimeoutPolicy}, plus a {@link
+ * DiskAllowance}. Ratis has no API for changing them at runtime, so this class replaces the object
+ * from which Ratis reads them. Thread-safe.
  */
 public final class AdaptiveTimeouts implements DivisionProperties {
   private static final Logger LOGGER = LoggerFactory.getLogger(AdaptiveTimeouts.class);
@@ -26,6 +26,7 @@ public final class AdaptiveTimeouts implements DivisionProperties {
 
   private final Elections configured;
   private final ElectionTimeoutPolicy policy;
+  private final DiskAllowance disk;
   private final DivisionInfo info;
   private final DivisionProperties original;
 
@@ -35,7 +36,8 @@ public final class AdaptiveTimeouts implements DivisionProperties {
   private volatile boolean installed;
   private boolean shortageLogged;
 
-  private AdaptiveTimeouts(Elections configured, RaftServer.Division division) {
+  private AdaptiveTimeouts(Elections configured, DiskAllowance disk, RaftServer.Division division) {
+    this.disk = disk;
     this.configured = configured;
     this.policy = new ElectionTimeoutPolicy(configured);
     this.info = division.getInfo();
@@ -44,14 +46,15 @@ public final class AdaptiveTimeouts implements DivisionProperties {
   }
 
   /** Replaces the timeouts of a division that has not been started yet. */
-  static AdaptiveTimeouts install(Elections configured, RaftServer.Division division) {
-    AdaptiveTimeouts timeouts = new AdaptiveTimeouts(configured, division);
+  static AdaptiveTimeouts install(
+      Elections configured, DiskAllowance disk, RaftServer.Division division) {
+    AdaptiveTimeouts timeouts = new AdaptiveTimeouts(configured, disk, division);
     try {
       RatisField.TIMEOUTS.set(division, timeouts);
       timeouts.installed = true;
     } catch (IllegalAccessException e) {
       LOGGER.warn(
-          "the election timeout cannot adapt to a shortage of CPU time; {}",
+          "the election timeout cannot adapt to a shortage of CPU time or to slow disks; {}",
           RatisField.MUTATION_ADVICE);
     }
     return timeouts;
@@ -73,6 +76,20 @@ public final class AdaptiveTimeouts implements DivisionProperties {
     }
   }
 
+  /** Records for how long the term has been waiting to be stored. Called periodically. */
+  void recordTerm(long term, long unstoredMillis) {
+    disk.observe(term, unstoredMillis, info.getLeaderId() != null);
+    if (diskMillis() > configured.minMillis()) {
+      firstElection.set(false);
+    }
+  }
+
+  /** Returns the allowance for slow disks, which ends when the election is complete. */
+  private int diskMillis() {
+    boolean complete = info.isLeader() ? info.isLeaderReady() : info.getLeaderId() != null;
+    return complete ? 0 : disk.electionMillis(RaftStatusReader.role(info.getCurrentRole()));
+  }
+
   /** Returns whether the timeout is extended because this process is short of CPU time. */
   public synchronized boolean isStarved() {
     return installed && !policy.forLoad().equals(configured);
@@ -82,6 +99,7 @@ public final class AdaptiveTimeouts implements DivisionProperties {
     return policy.isCpuContended();
   }
 
+  /** Returns the timeout for responses that do not wait for a disk. */
   public synchronized Elections current() {
     if (!installed) {
       return configured;
@@ -95,14 +113,15 @@ public final class AdaptiveTimeouts implements DivisionProperties {
 
   @Override
   public TimeDuration minRpcTimeout() {
-    int millis = current().minMillis();
+    // A leader's minimum determines its heartbeat interval.
+    int millis = current().minMillis() + (info.isLeader() ? 0 : diskMillis());
     LAST_MIN_MILLIS.set(millis);
     return TimeDuration.valueOf(millis, TimeUnit.MILLISECONDS);
   }
 
   @Override
   public TimeDuration maxRpcTimeout() {
-    int millis = Math.max(current().maxMillis(), LAST_MIN_MILLIS.get());
+    int millis = Math.max(current().maxMillis() + diskMillis(), LAST_MIN_MILLIS.get());
     LAST_MIN_MILLIS.set(0);
     return TimeDuration.valueOf(millis, TimeUnit.MILLISECONDS);
   }

@@ -15,8 +15,7 @@ import java.util.Arrays;
  *       time at the start of its term.
  * </ul>
  *
- * <p>A backoff after failed elections would also slow the recovery from a partition, on machines
- * that are not slow at all.
+ * <p>{@link DiskAllowance} adds the time that votes wait for slow disks.
  *
  * <p>Not thread-safe.
  */

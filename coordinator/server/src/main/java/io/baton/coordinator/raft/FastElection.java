@@ -60,6 +60,7 @@ final class FastElection implements AutoCloseable {
   private final RaftServer server;
   private final RaftServer.Division division;
   private final PeerClients peers;
+  private final DiskAllowance disk;
   private final LongConsumer onLeaderDown;
   private final ExecutorService peerExecutor =
       Executors.newCachedThreadPool(DaemonThreads.named("raft-witness"));
@@ -83,12 +84,14 @@ final class FastElection implements AutoCloseable {
       RaftServer server,
       RaftServer.Division division,
       PeerClients peers,
+      DiskAllowance disk,
       LongConsumer onLeaderDown) {
     this.onLeaderDown = onLeaderDown;
     this.config = config;
     this.server = server;
     this.division = division;
     this.peers = peers;
+    this.disk = disk;
   }
 
   /**
@@ -128,7 +131,8 @@ final class FastElection implements AutoCloseable {
     if (own == null || !own.isMajorityWith(confirmations, voters.size())) {
       return;
     }
-    TimeUnit.MILLISECONDS.sleep(own.rankAmong(confirmations) * scale(HEAD_START_MILLIS));
+    TimeUnit.MILLISECONDS.sleep(
+        own.rankAmong(confirmations) * (scale(HEAD_START_MILLIS) + disk.expectedVoteMillis()));
     if (leader.equals(division.getInfo().getLeaderId())
         && term == division.getInfo().getCurrentTerm()) {
       lastElectionNanos = System.nanoTime();

@@ -106,7 +106,7 @@ public record LeadershipTransfer(RaftConfig config, RatisLog log, PeerClients pe
 
   /** Returns the leader's name, or an empty string if none is known in time. */
   private String awaitLeader() {
-    long polls = (long) ELECTIONS_TO_WAIT * config.elections().maxMillis() / POLL_MILLIS;
+    long polls = ELECTIONS_TO_WAIT * log.transferMillis() / POLL_MILLIS;
     for (long i = 0; i < polls && log.status().leaderId().isEmpty(); i++) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
     }

@@ -59,6 +59,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   private final DataDirectory directory;
   private final SnapshotStore snapshots;
   private final TrustSettings trust;
+  private final long startedNanos = System.nanoTime();
   private final CompletableFuture<Void> admitted = new CompletableFuture<>();
   private final Executor senders =
       new ThreadPoolExecutor(
@@ -162,6 +163,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     description
         .setClusterId(entry.clusterId())
         .setRevision(entry.revision())
+        .setUptimeMillis(1 + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos))
         .setRequiresTls(trust.requiresAuthentication())
         .setBackup(directory.restoredFrom())
         .setCondition(ByteString.copyFrom(conditions.ownReport()));

@@ -1,18 +1,17 @@
 package io.baton.coordinator.raft;
 
-import io.baton.coordinator.raft.fitness.PeerPaths;
-import io.baton.coordinator.raft.peer.RelayService;
-import io.baton.coordinator.service.port.RelayTargets;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.raft.durability.CommitIndexFile;
 import io.baton.coordinator.raft.durability.ConfigurationListener;
 import io.baton.coordinator.raft.durability.DurabilityGuard;
 import io.baton.coordinator.raft.durability.RaftDirectory;
 import io.baton.coordinator.raft.durability.StoredBoundKeeper;
+import io.baton.coordinator.raft.fitness.PeerPaths;
 import io.baton.coordinator.raft.peer.PeerClients;
 import io.baton.coordinator.raft.peer.PeerTransport;
 import io.baton.coordinator.raft.peer.RaftAddressOverrides;
 import io.baton.coordinator.raft.peer.RaftPortFilter;
+import io.baton.coordinator.raft.peer.RelayService;
 import io.baton.coordinator.raft.snapshot.SnapshotFetcher;
 import io.baton.coordinator.raft.snapshot.SnapshotOfferFilter;
 import io.baton.coordinator.raft.snapshot.SnapshotScheduler;
@@ -20,6 +19,7 @@ import io.baton.coordinator.raft.snapshot.SnapshotTaker;
 import io.baton.coordinator.service.port.FaultHandler;
 import io.baton.coordinator.service.port.LogListener;
 import io.baton.coordinator.service.port.LogStatus;
+import io.baton.coordinator.service.port.RelayTargets;
 import io.baton.coordinator.service.port.ReplicatedLog;
 import io.baton.coordinator.service.port.SnapshotStore;
 import io.baton.coordinator.service.port.StateVerdict;
@@ -78,7 +78,8 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private final ClientId client = ClientId.randomId();
   private final AtomicLong callIds = new AtomicLong();
   private final RaftStatusReader statusReader = new RaftStatusReader();
-private final RelayService relay = new RelayService();
+  private final RelayService relay = new RelayService();
+  private final DiskAllowance disk = new DiskAllowance();
 
   /**
    * Runs leadership transfers, which may block on Ratis's lock and thus on the disk. One queued
@@ -95,7 +96,8 @@ private final RelayService relay = new RelayService();
           new ThreadPoolExecutor.DiscardPolicy());
 
   private volatile @Nullable Running running;
-  private volatile LongConsumer syncListener = nanos -> {};
+  private volatile LongConsumer syncListener =
+      nanos -> disk.recordLogSync(TimeUnit.NANOSECONDS.toMillis(nanos));
   private volatile LongConsumer leaderDownListener = term -> {};
   private volatile ConfigurationListener configurations = ConfigurationListener.NONE;
 
@@ -224,7 +226,12 @@ private final RelayService relay = new RelayService();
             removalDetector::fatal);
     Parameters parameters =
         RaftPortFilter.parameters(
-            self, peers.trust(), maxConnections, relay, this::isFollower, this::onAppendStreamClosed);
+            self,
+            peers.trust(),
+            maxConnections,
+            relay,
+            this::isFollower,
+            this::onAppendStreamClosed);
     PeerTransport.setGuard(parameters, guard);
     RaftServer server =
         RaftServer.newBuilder()
@@ -237,7 +244,7 @@ private final RelayService relay = new RelayService();
             .build();
     RaftAddressOverrides.install(server, config.raftAddressOverrides());
     RaftServer.Division division = server.getDivision(group);
-    AdaptiveTimeouts timeouts = AdaptiveTimeouts.install(config.elections(), division);
+    AdaptiveTimeouts timeouts = AdaptiveTimeouts.install(config.elections(), disk, division);
     RoundProposer proposer =
         new RoundProposer(
             division, round -> core.execute(() -> listener.proposalFailed(round)), faults);
@@ -261,7 +268,7 @@ private final RelayService relay = new RelayService();
             core,
             removalDetector::fatal);
     FastElection fastElection =
-        new FastElection(config, server, division, peers, leaderDownListener);
+        new FastElection(config, server, division, peers, disk, leaderDownListener);
     return new Running(
         group,
         server,
@@ -375,7 +382,8 @@ private final RelayService relay = new RelayService();
 
   /** Returns the other voters, with the best successor of this leader first. */
   List<LogStatus.PeerStatus> successors() {
-    return SuccessorRanking.bestFirst(status().peers(), config.elections(), peers::fitness);
+    return SuccessorRanking.bestFirst(
+        status().peers(), config.elections(), peers::fitness, peers::uptimeMillis);
   }
 
   private void transferInBackground(@Nullable RaftPeerId next) {
@@ -396,7 +404,12 @@ private final RelayService relay = new RelayService();
                     group,
                     callIds.incrementAndGet(),
                     next,
-                    config.elections().maxMillis())));
+                    transferMillis())));
+  }
+
+  /** Returns the time that a successor has to catch up and to win its election. */
+  long transferMillis() {
+    return config.elections().maxMillis() + 2 * disk.expectedVoteMillis();
   }
 
   /**
@@ -425,9 +438,9 @@ private final RelayService relay = new RelayService();
     return division().getRaftConf().getPeer(division().getId()) != null;
   }
 
-PeerPaths paths() {
-return peers.paths();
-}
+  PeerPaths paths() {
+    return peers.paths();
+  }
 
   /** Returns the service through which followers relay calls to this coordinator. */
   public RelayService relay() {

@@ -1,13 +1,14 @@
 package io.baton.coordinator.raft;
 
-import io.baton.coordinator.raft.fitness.PeerPaths;
 import io.baton.coordinator.raft.durability.CommitIndexFile;
+import io.baton.coordinator.raft.fitness.PeerPaths;
 import io.baton.coordinator.raft.peer.PeerReconnector;
 import io.baton.coordinator.raft.peer.RaftConnectionCheck;
 import io.baton.coordinator.raft.snapshot.SnapshotScheduler;
 import io.baton.coordinator.service.port.FaultHandler;
 import io.baton.coordinator.service.port.LogListener;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -24,7 +25,8 @@ import org.apache.ratis.util.LifeCycle;
  * <ul>
  *   <li>It halts the process if Ratis has closed after an error (Ratis pitfall 5).
  *   <li>It keeps the peer connections ready for an election (Ratis pitfall 8).
- *   <li>It measures the scheduling delay, on which the election timeout depends.
+ *   <li>It measures the scheduling delay and the time to store a term, on which the election
+ *       timeout depends.
  *   <li>It takes a snapshot when one is due (Ratis pitfall 18).
  *   <li>It checks that the term was stored (Ratis pitfall 39), and saves the commit index.
  *   <li>It makes the leader step down if the core thread is stuck.
@@ -61,7 +63,8 @@ final class RatisMonitor implements AutoCloseable {
   private long lastCheckNanos;
   private long checkedConfiguration = Long.MIN_VALUE;
   private long lastTickNanos;
-  private int ticksWithUnstoredTerm;
+  private long checkedTerm;
+  private long ticksWithUnstoredTerm;
 
   RatisMonitor(
       RatisLog log,
@@ -78,7 +81,11 @@ final class RatisMonitor implements AutoCloseable {
     this.division = division;
     this.timeouts = timeouts;
     RaftConnectionCheck check = new RaftConnectionCheck(server, timeouts);
-this.reconnector = new PeerReconnector(peer -> log.paths().onTested(VoterId.parse(peer).name(), PeerPaths.Port.RAFT, check.run(peer)));
+    this.reconnector =
+        new PeerReconnector(
+            peer ->
+                log.paths()
+                    .onTested(VoterId.parse(peer).name(), PeerPaths.Port.RAFT, check.run(peer)));
     this.listener = listener;
     this.core = core;
     this.faults = faults;
@@ -131,7 +138,7 @@ this.reconnector = new PeerReconnector(peer -> log.paths().onTested(VoterId.pars
     checkLeader();
     checkConnections(now);
     coreWatchdog.tick();
-    requireStoredTerm();
+    checkStoredTerm();
     commitIndexWrite.tick(division.getRaftLog().getLastCommittedIndex());
     // With a constant input, the task runs once per second.
     commitIndexSync.tick(0);
@@ -152,17 +159,33 @@ this.reconnector = new PeerReconnector(peer -> log.paths().onTested(VoterId.pars
     }
   }
 
-  /** Halts a candidate that has failed to store its term, because it would never campaign again. */
-  private void requireStoredTerm() throws IOException {
+  /**
+   * Halts a candidate that has failed to store its term, because it would never campaign again. A
+   * write that is only stalled is no such failure: the coordinator still extends leases.
+   */
+  private void checkStoredTerm() throws IOException {
     long term = division.getInfo().getCurrentTerm();
-    boolean unstored =
-        division.getInfo().isCandidate()
-            && division.getRaftStorage().getMetadataFile().getMetadata().getTerm() < term;
-    ticksWithUnstoredTerm = unstored ? ticksWithUnstoredTerm + 1 : 0;
-    if (ticksWithUnstoredTerm > MAX_TICKS_WITH_UNSTORED_TERM) {
+    long ticksBefore = term == checkedTerm ? ticksWithUnstoredTerm : 0;
+    checkedTerm = term;
+    ticksWithUnstoredTerm = isStored(term) ? 0 : ticksBefore + 1;
+    timeouts.recordTerm(term, ticksWithUnstoredTerm * TICK_MILLIS);
+    boolean due =
+        ticksWithUnstoredTerm > 0 && ticksWithUnstoredTerm % MAX_TICKS_WITH_UNSTORED_TERM == 0;
+    if (due && division.getInfo().isCandidate() && !isWritingTerm() && !isStored(term)) {
       throw faults.fatal(
           "raft: cannot write term " + term + " to the vote file; check the disk", null);
     }
+  }
+
+  private boolean isStored(long term) throws IOException {
+    return division.getRaftStorage().getMetadataFile().getMetadata().getTerm() >= term;
+  }
+
+  /** Looks for a call of {@code RaftLog.persistMetadata}, whose failure Ratis does not report. */
+  private static boolean isWritingTerm() {
+    return Thread.getAllStackTraces().values().stream()
+        .flatMap(Arrays::stream)
+        .anyMatch(frame -> frame.getMethodName().equals("persistMetadata"));
   }
 
   private void checkLeader() {

@@ -1,16 +1,16 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.rpc.relay.RelayEndpoint;
-import io.baton.coordinator.rpc.relay.RelayInterceptor;
-import io.baton.coordinator.service.port.RelayTargets;
 import io.baton.coordinator.rpc.admin.AdminEndpoint;
 import io.baton.coordinator.rpc.admin.BackupEndpoint;
 import io.baton.coordinator.rpc.auth.AuthInterceptor;
 import io.baton.coordinator.rpc.query.ClusterQueries;
 import io.baton.coordinator.rpc.query.StatusFacts;
+import io.baton.coordinator.rpc.relay.RelayEndpoint;
+import io.baton.coordinator.rpc.relay.RelayInterceptor;
 import io.baton.coordinator.service.BackupSource;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.VoterChanges;
+import io.baton.coordinator.service.port.RelayTargets;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.internal.v1.ExtensionVotesGrpc;
 import io.baton.proto.v1.AdminServiceGrpc;
@@ -26,6 +26,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallExecutorSupplier;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
@@ -60,7 +61,7 @@ public final class ApiServer implements AutoCloseable {
   private final ExecutorService threads;
   private final StartupInterceptor startup;
   private final AuthInterceptor auth;
-private final RelayInterceptor relay;
+  private final RelayInterceptor relay;
   private final ClusterQueries cluster;
   private final PeerWatchers peerWatchers;
   private final HealthStatusManager health = new HealthStatusManager();
@@ -71,14 +72,14 @@ private final RelayInterceptor relay;
       ExecutorService threads,
       StartupInterceptor startup,
       AuthInterceptor auth,
-RelayInterceptor relay,
+      RelayInterceptor relay,
       ClusterQueries cluster,
       PeerWatchers peerWatchers,
       NettyServerBuilder builder) {
     this.cluster = cluster;
     this.peerWatchers = peerWatchers;
     this.auth = auth;
-this.relay = relay;
+    this.relay = relay;
     this.threads = threads;
     this.startup = startup;
     this.server = builder.addService(health.getHealthService()).build();
@@ -113,11 +114,12 @@ this.relay = relay;
     ClusterQueries cluster = new ClusterQueries(identity, wallMillis, stateHash);
     PeerWatchers peerWatchers = new PeerWatchers(identity.coordinatorId(), threads);
     cluster.publish(new OldTokenUsers(api, core, auth, peerWatchers));
-RelayInterceptor relay = new RelayInterceptor(identity.coordinatorId(), auth);
+    RelayInterceptor relay = new RelayInterceptor(identity.coordinatorId(), auth);
     NettyServerBuilder builder =
         TlsOrPlain.at(bind, auth.trust().credentials())
             .addTransportFilter(auth)
-            .intercept(auth).intercept(relay)
+            .intercept(auth)
+            .intercept(relay)
             .directExecutor()
             .intercept(new StatusTruncator())
             .callExecutor(new ExecutorSelector(threads))
@@ -163,6 +165,7 @@ RelayInterceptor relay = new RelayInterceptor(identity.coordinatorId(), auth);
             AdminServiceGrpc.SERVICE_NAME,
             ExtensionServiceGrpc.SERVICE_NAME,
             ExtensionVotesGrpc.SERVICE_NAME,
+            HealthGrpc.SERVICE_NAME,
             SessionServiceGrpc.SERVICE_NAME,
             WatchServiceGrpc.SERVICE_NAME);
 
@@ -259,7 +262,7 @@ RelayInterceptor relay = new RelayInterceptor(identity.coordinatorId(), auth);
   @Override
   public void close() {
     health.enterTerminalState();
-relay.close();
+    relay.close();
     server.shutdownNow();
     try {
       server.awaitTermination(1, TimeUnit.SECONDS);

@@ -21,8 +21,27 @@ class SuccessorRankingTest {
             SuccessorRanking.bestFirst(
                 peers,
                 RaftConfig.Elections.DEFAULT,
-                id -> Fitness.FIT.withAvoidance(id.equals("witness"))))
+                id -> Fitness.FIT.withAvoidance(id.equals("witness")),
+                id -> Long.MAX_VALUE))
         .extracting(PeerStatus::id)
         .containsExactly("current", "lagging", "witness", "silent");
+  }
+
+  @Test
+  void aVoterThatHasJustRestartedRanksBelowAnOlderOneThatKeepsUp() {
+    List<PeerStatus> peers =
+        List.of(
+            new PeerStatus("restarted", "", true, 100, 1, false),
+            new PeerStatus("behind", "", true, 90, 1, false),
+            new PeerStatus("older", "", true, 99, 9, false));
+
+    assertThat(
+            SuccessorRanking.bestFirst(
+                peers,
+                RaftConfig.Elections.DEFAULT,
+                id -> Fitness.FIT,
+                id -> id.equals("restarted") ? 5_000 : 40_000))
+        .extracting(PeerStatus::id)
+        .containsExactly("older", "restarted", "behind");
   }
 }

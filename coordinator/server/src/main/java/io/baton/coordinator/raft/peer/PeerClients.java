@@ -1,10 +1,10 @@
 package io.baton.coordinator.raft.peer;
 
-import io.baton.coordinator.raft.fitness.PeerPaths;
 import io.baton.coordinator.raft.RaftConfig;
 import io.baton.coordinator.raft.fitness.ConditionExchange;
 import io.baton.coordinator.raft.fitness.Fitness;
 import io.baton.coordinator.raft.fitness.FitnessCodec;
+import io.baton.coordinator.raft.fitness.PeerPaths;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.internal.v1.Description;
 import io.baton.internal.v1.PeerGrpc;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
 /** Manages the gRPC channels to the other coordinators' peer services. Thread-safe. */
@@ -32,9 +33,10 @@ public final class PeerClients implements AutoCloseable {
   private final RaftConfig config;
   private final TrustSettings trust;
   private final Dialer dialer;
-private final PeerPaths paths;
+  private final PeerPaths paths;
   private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
   private final Map<String, Fitness> fitness = new ConcurrentHashMap<>();
+  private final Map<String, Long> startedNanos = new ConcurrentHashMap<>();
   private volatile ConditionExchange conditions = ConditionExchange.NONE;
 
   /**
@@ -45,12 +47,12 @@ private final PeerPaths paths;
     this.trust = trust;
     this.dialer = new Dialer(trust.outboundCredentials());
     this.config = config;
-this.paths = new PeerPaths(config.self(), System::nanoTime);
-}
+    this.paths = new PeerPaths(config.self(), System::nanoTime);
+  }
 
-public PeerPaths paths() {
-return paths;
-}
+  public PeerPaths paths() {
+    return paths;
+  }
 
   /** Returns the settings with which coordinators authenticate each other. */
   public TrustSettings trust() {
@@ -104,11 +106,27 @@ return paths;
     try {
       Description description = at(id, advertised).describe(config.self(), reports);
       fitness.put(id, FitnessCodec.decode(description));
+      if (description.getUptimeMillis() > 0) {
+        startedNanos.put(
+            id, System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(description.getUptimeMillis()));
+      }
       conditions.onPeerReport(id, description.getCondition().toByteArray());
       return Optional.of(description);
     } catch (IOException unreachable) {
+      startedNanos.put(id, System.nanoTime());
       return Optional.empty();
     }
+  }
+
+  /**
+   * Returns for how long the peer has been running, or {@code Long.MAX_VALUE} if that is unknown. A
+   * peer that did not respond counts as restarted, until it reports otherwise.
+   */
+  public long uptimeMillis(String id) {
+    Long started = startedNanos.get(id);
+    return started == null
+        ? Long.MAX_VALUE
+        : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - started);
   }
 
   /** Returns the peer's fitness to lead, according to its latest description. */

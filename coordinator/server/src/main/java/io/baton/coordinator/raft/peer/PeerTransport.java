@@ -7,6 +7,7 @@ import io.baton.tls.Credentials;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -14,15 +15,21 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.Channel;
+import org.apache.ratis.thirdparty.io.grpc.ClientCall;
+import org.apache.ratis.thirdparty.io.grpc.ClientInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.InternalConfigurator;
 import org.apache.ratis.thirdparty.io.grpc.InternalConfiguratorRegistry;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.netty.util.internal.ThreadExecutorMap;
 
 /**
@@ -121,7 +128,23 @@ public final class PeerTransport implements RpcType {
 
     @Override
     public void configureChannelBuilder(ManagedChannelBuilder<?> channel) {
-      channel.executor(task -> run(task, true));
+      channel.executor(task -> run(task, true)).intercept(new VoteDeadline());
+    }
+  }
+
+  /**
+   * Lifts Ratis's fixed request timeout from votes, which wait for up to three syncs. A candidate
+   * cancels its requests at its election timeout, which adapts to slow disks.
+   */
+  private static final class VoteDeadline implements ClientInterceptor {
+    @Override
+    public <Q, A> ClientCall<Q, A> interceptCall(
+        MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+      boolean vote =
+          method
+              .getFullMethodName()
+              .equals(RaftServerProtocolServiceGrpc.getRequestVoteMethod().getFullMethodName());
+      return next.newCall(method, vote ? options.withDeadlineAfter(20, TimeUnit.SECONDS) : options);
     }
   }
 }
