@@ -17,5 +17,7 @@ mkdir -p /tmp/hsperfdata_root
 mount -t tmpfs sandbox /tmp/hsperfdata_root
 ip link set lo up
 trap 'exit 130' INT
+# The kernel cannot kill a process that waits for a frozen file system (see FreezableDisk).
+trap '! mountpoint -q /run/freezable || fsfreeze --unfreeze /run/freezable || true' EXIT
 TEST_SANDBOX=1 "$@"
 exit

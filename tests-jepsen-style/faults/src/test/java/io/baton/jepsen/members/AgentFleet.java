@@ -41,8 +41,13 @@ public final class AgentFleet implements AutoCloseable {
   /** Starts the agents, and waits until each group has an active member. */
   public static AgentFleet start(Testbed testbed, int size, Duration ttl)
       throws InterruptedException {
+    return start(testbed, size, size / 10, ttl);
+  }
+
+  /** Like {@link #start(Testbed, int, Duration)}, with that many groups, and thus holders. */
+  public static AgentFleet start(Testbed testbed, int size, int groups, Duration ttl)
+      throws InterruptedException {
     AgentFleet fleet = testbed.closeAfterwards(new AgentFleet(ttl));
-    int groups = size / 10;
     for (int i = 0; i < groups; i++) {
       testbed
           .operator()

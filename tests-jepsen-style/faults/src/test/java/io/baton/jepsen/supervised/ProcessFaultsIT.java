@@ -94,8 +94,8 @@ final class ProcessFaultsIT {
   /** The kernel's timer kills the command even if every process of its machine is frozen. */
   @ParameterizedTest
   @EnumSource
-  void aFrozenMachineOrStalledCoordinatorsCauseNoOverlap(ContainmentOption level, Testbed testbed)
-      throws Exception {
+  void aFrozenMachineCausesNoOverlapAndStalledCoordinatorsStopNothing(
+      ContainmentOption level, Testbed testbed) throws Exception {
     List<Machine> coordinators =
         Stream.of("n1", "n2", "n3").map(name -> testbed.machine(name).withShim()).toList();
     testbed.startCluster(3);
@@ -108,11 +108,13 @@ final class ProcessFaultsIT {
       thaw.repair();
       group.awaitActiveAndStandby();
       if (i % 2 == 0) {
+        Running holder = group.awaitRunning();
         FaultRepair stall = FaultRepair.all(coordinators.stream().map(Machine::stallDisk).toList());
         TimeUnit.MILLISECONDS.sleep(random.nextInt(6_000));
         stall.repair();
-        // A lease can still expire when the disks are back.
+        // The lease must not expire when the disks are back either.
         TimeUnit.MILLISECONDS.sleep(SPEC.getTtlMillis());
+        assertThat(group.awaitRunning().command()).isEqualTo(holder.command());
       }
     }
 
