@@ -1,5 +1,7 @@
 package io.baton.coordinator.rpc;
 
+import io.baton.coordinator.service.port.LogStatus;
+import io.baton.proto.v1.GetStatusRequest;
 import java.util.concurrent.atomic.AtomicReference;
 import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.model.Account;
@@ -187,10 +189,10 @@ final class RelayWireTest {
   @Test
   void aLargeResponseArrives() throws IOException {
     var admin = AdminServiceGrpc.newBlockingStub(start());
-    for (int i = 0; i < 500; i++) {
-      pair.leader.apply(new GroupCommand.CreateGroup("g".repeat(50) + i, GroupSpec.DEFAULT));
-    }
-    assertThat(admin.listGroups(LIST).getSerializedSize()).isGreaterThan(32 << 10);
+String id = "n".repeat(5 << 20);
+pair.leader.api.log = new LogStatus(LogStatus.RaftRole.LEADER, 1, id, 1, 1, 1, List.of());
+var status = admin.withMaxInboundMessageSize(64 << 20).withDeadlineAfter(Duration.ofSeconds(30)).getStatus(GetStatusRequest.getDefaultInstance());
+assertThat(status.getSerializedSize()).isGreaterThan(id.length());
   }
 
   @Test
