@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ApiConnectionCheck {
   /** A path that works is tested rarely, to keep an idle cluster's CPU usage low. */
-  private static final int RUNS_PER_TEST = 10;
+  private static final int RUNS_PER_TEST = 15;
 
   private static final long TIMEOUT_SECONDS = 5;
 
