@@ -1,6 +1,5 @@
 package io.baton.cli;
 
-import io.baton.tls.Pem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.cli.bundle.Bundle;
@@ -8,6 +7,7 @@ import io.baton.cli.bundle.Certificates;
 import io.baton.cli.bundle.CoordinatorHost;
 import io.baton.testing.Tier;
 import io.baton.tls.Credentials;
+import io.baton.tls.Pem;
 import io.baton.tls.authority.Authority;
 import java.io.IOException;
 import java.io.InputStream;
@@ -279,7 +279,9 @@ final class BundleCommandsTest {
   }
 
   private List<String> certifiedHosts(String id) throws Exception {
-    return Pem.certificates(bundle(id).file("tls.crt")).get(0).getSubjectAlternativeNames().stream().map(name -> name.get(1).toString()).toList();
+    return Pem.certificates(bundle(id).file("tls.crt")).get(0).getSubjectAlternativeNames().stream()
+        .map(name -> name.get(1).toString())
+        .toList();
   }
 
   private CommandRun withCa(String line) {

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 public final class CaDirectory {
   private static final String RECORDS = "issued";
-private static final String SHARED_NAMES = "shared-names";
+  private static final String SHARED_NAMES = "shared-names";
 
   private final Path directory;
   private Authority authority;
@@ -102,16 +102,19 @@ private static final String SHARED_NAMES = "shared-names";
   private Map<String, String> issueFiles(Issuance issuance, Instant until)
       throws IOException, GeneralSecurityException {
     return complete(issuance, authority.issueFiles(issuance.name(), hosts(issuance), until));
-}
-
-private List<String> hosts(Issuance issuance) throws IOException {
-  Path file = directory.resolve(SHARED_NAMES);
-  if (!issuance.name().startsWith(Bundle.COORDINATOR_PREFIX) || issuance.hosts().isEmpty() || !Files.exists(file)) {
-    return issuance.hosts();
   }
-  Stream<String> shared = CredentialFiles.readPem(file).lines().map(String::strip).filter(line -> !line.isEmpty());
-  return Stream.concat(issuance.hosts().stream(), shared).distinct().toList();
-}
+
+  private List<String> hosts(Issuance issuance) throws IOException {
+    Path file = directory.resolve(SHARED_NAMES);
+    if (!issuance.name().startsWith(Bundle.COORDINATOR_PREFIX)
+        || issuance.hosts().isEmpty()
+        || !Files.exists(file)) {
+      return issuance.hosts();
+    }
+    Stream<String> shared =
+        CredentialFiles.readPem(file).lines().map(String::strip).filter(line -> !line.isEmpty());
+    return Stream.concat(issuance.hosts().stream(), shared).distinct().toList();
+  }
 
   /** Returns the bundle of a service that authenticates with the token. */
   public Bundle withToken(Issuance issuance, String token) throws IOException {

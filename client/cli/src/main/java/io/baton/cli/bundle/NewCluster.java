@@ -22,7 +22,8 @@ public final class NewCluster {
    *
    * @throws FileAlreadyExistsException if any of the files exists, before anything is written
    */
-  public static void write(ClusterLayout layout, List<String> sharedNames, Path ca, Instant caUntil, Instant until)
+  public static void write(
+      ClusterLayout layout, List<String> sharedNames, Path ca, Instant caUntil, Instant until)
       throws IOException, GeneralSecurityException {
     Path absolute = ca.toAbsolutePath().normalize();
     Path parent = Objects.requireNonNullElse(absolute.getParent(), absolute);
@@ -45,9 +46,9 @@ public final class NewCluster {
       Files.move(Files.createTempDirectory(stage.path(), "ca"), stagedCa);
       var unused = Authority.create(stagedCa, caUntil);
       CaDirectory directory = new CaDirectory(stagedCa);
-if (!sharedNames.isEmpty()) {
-directory.setSharedNames(sharedNames);
-}
+      if (!sharedNames.isEmpty()) {
+        directory.setSharedNames(sharedNames);
+      }
       new CurrentLayout(directory).write(layout);
       for (Issuance each : issuances) {
         directory.issue(each, until);

@@ -71,7 +71,7 @@ final class ChartTest {
       strings = {
         "replicas=5,groups.reports.ttl=10s,storage.className=fast,zoneSpread=required",
         "clientService.enabled=true,clientService.type=LoadBalancer,clientService.annotations.a=b",
-"maintenance=true,antiAffinity=preferred,backup.existingClaim=shared",
+        "maintenance=true,antiAffinity=preferred,backup.existingClaim=shared",
         "groups.reports.ttl=10s,podLabels.a=b,podAnnotations.a=b,nodeSelector.a=b,"
             + "tolerations[0].key=a,imagePullSecrets[0].name=a,extraEnv[0].name=A"
       })
@@ -82,10 +82,16 @@ final class ChartTest {
   @Test
   void theClientServiceKeepsUnreadyCoordinatorsAndIsInTheirCertificate() throws Exception {
     String shared = "clientService.enabled=true,tls.sharedNames[0]=lb,tls.sharedNames[1]=10.0.0.9";
-    String render = helm("template", "examples", shared + ",tls.certManager.enabled=true,tls.certManager.issuerRef.name=ca");
+    String render =
+        helm(
+            "template",
+            "examples",
+            shared + ",tls.certManager.enabled=true,tls.certManager.issuerRef.name=ca");
 
-    assertThat(run(render + " -s templates/client-service.yaml")).contains("publishNotReadyAddresses: true");
-    assertThat(run(render + " -s templates/certificates.yaml")).contains("- baton-client.examples.svc\n    - \"lb\"\n  ipAddresses: [\"10.0.0.9\"]");
+    assertThat(run(render + " -s templates/client-service.yaml"))
+        .contains("publishNotReadyAddresses: true");
+    assertThat(run(render + " -s templates/certificates.yaml"))
+        .contains("- baton-client.examples.svc\n    - \"lb\"\n  ipAddresses: [\"10.0.0.9\"]");
     assertThat(run(helm("template", "examples", shared), 1)).contains("--shared-name");
   }
 

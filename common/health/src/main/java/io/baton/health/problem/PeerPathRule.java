@@ -1,10 +1,10 @@
 package io.baton.health.problem;
 
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.CoordinatorCondition;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Reports each running coordinator that another one cannot reach. */
 final class PeerPathRule {
@@ -13,22 +13,38 @@ final class PeerPathRule {
   static void check(ProblemFacts facts, Consumer<Problem> found) {
     for (Coordinator target : facts.status().getCoordinatorsList()) {
       String id = target.getId();
-      String withoutRaft = reporters(facts, each -> each.getUnreachableRaftPortsList().contains(id));
+      String withoutRaft =
+          reporters(facts, each -> each.getUnreachableRaftPortsList().contains(id));
       if (!withoutRaft.isEmpty()) {
-        found.accept(Problem.of(ProblemCode.RAFT_UNREACHABLE, id,
-            "%s cannot reach the Raft port of %s, which the next election may need".formatted(withoutRaft, id),
-            Remedy.advice("open the port %s to the other coordinators before you stop the leader".formatted(target.getRaftAddress()))));
+        found.accept(
+            Problem.of(
+                ProblemCode.RAFT_UNREACHABLE,
+                id,
+                "%s cannot reach the Raft port of %s, which the next election may need"
+                    .formatted(withoutRaft, id),
+                Remedy.advice(
+                    "open the port %s to the other coordinators before you stop the leader"
+                        .formatted(target.getRaftAddress()))));
       }
       String withoutApi = reporters(facts, each -> each.getUnreachableApiPortsList().contains(id));
       if (!withoutApi.isEmpty()) {
-        found.accept(Problem.of(ProblemCode.PEER_UNREACHABLE, id,
-            "%s cannot reach the API port of %s, which lease extensions and snapshots need".formatted(withoutApi, id),
-            Remedy.advice("open the port %s to the other coordinators".formatted(target.getApiAddress()))));
+        found.accept(
+            Problem.of(
+                ProblemCode.PEER_UNREACHABLE,
+                id,
+                "%s cannot reach the API port of %s, which lease extensions and snapshots need"
+                    .formatted(withoutApi, id),
+                Remedy.advice(
+                    "open the port %s to the other coordinators"
+                        .formatted(target.getApiAddress()))));
       }
     }
   }
 
   private static String reporters(ProblemFacts facts, Predicate<CoordinatorCondition> reports) {
-    return facts.status().getConditionsList().stream().filter(reports).map(CoordinatorCondition::getCoordinatorId).collect(Collectors.joining(" and "));
+    return facts.status().getConditionsList().stream()
+        .filter(reports)
+        .map(CoordinatorCondition::getCoordinatorId)
+        .collect(Collectors.joining(" and "));
   }
 }

@@ -77,8 +77,8 @@ public interface CoordinatorApi {
     void closed();
 
     /**
-     * Replaces {@link #closed} if the follower that relayed the stream has failed. That says nothing
-     * about the agent, so it does not start {@code disconnect-grace}.
+     * Replaces {@link #closed} if the follower that relayed the stream has failed. That says
+     * nothing about the agent, so it does not start {@code disconnect-grace}.
      */
     default void relayFailed() {
       closed();

@@ -1,6 +1,5 @@
 package io.baton.coordinator.service;
 
-import java.util.function.LongPredicate;
 import io.baton.coordinator.service.expiry.ExpiryScanner;
 import io.baton.coordinator.service.expiry.HistoryRetentionScanner;
 import io.baton.coordinator.service.expiry.LockHoldTimes;
@@ -23,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 
 /**

@@ -39,7 +39,8 @@ public final class Agent {
   public RecordingStream connect(MemoryCoordinator server, long number, long openSession) {
     stream = new RecordingStream();
     connection =
-        server.node.open(new OpenRequest(id, number, openSession, "", "", forOneCommand, canUseRelay), stream);
+        server.node.open(
+            new OpenRequest(id, number, openSession, "", "", forOneCommand, canUseRelay), stream);
     return stream;
   }
 

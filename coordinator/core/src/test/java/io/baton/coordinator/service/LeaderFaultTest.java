@@ -1,16 +1,16 @@
 package io.baton.coordinator.service;
 
-import io.baton.coordinator.state.command.ClusterCommand;
-import io.baton.coordinator.state.spec.FeatureLevel;
-import io.baton.coordinator.state.spec.Feature;
 import static io.baton.coordinator.service.MemoryLog.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;

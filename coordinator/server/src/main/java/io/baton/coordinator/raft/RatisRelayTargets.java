@@ -1,11 +1,11 @@
 package io.baton.coordinator.raft;
 
 import io.baton.coordinator.disk.DirectoryMarker;
+import io.baton.coordinator.service.port.RelayTargets;
 import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
-import io.baton.coordinator.service.port.RelayTargets;
 
 /**
  * Finds the addresses at which Ratis reaches the other coordinators. Nothing that it reads is
@@ -37,12 +37,21 @@ final class RatisRelayTargets implements RelayTargets {
 
   @Override
   public List<String> otherVoters() {
-    return division.getRaftConf().getCurrentPeers().stream().filter(peer -> !peer.getId().equals(division.getId())).map(this::address).toList();
+    return division.getRaftConf().getCurrentPeers().stream()
+        .filter(peer -> !peer.getId().equals(division.getId()))
+        .map(this::address)
+        .toList();
   }
 
   /** Ratis keeps the first address that it sees, which for a founder is the configured one. */
   private String address(RaftPeer peer) {
-    RaftPeer first = founders.stream().filter(each -> each.getId().equals(peer.getId())).findFirst().orElse(peer);
-    return config.raftAddressOverrides().getOrDefault(RaftPeers.name(peer.getId()), first.getAddress());
+    RaftPeer first =
+        founders.stream()
+            .filter(each -> each.getId().equals(peer.getId()))
+            .findFirst()
+            .orElse(peer);
+    return config
+        .raftAddressOverrides()
+        .getOrDefault(RaftPeers.name(peer.getId()), first.getAddress());
   }
 }

@@ -422,7 +422,7 @@ public final class CoordinatorServer {
                 consensus.monitors().diskMonitor(),
                 backupOutcomes,
                 trust.credentials()),
-consensus.peers().paths(),
+            consensus.peers().paths(),
             api.auth().clients(),
             consensus.queries()::state);
     api.grpc().publish(conditions);
@@ -486,8 +486,8 @@ consensus.peers().paths(),
     grpc.publish(api.extensions());
     api.extensions().keepWarm();
     consensus.monitors().metrics().problems(problems::read);
-log.relay().serve(grpc.relayEndpoint());
-grpc.relayTo(log.relayTargets());
+    log.relay().serve(grpc.relayEndpoint());
+    grpc.relayTo(log.relayTargets());
     grpc.startServing();
     if (config.node().grpcHealth() == GrpcHealth.STARTUP) {
       grpc.ignoreReadiness();

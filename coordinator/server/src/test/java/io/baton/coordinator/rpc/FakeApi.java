@@ -50,7 +50,7 @@ public final class FakeApi implements CoordinatorApi {
   public final List<GroupSink> groupWatches = new CopyOnWriteArrayList<>();
   public final List<Consumer<LeaderHint>> leaderListeners = new CopyOnWriteArrayList<>();
   public volatile int closedStreams;
-public final AtomicInteger failedRelays = new AtomicInteger();
+  public final AtomicInteger failedRelays = new AtomicInteger();
   public volatile int cancelled;
   public volatile int resumed;
 
@@ -109,10 +109,10 @@ public final AtomicInteger failedRelays = new AtomicInteger();
         closedStreams++;
       }
 
-@Override
-public void relayFailed() {
-failedRelays.incrementAndGet();
-}
+      @Override
+      public void relayFailed() {
+        failedRelays.incrementAndGet();
+      }
     };
   }
 

@@ -1,26 +1,27 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.security.ClientLimits;
-import java.util.concurrent.CompletableFuture;
-import java.util.EnumSet;
-import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.server.GrpcServices;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import io.baton.coordinator.service.LeaderHint;
-import java.util.List;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
-import java.util.Optional;
-import org.apache.ratis.protocol.RaftPeerId;
 import io.baton.coordinator.raft.peer.RaftPortFilter;
 import io.baton.coordinator.raft.peer.RelayService;
-import io.baton.coordinator.service.port.RelayTargets;
-import io.baton.coordinator.service.RequestFailure;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import java.util.concurrent.TimeUnit;
+import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TrustSettings;
+import io.baton.coordinator.service.LeaderHint;
+import io.baton.coordinator.service.RequestFailure;
+import io.baton.coordinator.service.port.RelayTargets;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.io.grpc.Server;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
 
 /** A leader and a follower with real API ports, and the leader's real Raft port without a log. */
 final class RelayPair implements RelayTargets, AutoCloseable {
@@ -32,7 +33,8 @@ final class RelayPair implements RelayTargets, AutoCloseable {
   volatile Optional<String> leaderAddress;
 
   @SuppressWarnings("deprecation") // The replacement exists only in newer versions of Netty.
-  private final EventLoopGroup loops = new org.apache.ratis.thirdparty.io.netty.channel.nio.NioEventLoopGroup(8);
+  private final EventLoopGroup loops =
+      new org.apache.ratis.thirdparty.io.netty.channel.nio.NioEventLoopGroup(8);
 
   private final RelayService service = new RelayService();
   private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
@@ -41,10 +43,18 @@ final class RelayPair implements RelayTargets, AutoCloseable {
     leader = new FakeCoordinator("n1", trust, leaderLimits);
     follower = new FakeCoordinator("n2", trust, ClientLimits.DEFAULT);
     follower.api.injectedFailure = new RequestFailure.NotLeader(HINT);
-    NettyServerBuilder builder = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
-        .channelType(NioServerSocketChannel.class).bossEventLoopGroup(loops).workerEventLoopGroup(loops);
-    raftPort = GrpcConfigKeys.Server.servicesCustomizer(RaftPortFilter.parameters(RaftPeerId.valueOf("n1"), trust, 100, service, () -> false, () -> {}))
-        .customize(builder, EnumSet.allOf(GrpcServices.Type.class)).build().start();
+    NettyServerBuilder builder =
+        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .channelType(NioServerSocketChannel.class)
+            .bossEventLoopGroup(loops)
+            .workerEventLoopGroup(loops);
+    raftPort =
+        GrpcConfigKeys.Server.servicesCustomizer(
+                RaftPortFilter.parameters(
+                    RaftPeerId.valueOf("n1"), trust, 100, service, () -> false, () -> {}))
+            .customize(builder, EnumSet.allOf(GrpcServices.Type.class))
+            .build()
+            .start();
     leaderAddress = Optional.of("127.0.0.1:" + raftPort.getPort());
     follower.server.relayTo(this);
   }
@@ -88,7 +98,7 @@ final class RelayPair implements RelayTargets, AutoCloseable {
     closed.complete(true);
     follower.close();
     raftPort.shutdownNow();
-    loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     leader.close();
   }
 }

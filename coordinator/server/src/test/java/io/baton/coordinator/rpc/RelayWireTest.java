@@ -1,66 +1,65 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.service.port.LogStatus;
-import io.baton.proto.v1.GetStatusRequest;
-import java.util.concurrent.atomic.AtomicReference;
-import io.baton.coordinator.state.command.AccessCommand;
-import io.baton.coordinator.state.model.Account;
-import io.baton.proto.v1.AdminServiceGrpc;
-import org.junit.jupiter.api.AfterEach;
-import io.baton.proto.v1.AgentMessage;
-import java.util.ArrayList;
-import io.baton.tls.authority.Authority;
-import com.google.protobuf.ByteString;
-import io.grpc.CallOptions;
-import io.grpc.Channel;
-import io.grpc.ClientCall;
-import io.grpc.stub.ClientCallStreamObserver;
-import io.grpc.ClientInterceptors;
-import io.baton.coordinator.security.ClientLimits;
-import org.awaitility.core.ConditionFactory;
-import io.baton.proto.v1.CoordinatorMessage;
-import io.baton.tls.Credentials;
-import io.baton.tls.Dialer;
-import java.time.Duration;
-import org.junit.jupiter.params.provider.EnumSource;
-import io.baton.proto.v1.ErrorCode;
-import java.nio.file.Files;
-import io.baton.coordinator.state.command.GroupCommand;
-import io.baton.coordinator.state.spec.GroupSpec;
-import io.baton.proto.v1.HelloRequest;
-import java.io.IOException;
-import java.time.Instant;
-import io.baton.proto.v1.KeepAlive;
-import io.baton.proto.v1.Leave;
-import java.util.List;
-import io.baton.proto.v1.ListGroupsRequest;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.stub.MetadataUtils;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
-import io.baton.proto.v1.Open;
-import io.baton.coordinator.service.session.OpenRequest;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.baton.internal.v1.RelayFrame;
-import io.baton.internal.v1.RelayGrpc;
-import io.baton.internal.v1.RelayOpen;
-import io.baton.proto.v1.SessionServiceGrpc;
-import io.grpc.Status;
-import io.grpc.stub.StreamObserver;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.baton.testing.Tier;
-import org.junit.jupiter.api.Timeout;
-import io.baton.coordinator.security.TlsMode;
-import io.baton.coordinator.service.session.ToAgent;
-import io.baton.tls.Tokens;
-import io.baton.coordinator.security.TrustSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.ByteString;
+import io.baton.coordinator.security.ClientLimits;
+import io.baton.coordinator.security.TlsMode;
+import io.baton.coordinator.security.TrustSettings;
+import io.baton.coordinator.service.port.LogStatus;
+import io.baton.coordinator.service.session.OpenRequest;
+import io.baton.coordinator.service.session.ToAgent;
+import io.baton.coordinator.state.command.AccessCommand;
+import io.baton.coordinator.state.model.Account;
+import io.baton.internal.v1.RelayFrame;
+import io.baton.internal.v1.RelayGrpc;
+import io.baton.internal.v1.RelayOpen;
+import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.proto.v1.AgentMessage;
+import io.baton.proto.v1.CoordinatorMessage;
+import io.baton.proto.v1.ErrorCode;
+import io.baton.proto.v1.GetStatusRequest;
+import io.baton.proto.v1.HelloRequest;
+import io.baton.proto.v1.KeepAlive;
+import io.baton.proto.v1.Leave;
+import io.baton.proto.v1.ListGroupsRequest;
+import io.baton.proto.v1.Open;
+import io.baton.proto.v1.SessionServiceGrpc;
+import io.baton.testing.Tier;
+import io.baton.tls.Credentials;
+import io.baton.tls.Dialer;
+import io.baton.tls.Tokens;
+import io.baton.tls.authority.Authority;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptors;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.MetadataUtils;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests calls that a follower relays, as the client and the leader's core see them. */
 @Tag(Tier.SLOW)
@@ -114,7 +113,9 @@ final class RelayWireTest {
   void aRelayNeedsNoCoreThreadAndPassesOnTheClientsDisconnect() throws IOException {
     Channel client = start();
     pair.stall(pair.follower);
-    open(client).onNext(AgentMessage.newBuilder().setKeepAlive(KeepAlive.newBuilder().setNumber(1)).build());
+    open(client)
+        .onNext(
+            AgentMessage.newBuilder().setKeepAlive(KeepAlive.newBuilder().setNumber(1)).build());
     SOON.until(() -> pair.leader.api.received.size() == 1);
     channels.get(0).shutdownNow();
     SOON.until(() -> pair.leader.api.closedStreams + pair.leader.api.failedRelays.get() == 1);
@@ -123,10 +124,16 @@ final class RelayWireTest {
 
   @Test
   void theLeaderLearnsWhichAgentsCanUseARelay() throws IOException {
-    for (Channel client : List.of(start(), asking(Credentials.NONE, pair.leader), connect(Credentials.NONE, pair.leader.server.port()))) {
+    for (Channel client :
+        List.of(
+            start(),
+            asking(Credentials.NONE, pair.leader),
+            connect(Credentials.NONE, pair.leader.server.port()))) {
       open(client).onCompleted();
     }
-    assertThat(pair.leader.api.opened).map(OpenRequest::canUseRelay).containsExactly(true, true, false);
+    assertThat(pair.leader.api.opened)
+        .map(OpenRequest::canUseRelay)
+        .containsExactly(true, true, false);
   }
 
   @Test
@@ -140,11 +147,14 @@ final class RelayWireTest {
   void aNewLeaderEndsStreamsButNotTheRequestInFlight() throws Exception {
     Channel client = start();
     var unused = open(client);
-    pair.leader.api.beforeSubmit = () -> {
-      pair.leaderAddress = Optional.of("127.0.0.1:1");
-      assertThat(received.failure().status()).isEqualTo(Status.Code.UNAVAILABLE);
-    };
-    assertThat(AdminServiceGrpc.newBlockingStub(client).createGroup(SecuredApiFixture.create("web"))).isNotNull();
+    pair.leader.api.beforeSubmit =
+        () -> {
+          pair.leaderAddress = Optional.of("127.0.0.1:1");
+          assertThat(received.failure().status()).isEqualTo(Status.Code.UNAVAILABLE);
+        };
+    assertThat(
+            AdminServiceGrpc.newBlockingStub(client).createGroup(SecuredApiFixture.create("web")))
+        .isNotNull();
     assertRelayFailed();
   }
 
@@ -162,7 +172,10 @@ final class RelayWireTest {
   void aSlowLeaderKeepsItsConnectionAndSlowsTheClient() throws IOException {
     ClientCallStreamObserver<AgentMessage> out = open(start());
     pair.stall(pair.leader);
-    AgentMessage large = AgentMessage.newBuilder().setLeave(Leave.newBuilder().setGroup("g".repeat(100_000))).build();
+    AgentMessage large =
+        AgentMessage.newBuilder()
+            .setLeave(Leave.newBuilder().setGroup("g".repeat(100_000)))
+            .build();
     for (int i = 0; i < 60; i++) {
       out.onNext(large);
     }
@@ -172,7 +185,8 @@ final class RelayWireTest {
   @Test
   void aClientThatDoesNotReadIsDroppedByTheLeaderAndDelaysNobody() throws IOException {
     Channel client = start();
-    ClientCall<AgentMessage, CoordinatorMessage> call = client.newCall(SessionServiceGrpc.getSessionMethod(), CallOptions.DEFAULT);
+    ClientCall<AgentMessage, CoordinatorMessage> call =
+        client.newCall(SessionServiceGrpc.getSessionMethod(), CallOptions.DEFAULT);
     call.start(new ClientCall.Listener<>() {}, new Metadata());
     call.sendMessage(openMessage());
     SOON.until(() -> pair.leader.api.streams.size() == 1);
@@ -183,21 +197,27 @@ final class RelayWireTest {
     }
     call.request(Integer.MAX_VALUE);
     SOON.until(() -> trailers.get().containsKey(GrpcErrors.DETAIL));
-    assertThat(trailers.get().get(GrpcErrors.DETAIL).getCode()).isEqualTo(ErrorCode.ERROR_CODE_OVERLOADED);
+    assertThat(trailers.get().get(GrpcErrors.DETAIL).getCode())
+        .isEqualTo(ErrorCode.ERROR_CODE_OVERLOADED);
   }
 
   @Test
   void aLargeResponseArrives() throws IOException {
     var admin = AdminServiceGrpc.newBlockingStub(start());
-String id = "n".repeat(5 << 20);
-pair.leader.api.log = new LogStatus(LogStatus.RaftRole.LEADER, 1, id, 1, 1, 1, List.of());
-var status = admin.withMaxInboundMessageSize(64 << 20).withDeadlineAfter(Duration.ofSeconds(30)).getStatus(GetStatusRequest.getDefaultInstance());
-assertThat(status.getSerializedSize()).isGreaterThan(id.length());
+    String id = "n".repeat(5 << 20);
+    pair.leader.api.log = new LogStatus(LogStatus.RaftRole.LEADER, 1, id, 1, 1, 1, List.of());
+    var status =
+        admin
+            .withMaxInboundMessageSize(64 << 20)
+            .withDeadlineAfter(Duration.ofSeconds(30))
+            .getStatus(GetStatusRequest.getDefaultInstance());
+    assertThat(status.getSerializedSize()).isGreaterThan(id.length());
   }
 
   @Test
   void theLeadersLimitCountsARelayedCallUntilItsDeadline() throws IOException {
-    pair = new RelayPair(TrustSettings.NONE, new ClientLimits(10, 1, 10_000, 10, 10, 10)).accepting();
+    pair =
+        new RelayPair(TrustSettings.NONE, new ClientLimits(10, 1, 10_000, 10, 10, 10)).accepting();
     var admin = AdminServiceGrpc.newBlockingStub(asking(Credentials.NONE, pair.follower));
     var out = open(admin.getChannel());
     assertThatThrownBy(() -> admin.listGroups(LIST)).hasMessageContaining("limits.streams");
@@ -205,7 +225,11 @@ assertThat(status.getSerializedSize()).isGreaterThan(id.length());
     SOON.until(() -> pair.leader.api.closedStreams == 1);
     pair.stall(pair.leader);
     for (int i = 0; i < 2; i++) {
-      SOON.untilAsserted(() -> assertThatThrownBy(() -> admin.withDeadlineAfter(Duration.ofMillis(300)).listGroups(LIST)).hasMessageStartingWith("DEADLINE_EXCEEDED"));
+      SOON.untilAsserted(
+          () ->
+              assertThatThrownBy(
+                      () -> admin.withDeadlineAfter(Duration.ofMillis(300)).listGroups(LIST))
+                  .hasMessageStartingWith("DEADLINE_EXCEEDED"));
     }
   }
 
@@ -214,26 +238,42 @@ assertThat(status.getSerializedSize()).isGreaterThan(id.length());
   void theLeadersAccountsDecideAboutTheOriginalCaller(TlsMode mode) throws Exception {
     Credentials alice = startWithTls(mode);
     Files.writeString(directory.resolve("ca/token"), "secret");
-    pair.leader.apply(new AccessCommand.GrantAccess(new Account("alice", Account.Role.VIEWER, List.of(), "", "")));
-    pair.leader.apply(new AccessCommand.GrantAccess(new Account("bob", Account.Role.VIEWER, List.of(), "", Tokens.hash("secret"))));
+    pair.leader.apply(
+        new AccessCommand.GrantAccess(
+            new Account("alice", Account.Role.VIEWER, List.of(), "", "")));
+    pair.leader.apply(
+        new AccessCommand.GrantAccess(
+            new Account("bob", Account.Role.VIEWER, List.of(), "", Tokens.hash("secret"))));
     pair.leader.apply(new AccessCommand.EnforceAccess(true));
 
     for (Credentials viewer : List.of(alice, Credentials.in(directory.resolve("ca")))) {
       var admin = AdminServiceGrpc.newBlockingStub(asking(viewer, pair.follower));
       assertThat(admin.listGroups(LIST)).isNotNull();
-      assertThatThrownBy(() -> admin.createGroup(SecuredApiFixture.create("web"))).hasMessageStartingWith("PERMISSION_DENIED");
+      assertThatThrownBy(() -> admin.createGroup(SecuredApiFixture.create("web")))
+          .hasMessageStartingWith("PERMISSION_DENIED");
     }
     assertThat(String.join("\n", pair.leader.audit)).contains("alice (certificate)", "bob (token)");
-    assertThatThrownBy(() -> AdminServiceGrpc.newBlockingStub(asking(Credentials.NONE, pair.follower)).listGroups(LIST)).hasMessageStartingWith("UNAUTHENTICATED");
+    assertThatThrownBy(
+            () ->
+                AdminServiceGrpc.newBlockingStub(asking(Credentials.NONE, pair.follower))
+                    .listGroups(LIST))
+        .hasMessageStartingWith("UNAUTHENTICATED");
   }
 
   @Test
   void aPlaintextTunnelCannotAssertAnIdentity() throws Exception {
     byte[] certificate = startWithTls(TlsMode.ACCEPT).keys().chain().get(0).getEncoded();
     ReceivedMessages<RelayFrame> frames = new ReceivedMessages<>();
-    RelayGrpc.newStub(connect(Credentials.NONE, pair.raftPort.getPort())).tunnel(frames)
-        .onNext(RelayFrame.newBuilder().setOpen(RelayOpen.newBuilder().setMethod(AdminServiceGrpc.getListGroupsMethod().getFullMethodName())
-            .setTls(true).addCertificates(ByteString.copyFrom(certificate))).build());
+    RelayGrpc.newStub(connect(Credentials.NONE, pair.raftPort.getPort()))
+        .tunnel(frames)
+        .onNext(
+            RelayFrame.newBuilder()
+                .setOpen(
+                    RelayOpen.newBuilder()
+                        .setMethod(AdminServiceGrpc.getListGroupsMethod().getFullMethodName())
+                        .setTls(true)
+                        .addCertificates(ByteString.copyFrom(certificate)))
+                .build());
     assertThat(frames.failure().status()).isEqualTo(Status.Code.PERMISSION_DENIED);
   }
 
@@ -249,21 +289,27 @@ assertThat(status.getSerializedSize()).isGreaterThan(id.length());
     for (String name : List.of("coordinator", "alice")) {
       authority.issue(name, List.of("127.0.0.1"), tomorrow, directory.resolve(name));
     }
-    TrustSettings trust = new TrustSettings(Credentials.in(directory.resolve("coordinator")), mode, List.of("coordinator"));
+    TrustSettings trust =
+        new TrustSettings(
+            Credentials.in(directory.resolve("coordinator")), mode, List.of("coordinator"));
     pair = new RelayPair(trust, ClientLimits.DEFAULT).accepting();
     return Credentials.in(directory.resolve("alice"));
   }
 
   private ManagedChannel connect(Credentials credentials, int port) {
-    channels.add(new Dialer(credentials).open(NettyChannelBuilder.forAddress("127.0.0.1", port).flowControlWindow(1 << 20)));
+    channels.add(
+        new Dialer(credentials)
+            .open(NettyChannelBuilder.forAddress("127.0.0.1", port).flowControlWindow(1 << 20)));
     return channels.get(channels.size() - 1);
   }
 
   private Channel asking(Credentials credentials, FakeCoordinator target) {
     Metadata relay = new Metadata();
     relay.put(Dialer.RELAY, "true");
-    return ClientInterceptors.intercept(connect(credentials, target.server.port()),
-        MetadataUtils.newAttachHeadersInterceptor(relay), MetadataUtils.newCaptureMetadataInterceptor(headers, trailers));
+    return ClientInterceptors.intercept(
+        connect(credentials, target.server.port()),
+        MetadataUtils.newAttachHeadersInterceptor(relay),
+        MetadataUtils.newCaptureMetadataInterceptor(headers, trailers));
   }
 
   private ClientCallStreamObserver<AgentMessage> open(Channel client) {
@@ -273,14 +319,22 @@ assertThat(status.getSerializedSize()).isGreaterThan(id.length());
     return out;
   }
 
-  private static ClientCallStreamObserver<AgentMessage> sendOpen(Channel client, ReceivedMessages<CoordinatorMessage> responses) {
+  private static ClientCallStreamObserver<AgentMessage> sendOpen(
+      Channel client, ReceivedMessages<CoordinatorMessage> responses) {
     StreamObserver<AgentMessage> out = SessionServiceGrpc.newStub(client).session(responses);
     out.onNext(openMessage());
     return (ClientCallStreamObserver<AgentMessage>) out;
   }
 
   private static AgentMessage openMessage() {
-    return AgentMessage.newBuilder().setOpen(Open.newBuilder().setProtocolMin(1).setProtocolMax(1).setAgentId("agent").setStreamNumber(1)).build();
+    return AgentMessage.newBuilder()
+        .setOpen(
+            Open.newBuilder()
+                .setProtocolMin(1)
+                .setProtocolMax(1)
+                .setAgentId("agent")
+                .setStreamNumber(1))
+        .build();
   }
 
   private void assertRelayFailed() {
@@ -289,7 +343,11 @@ assertThat(status.getSerializedSize()).isGreaterThan(id.length());
   }
 
   private static void assertRedirected(Channel client) {
-    assertThatThrownBy(() -> AdminServiceGrpc.newBlockingStub(client).withDeadlineAfter(Duration.ofSeconds(30)).listGroups(LIST))
+    assertThatThrownBy(
+            () ->
+                AdminServiceGrpc.newBlockingStub(client)
+                    .withDeadlineAfter(Duration.ofSeconds(30))
+                    .listGroups(LIST))
         .hasMessageContaining("did not execute the request; send it to coordinator n1");
   }
 }

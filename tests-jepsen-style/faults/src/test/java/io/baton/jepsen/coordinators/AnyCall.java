@@ -1,30 +1,30 @@
 package io.baton.jepsen.coordinators;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
 import io.baton.proto.v1.AgentMessage;
-import java.util.ArrayList;
+import io.baton.proto.v1.Open;
+import io.baton.proto.v1.RequestId;
+import io.baton.proto.v1.TransferLeadershipRequest;
+import io.baton.proto.v1.WatchRequest;
+import io.baton.testing.Checkout;
+import io.baton.tls.Dialer;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
-import io.baton.testing.Checkout;
 import io.grpc.ClientCall;
-import java.util.concurrent.CompletableFuture;
-import io.baton.tls.Dialer;
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import java.nio.file.Files;
-import java.util.List;
-import java.util.regex.Matcher;
-import com.google.protobuf.Message;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.baton.proto.v1.Open;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import io.baton.proto.v1.RequestId;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
-import java.util.stream.Stream;
-import io.baton.proto.v1.TransferLeadershipRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
-import io.baton.proto.v1.WatchRequest;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A call of any method of the gRPC API, which asks for a relay. */
 record AnyCall(MethodDescriptor<?, ?> method, Message request) {
@@ -38,12 +38,15 @@ record AnyCall(MethodDescriptor<?, ?> method, Message request) {
   /** Returns the methods of all services in the protocol files. */
   static List<MethodDescriptor<?, ?>> methods() throws Exception {
     List<MethodDescriptor<?, ?>> methods = new ArrayList<>();
-    try (Stream<Path> files = Files.list(Checkout.root().resolve("proto/src/main/protobuf/baton/v1"))) {
+    try (Stream<Path> files =
+        Files.list(Checkout.root().resolve("proto/src/main/protobuf/baton/v1"))) {
       for (Path file : files.sorted().toList()) {
         Matcher service = Pattern.compile("(?m)^service (\\w+)").matcher(Files.readString(file));
         while (service.find()) {
           Class<?> stubs = Class.forName("io.baton.proto.v1." + service.group(1) + "Grpc");
-          methods.addAll(((ServiceDescriptor) stubs.getMethod("getServiceDescriptor").invoke(null)).getMethods());
+          methods.addAll(
+              ((ServiceDescriptor) stubs.getMethod("getServiceDescriptor").invoke(null))
+                  .getMethods());
         }
       }
     }
@@ -57,15 +60,25 @@ record AnyCall(MethodDescriptor<?, ?> method, Message request) {
     for (FieldDescriptor field : request.getDescriptorForType().getFields()) {
       Object empty = request.getField(field);
       if (empty instanceof RequestId) {
-        request.setField(field, RequestId.newBuilder().setClient(UUID.randomUUID().toString()).setSequence(1).build());
-      } else if (empty instanceof String && (field.getName().matches("group|name|secret") || request instanceof TransferLeadershipRequest.Builder)) {
+        request.setField(
+            field,
+            RequestId.newBuilder().setClient(UUID.randomUUID().toString()).setSequence(1).build());
+      } else if (empty instanceof String
+          && (field.getName().matches("group|name|secret")
+              || request instanceof TransferLeadershipRequest.Builder)) {
         request.setField(field, name);
       }
     }
     if (request instanceof WatchRequest.Builder watch) {
       watch.setFromRevision(1);
     } else if (request instanceof AgentMessage.Builder message) {
-      message.setOpen(Open.newBuilder().setProtocolMin(1).setProtocolMax(1).setAgentId(UUID.randomUUID().toString()).setStreamNumber(1).setSession(1));
+      message.setOpen(
+          Open.newBuilder()
+              .setProtocolMin(1)
+              .setProtocolMax(1)
+              .setAgentId(UUID.randomUUID().toString())
+              .setStreamNumber(1)
+              .setSession(1));
     }
     return new AnyCall(method, request.build());
   }
@@ -76,27 +89,34 @@ record AnyCall(MethodDescriptor<?, ?> method, Message request) {
 
   private <Q, A> Result call(Channel channel, MethodDescriptor<Q, A> typed) {
     CompletableFuture<Result> result = new CompletableFuture<>();
-    ClientCall<Q, A> call = channel.newCall(typed, CallOptions.DEFAULT.withDeadlineAfter(Coordinators.TIMEOUT));
+    ClientCall<Q, A> call =
+        channel.newCall(typed, CallOptions.DEFAULT.withDeadlineAfter(Coordinators.TIMEOUT));
     Metadata asking = new Metadata();
     asking.put(Dialer.RELAY, "true");
-    call.start(new ClientCall.Listener<>() {
-      private boolean relayed;
+    call.start(
+        new ClientCall.Listener<>() {
+          private boolean relayed;
 
-      @Override
-      public void onHeaders(Metadata headers) {
-        relayed = headers.containsKey(Dialer.RELAYED);
-      }
+          @Override
+          public void onHeaders(Metadata headers) {
+            relayed = headers.containsKey(Dialer.RELAYED);
+          }
 
-      @Override
-      public void onMessage(A response) {
-        result.complete(new Result("OK", response.toString(), relayed));
-      }
+          @Override
+          public void onMessage(A response) {
+            result.complete(new Result("OK", response.toString(), relayed));
+          }
 
-      @Override
-      public void onClose(Status status, Metadata trailers) {
-        result.complete(new Result(status.getCode() + ": " + status.getDescription(), "", trailers.containsKey(Dialer.RELAYED)));
-      }
-    }, asking);
+          @Override
+          public void onClose(Status status, Metadata trailers) {
+            result.complete(
+                new Result(
+                    status.getCode() + ": " + status.getDescription(),
+                    "",
+                    trailers.containsKey(Dialer.RELAYED)));
+          }
+        },
+        asking);
     call.request(1);
     call.sendMessage(typed.parseRequest(request.toByteString().newInput()));
     if (typed.getType().clientSendsOneMessage()) {

@@ -1,17 +1,18 @@
 package io.baton.jepsen.coordinators;
 
-import io.baton.testing.Area;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.baton.jepsen.net.FaultRepair;
-import java.util.List;
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.jepsen.testbed.WithTestbed;
+import io.baton.testing.Area;
 import io.baton.testing.Need;
 import io.baton.testing.Requires;
+import io.baton.testing.Tier;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.baton.jepsen.testbed.Testbed;
-import io.baton.testing.Tier;
 import org.junit.jupiter.api.Timeout;
-import io.baton.jepsen.testbed.WithTestbed;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Blocks the path between the two followers, which only the next leader would need. */
 @Timeout(600)
@@ -30,8 +31,10 @@ final class PeerPathsIT {
 
     assertThat(problems.awaitProblem("raft-unreachable n3").text()).startsWith("n2 cannot reach");
     assertThat(problems.awaitProblem("peer-unreachable n2").text()).startsWith("n3 cannot reach");
-    assertThat(testbed.shell().run("baton status --check --timeout 1m || echo exit=$?")).contains("exit=10");
-    assertThat(testbed.shell().run("baton doctor --timeout 20s || true")).containsOnlyOnce("Raft port of n3");
+    assertThat(testbed.shell().run("baton status --check --timeout 1m || echo exit=$?"))
+        .contains("exit=10");
+    assertThat(testbed.shell().run("baton doctor --timeout 20s || true"))
+        .containsOnlyOnce("Raft port of n3");
 
     partition.repair();
     problems.awaitNone("raft-unreachable");

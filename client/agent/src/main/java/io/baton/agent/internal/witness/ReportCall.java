@@ -54,10 +54,10 @@ final class ReportCall {
   private ReportCall() {}
 
   /**
- * Sends the secret to the coordinator at {@code host:port}, on a new connection.
- *
- * @param relay whether a follower should pass the report to the leader
- */
+   * Sends the secret to the coordinator at {@code host:port}, on a new connection.
+   *
+   * @param relay whether a follower should pass the report to the leader
+   */
   static Result send(String address, String secret, boolean relay) throws IOException {
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(resolve(address), TIMEOUT_MILLIS);
@@ -85,9 +85,9 @@ final class ReportCall {
     writeHeader(headers, ":authority", address.length() <= MAX_STRING_BYTES ? address : "baton");
     writeHeader(headers, "content-type", "application/grpc");
     writeHeader(headers, "te", "trailers");
-if (relay) {
-writeHeader(headers, "baton-relay", "true");
-}
+    if (relay) {
+      writeHeader(headers, "baton-relay", "true");
+    }
 
     ByteArrayOutputStream message = new ByteArrayOutputStream();
     message.write(new byte[] {0, 0, 0, 0, (byte) (secret.length() + 2), SECRET_TAG});

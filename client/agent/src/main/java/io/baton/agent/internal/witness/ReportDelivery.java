@@ -66,10 +66,10 @@ final class ReportDelivery {
 
     @Override
     public void run() {
-boolean relay = false;
+      boolean relay = false;
       do {
         ReportCall.Result result = attempt(relay);
-relay = true;
+        relay = true;
         if (result != ReportCall.Result.RETRY) {
           finish(result);
           return;

@@ -1,7 +1,5 @@
 package io.baton.cli.command.access;
 
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 import io.baton.cli.bundle.CaDirectory;
 import io.baton.cli.bundle.Issuance;
 import io.baton.cli.bundle.Renewal;
@@ -14,8 +12,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Renews the certificates of a CA directory. Does not connect to the cluster. */
@@ -32,8 +32,12 @@ public final class CertsRenewCommand implements Runnable {
   @Parameters(paramLabel = "NAME", arity = "0..*", description = "Renew only these names.")
   List<String> names = new ArrayList<>();
 
-@Option(names = "--shared-name", paramLabel = "HOST", split = ",", description = "Replace the names that all coordinators' certificates share. '' removes them.")
-@Nullable List<String> sharedNames;
+  @Option(
+      names = "--shared-name",
+      paramLabel = "HOST",
+      split = ",",
+      description = "Replace the names that all coordinators' certificates share. '' removes them.")
+  @Nullable List<String> sharedNames;
 
   @Mixin CaOptions ca = new CaOptions();
 
@@ -56,9 +60,9 @@ public final class CertsRenewCommand implements Runnable {
           "Renewed the CA until %s. Its key is the same. Also copy its ca.crt to any client that is not listed here."
               .formatted(directory.authority().certificate().getNotAfter().toInstant()));
     }
-if (sharedNames != null) {
-directory.setSharedNames(sharedNames);
-}
+    if (sharedNames != null) {
+      directory.setSharedNames(sharedNames);
+    }
     Instant expiry = directory.authority().expiry(until);
     if (expiry.isBefore(until)) {
       context.notice(

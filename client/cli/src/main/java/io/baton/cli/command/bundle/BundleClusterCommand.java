@@ -47,8 +47,13 @@ public final class BundleClusterCommand implements Runnable {
       description = "Name of the cluster. Default: baton- and six random digits.")
   String name = "";
 
-@Option(names = "--shared-name", paramLabel = "HOST", split = ",", description = "A name or IP address for all coordinators' certificates, such as a load balancer's.")
-List<String> sharedNames = new ArrayList<>();
+  @Option(
+      names = "--shared-name",
+      paramLabel = "HOST",
+      split = ",",
+      description =
+          "A name or IP address for all coordinators' certificates, such as a load balancer's.")
+  List<String> sharedNames = new ArrayList<>();
 
   @Mixin CaOptions ca = new CaOptions();
 
@@ -67,7 +72,8 @@ List<String> sharedNames = new ArrayList<>();
         name.isEmpty() ? "baton-" + UUID.randomUUID().toString().substring(0, 6) : name;
     ClusterLayout layout = new ClusterLayout(cluster, CoordinatorHost.parse(hosts), true);
     try {
-      NewCluster.write(layout, sharedNames, ca.directory(), Instant.now().plus(Renewal.CA_VALIDITY), ca.until());
+      NewCluster.write(
+          layout, sharedNames, ca.directory(), Instant.now().plus(Renewal.CA_VALIDITY), ca.until());
     } catch (FileAlreadyExistsException e) {
       throw new CommandFailure(
           ExitCode.PRECONDITION,

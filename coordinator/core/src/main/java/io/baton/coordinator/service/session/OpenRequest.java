@@ -17,19 +17,28 @@ public record OpenRequest(
     long session,
     String clusterId,
     String account,
-    boolean forOneCommand, boolean canUseRelay) {
+    boolean forOneCommand,
+    boolean canUseRelay) {
   /** Creates the request of an agent that cannot use a relay. */
-  public OpenRequest(String agentId, long streamNumber, long session, String clusterId, String account, boolean forOneCommand) {
+  public OpenRequest(
+      String agentId,
+      long streamNumber,
+      long session,
+      String clusterId,
+      String account,
+      boolean forOneCommand) {
     this(agentId, streamNumber, session, clusterId, account, forOneCommand, false);
   }
 
   /** Returns a copy that says whether the agent can use a relay, which its call's headers tell. */
   public OpenRequest withRelay(boolean canUse) {
-    return new OpenRequest(agentId, streamNumber, session, clusterId, account, forOneCommand, canUse);
+    return new OpenRequest(
+        agentId, streamNumber, session, clusterId, account, forOneCommand, canUse);
   }
 
   /** Returns a copy with the account of the authenticated caller. */
   public OpenRequest withAccount(String name) {
-    return new OpenRequest(agentId, streamNumber, session, clusterId, name, forOneCommand, canUseRelay);
+    return new OpenRequest(
+        agentId, streamNumber, session, clusterId, name, forOneCommand, canUseRelay);
   }
 }

@@ -1,12 +1,12 @@
 package io.baton.coordinator.raft.fitness;
 
+import io.baton.coordinator.service.Ticker;
+import io.baton.coordinator.service.port.LogStatus;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import io.baton.coordinator.service.port.LogStatus;
 import java.util.Map;
 import java.util.Set;
-import io.baton.coordinator.service.Ticker;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -25,7 +25,10 @@ public final class PeerPaths {
   private static final long CONTACT_MILLIS = 3_000;
 
   /** The ports at which coordinators call each other. */
-  public enum Port { API, RAFT }
+  public enum Port {
+    API,
+    RAFT
+  }
 
   private record Path(String peer, Port port) {}
 
@@ -46,7 +49,10 @@ public final class PeerPaths {
     if (works) {
       failing.remove(new Path(peer, port));
     } else {
-      failing.merge(new Path(peer, port), new Failures(now, now), (old, fresh) -> new Failures(old.firstNanos(), now));
+      failing.merge(
+          new Path(peer, port),
+          new Failures(now, now),
+          (old, fresh) -> new Failures(old.firstNanos(), now));
     }
   }
 
@@ -60,7 +66,9 @@ public final class PeerPaths {
     return failing.entrySet().stream()
         .filter(each -> each.getKey().port() == port)
         .filter(each -> each.getValue().lastNanos() - each.getValue().firstNanos() >= BROKEN_NANOS)
-        .map(each -> each.getKey().peer()).sorted().toList();
+        .map(each -> each.getKey().peer())
+        .sorted()
+        .toList();
   }
 
   /** Must be called every few seconds. */
@@ -70,19 +78,26 @@ public final class PeerPaths {
       // A leader does not test its Raft connections, because it uses them.
       failing.keySet().removeIf(path -> path.port() == Port.RAFT);
       inContact.add(self);
-      log.peers().stream().filter(peer -> peer.silentMillis() >= 0 && peer.silentMillis() < CONTACT_MILLIS).forEach(peer -> inContact.add(peer.id()));
+      log.peers().stream()
+          .filter(peer -> peer.silentMillis() >= 0 && peer.silentMillis() < CONTACT_MILLIS)
+          .forEach(peer -> inContact.add(peer.id()));
     }
     contactSinceNanos.keySet().retainAll(inContact);
     inContact.forEach(id -> contactSinceNanos.putIfAbsent(id, ticker.nanos()));
-    failing.keySet().removeIf(path -> log.peers().stream().noneMatch(peer -> peer.id().equals(path.peer())));
+    failing
+        .keySet()
+        .removeIf(path -> log.peers().stream().noneMatch(peer -> peer.id().equals(path.peer())));
   }
 
   /**
    * Returns those of a reporter's unreachable peers that no outage of either end explains. Only a
    * leader confirms any.
    */
-  public synchronized List<String> confirmed(String reporter, List<String> unreachable, long reportedNanos) {
-    return unreachable.stream().filter(peer -> wasSettled(reporter, reportedNanos) && wasSettled(peer, reportedNanos)).toList();
+  public synchronized List<String> confirmed(
+      String reporter, List<String> unreachable, long reportedNanos) {
+    return unreachable.stream()
+        .filter(peer -> wasSettled(reporter, reportedNanos) && wasSettled(peer, reportedNanos))
+        .toList();
   }
 
   private boolean wasSettled(String id, long atNanos) {

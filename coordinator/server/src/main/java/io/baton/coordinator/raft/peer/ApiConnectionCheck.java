@@ -1,18 +1,18 @@
 package io.baton.coordinator.raft.peer;
 
-import java.util.concurrent.ConcurrentHashMap;
+import io.baton.coordinator.raft.RaftPeers;
+import io.baton.coordinator.raft.fitness.PeerPaths;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthGrpc;
-import java.util.List;
-import io.grpc.ManagedChannel;
-import io.baton.coordinator.raft.fitness.PeerPaths;
-import org.apache.ratis.protocol.RaftPeer;
-import io.baton.coordinator.raft.RaftPeers;
-import java.util.Set;
-import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.protocol.RaftPeer;
 
 /**
  * Tests the connections to the other voters' API ports, and replaces those that are silent. It
@@ -45,25 +45,29 @@ public final class ApiConnectionCheck {
   }
 
   private void test(String id, ManagedChannel channel) {
-    HealthGrpc.newStub(channel).withExecutor(Runnable::run).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-        .check(HealthCheckRequest.getDefaultInstance(), new StreamObserver<>() {
-          @Override
-          public void onNext(HealthCheckResponse any) {}
+    HealthGrpc.newStub(channel)
+        .withExecutor(Runnable::run)
+        .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        .check(
+            HealthCheckRequest.getDefaultInstance(),
+            new StreamObserver<>() {
+              @Override
+              public void onNext(HealthCheckResponse any) {}
 
-          @Override
-          public void onError(Throwable error) {
-            Status.Code code = Status.fromThrowable(error).getCode();
-            if (code == Status.Code.DEADLINE_EXCEEDED) {
-              channel.enterIdle(); // Calls in flight stay on the old connection.
-            }
-            finish(id, code == Status.Code.RESOURCE_EXHAUSTED);
-          }
+              @Override
+              public void onError(Throwable error) {
+                Status.Code code = Status.fromThrowable(error).getCode();
+                if (code == Status.Code.DEADLINE_EXCEEDED) {
+                  channel.enterIdle(); // Calls in flight stay on the old connection.
+                }
+                finish(id, code == Status.Code.RESOURCE_EXHAUSTED);
+              }
 
-          @Override
-          public void onCompleted() {
-            finish(id, true);
-          }
-        });
+              @Override
+              public void onCompleted() {
+                finish(id, true);
+              }
+            });
   }
 
   private void finish(String id, boolean responded) {

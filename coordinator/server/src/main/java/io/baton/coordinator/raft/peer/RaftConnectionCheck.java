@@ -53,19 +53,22 @@ public final class RaftConnectionCheck {
     this.timeouts = timeouts;
   }
 
-  /** Returns whether the connections to the peer with the given Raft ID work. May block for several seconds. */
+  /**
+   * Returns whether the connections to the peer with the given Raft ID work. May block for several
+   * seconds.
+   */
   public boolean run(String peer) {
     RaftPeerId id = RaftPeerId.valueOf(peer);
     try {
       if (channels(id).stream().allMatch(this::works)) {
-return true;
-}
-proxies.resetProxy(id);
+        return true;
+      }
+      proxies.resetProxy(id);
     } catch (IOException | RuntimeException e) {
       // Ratis is closing, or has not registered a new peer yet.
       LOG.debug("cannot check the Raft connections to {}", peer, e);
     }
-return false;
+    return false;
   }
 
   public List<ManagedChannel> channels(RaftPeerId peer) throws IOException {

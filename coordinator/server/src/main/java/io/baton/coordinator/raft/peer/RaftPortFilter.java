@@ -1,8 +1,8 @@
 package io.baton.coordinator.raft.peer;
 
-import io.baton.internal.v1.RelayGrpc;
 import io.baton.coordinator.security.AuditLog;
 import io.baton.coordinator.security.TrustSettings;
+import io.baton.internal.v1.RelayGrpc;
 import io.baton.tls.Audit;
 import io.baton.tls.Keys;
 import java.security.cert.CertificateException;
@@ -25,9 +25,10 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restricts the Raft port to coordinators, for the Raft protocol and relayed calls. Ratis also serves its client
- * and admin services on this port. They would let anyone who can reach it write entries, change the
- * membership, or delete the group and its files (Ratis pitfall 21). Baton uses neither service.
+ * Restricts the Raft port to coordinators, for the Raft protocol and relayed calls. Ratis also
+ * serves its client and admin services on this port. They would let anyone who can reach it write
+ * entries, change the membership, or delete the group and its files (Ratis pitfall 21). Baton uses
+ * neither service.
  *
  * <p>Binding those services to loopback instead would need two more ports, and would still let
  * local processes write to the log.
@@ -64,7 +65,7 @@ public final class RaftPortFilter implements ServerInterceptor {
       RaftPeerId self,
       TrustSettings trust,
       int limit,
-RelayService relay,
+      RelayService relay,
       BooleanSupplier isFollower,
       Runnable onAppendStreamClosed) {
     Parameters parameters = new Parameters();
@@ -76,7 +77,7 @@ RelayService relay,
         (builder, types) ->
             builder
                 .protocolNegotiator(new RaftNegotiator(trust.credentials(), connections))
-.addService(relay.definition())
+                .addService(relay.definition())
                 .intercept(new RaftPortFilter(self, trust, audit, onAppendStreamClosed))
                 .callExecutor(new AppendExecutorSupplier(isFollower)));
     PeerTransport.setClientCredentials(parameters, trust.outboundCredentials());
@@ -84,17 +85,17 @@ RelayService relay,
   }
 
   /**
-   * Runs relayed calls, and the appends of a follower, on the thread that read them. Other calls run on a thread pool,
-   * because votes wait for the disk, and a candidate or leader must first wait until it has stepped
-   * down.
+   * Runs relayed calls, and the appends of a follower, on the thread that read them. Other calls
+   * run on a thread pool, because votes wait for the disk, and a candidate or leader must first
+   * wait until it has stepped down.
    */
   private record AppendExecutorSupplier(BooleanSupplier isFollower)
       implements ServerCallExecutorSupplier {
     @Override
     public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
-if (RelayGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName())) {
-return Runnable::run;
-}
+      if (RelayGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName())) {
+        return Runnable::run;
+      }
       return APPEND_ENTRIES.equals(call.getMethodDescriptor().getFullMethodName())
           ? task -> PeerTransport.run(task, isFollower.getAsBoolean())
           : null;
@@ -118,9 +119,9 @@ return Runnable::run;
     if (APPEND_ENTRIES.equals(method.getFullMethodName())) {
       return new RecipientCheck<>(call, self, new CloseListener<>(next.startCall(call, headers)));
     }
-if (RelayGrpc.SERVICE_NAME.equals(method.getServiceName())) {
-return next.startCall(call, headers);
-}
+    if (RelayGrpc.SERVICE_NAME.equals(method.getServiceName())) {
+      return next.startCall(call, headers);
+    }
     if (RAFT_SERVICE.equals(method.getServiceName())) {
       return new RecipientCheck<>(call, self, next.startCall(call, headers));
     }

@@ -1,19 +1,19 @@
 package io.baton.coordinator.raft.peer;
 
-import io.grpc.Attributes;
-import java.io.ByteArrayInputStream;
-import org.apache.ratis.thirdparty.io.grpc.Grpc;
-import java.io.InputStream;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.jspecify.annotations.Nullable;
 import io.baton.internal.v1.RelayFrame;
 import io.baton.internal.v1.RelayGrpc;
-import javax.net.ssl.SSLSession;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import io.grpc.Attributes;
 import io.grpc.ServerCallHandler;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import javax.net.ssl.SSLSession;
+import org.apache.ratis.thirdparty.io.grpc.Grpc;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the tunnels of relayed calls on the Raft port. Followers reach a leader there even if its
@@ -29,10 +29,14 @@ public final class RelayService {
   }
 
   ServerServiceDefinition definition() {
-    MethodDescriptor<RelayFrame, RelayFrame> method = MethodDescriptor.newBuilder(new FrameMarshaller(), new FrameMarshaller())
-        .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
-        .setFullMethodName(RelayGrpc.getTunnelMethod().getFullMethodName()).build();
-    return ServerServiceDefinition.builder(RelayGrpc.SERVICE_NAME).addMethod(method, (call, headers) -> start(call)).build();
+    MethodDescriptor<RelayFrame, RelayFrame> method =
+        MethodDescriptor.newBuilder(new FrameMarshaller(), new FrameMarshaller())
+            .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+            .setFullMethodName(RelayGrpc.getTunnelMethod().getFullMethodName())
+            .build();
+    return ServerServiceDefinition.builder(RelayGrpc.SERVICE_NAME)
+        .addMethod(method, (call, headers) -> start(call))
+        .build();
   }
 
   private ServerCall.Listener<RelayFrame> start(ServerCall<RelayFrame, RelayFrame> call) {
@@ -65,53 +69,81 @@ public final class RelayService {
     }
 
     @Override
-    public void request(int frames) { call.request(frames); }
-
-    @Override
-    public void sendHeaders(io.grpc.Metadata headers) { call.sendHeaders(new Metadata()); }
-
-    @Override
-    public void sendMessage(RelayFrame frame) { call.sendMessage(frame); }
-
-    @Override
-    public void close(io.grpc.Status status, io.grpc.Metadata trailers) {
-      call.close(Status.fromCodeValue(status.getCode().value()).withDescription(status.getDescription()), new Metadata());
+    public void request(int frames) {
+      call.request(frames);
     }
 
     @Override
-    public boolean isReady() { return call.isReady(); }
+    public void sendHeaders(io.grpc.Metadata headers) {
+      call.sendHeaders(new Metadata());
+    }
 
     @Override
-    public boolean isCancelled() { return call.isCancelled(); }
+    public void sendMessage(RelayFrame frame) {
+      call.sendMessage(frame);
+    }
+
+    @Override
+    public void close(io.grpc.Status status, io.grpc.Metadata trailers) {
+      call.close(
+          Status.fromCodeValue(status.getCode().value()).withDescription(status.getDescription()),
+          new Metadata());
+    }
+
+    @Override
+    public boolean isReady() {
+      return call.isReady();
+    }
+
+    @Override
+    public boolean isCancelled() {
+      return call.isCancelled();
+    }
 
     @Override
     public Attributes getAttributes() {
       SSLSession tls = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-      return tls == null ? Attributes.EMPTY : Attributes.newBuilder().set(io.grpc.Grpc.TRANSPORT_ATTR_SSL_SESSION, tls).build();
+      return tls == null
+          ? Attributes.EMPTY
+          : Attributes.newBuilder().set(io.grpc.Grpc.TRANSPORT_ATTR_SSL_SESSION, tls).build();
     }
 
     @Override
-    public io.grpc.MethodDescriptor<RelayFrame, RelayFrame> getMethodDescriptor() { return RelayGrpc.getTunnelMethod(); }
+    public io.grpc.MethodDescriptor<RelayFrame, RelayFrame> getMethodDescriptor() {
+      return RelayGrpc.getTunnelMethod();
+    }
   }
 
   private static final class ShadedListener extends ServerCall.Listener<RelayFrame> {
     private final io.grpc.ServerCall.Listener<RelayFrame> listener;
 
-    ShadedListener(io.grpc.ServerCall.Listener<RelayFrame> listener) { this.listener = listener; }
+    ShadedListener(io.grpc.ServerCall.Listener<RelayFrame> listener) {
+      this.listener = listener;
+    }
 
     @Override
-    public void onMessage(RelayFrame frame) { listener.onMessage(frame); }
+    public void onMessage(RelayFrame frame) {
+      listener.onMessage(frame);
+    }
 
-@Override
-public void onHalfClose() { listener.onHalfClose(); }
+    @Override
+    public void onHalfClose() {
+      listener.onHalfClose();
+    }
 
-@Override
-public void onReady() { listener.onReady(); }
+    @Override
+    public void onReady() {
+      listener.onReady();
+    }
 
-@Override
-public void onCancel() { listener.onCancel(); }
+    @Override
+    public void onCancel() {
+      listener.onCancel();
+    }
 
-@Override
-public void onComplete() { listener.onComplete(); }
-}
+    @Override
+    public void onComplete() {
+      listener.onComplete();
+    }
+  }
 }

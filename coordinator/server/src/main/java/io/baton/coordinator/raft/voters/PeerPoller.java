@@ -1,10 +1,10 @@
 package io.baton.coordinator.raft.voters;
 
-import io.baton.coordinator.raft.peer.ApiConnectionCheck;
 import io.baton.coordinator.raft.DaemonThreads;
 import io.baton.coordinator.raft.RaftPeers;
 import io.baton.coordinator.raft.RatisLog;
 import io.baton.coordinator.raft.VoterId;
+import io.baton.coordinator.raft.peer.ApiConnectionCheck;
 import io.baton.coordinator.raft.peer.PeerClients;
 import io.baton.internal.v1.Description;
 import java.util.HashMap;
@@ -29,14 +29,17 @@ public final class PeerPoller implements AutoCloseable {
   /** Starts polling. The Raft log must already be started. */
   public PeerPoller(RatisLog log, PeerClients peers, RatisVoterChanges changes) {
     AutomaticRejoin rejoin = new AutomaticRejoin(changes);
-ApiConnectionCheck connections = new ApiConnectionCheck(peers);
+    ApiConnectionCheck connections = new ApiConnectionCheck(peers);
     var unused =
         thread.scheduleWithFixedDelay(
             () -> {
-peers.paths().observe(log.status());
-connections.run(log.voters().stream().filter(peer -> !peer.getId().equals(log.division().getId())).toList());
-poll(log, peers, rejoin);
-},
+              peers.paths().observe(log.status());
+              connections.run(
+                  log.voters().stream()
+                      .filter(peer -> !peer.getId().equals(log.division().getId()))
+                      .toList());
+              poll(log, peers, rejoin);
+            },
             POLL_INTERVAL_SECONDS,
             POLL_INTERVAL_SECONDS,
             TimeUnit.SECONDS);

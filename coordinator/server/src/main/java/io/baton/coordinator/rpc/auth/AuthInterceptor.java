@@ -1,6 +1,5 @@
 package io.baton.coordinator.rpc.auth;
 
-import java.security.cert.X509Certificate;
 import io.baton.coordinator.rpc.GrpcErrors;
 import io.baton.coordinator.security.AuditLog;
 import io.baton.coordinator.security.ClientLimits;
@@ -25,6 +24,7 @@ import io.grpc.ServerTransportFilter;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -80,18 +80,18 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     volatile boolean anonymousAudited;
     final boolean tls;
 
-/** Null for a relayed call, whose connection the follower counts. */
+    /** Null for a relayed call, whose connection the follower counts. */
     final ClientQuotas.@Nullable ConnectionPermit permit;
 
     ConnectionState(String address, boolean tls, ClientQuotas.@Nullable ConnectionPermit permit) {
-this.tls = tls;
+      this.tls = tls;
       this.permit = permit;
       anonymous = Caller.anonymous(address);
     }
 
-boolean isWithinLimit() {
-return permit == null || permit.isWithinLimit();
-}
+    boolean isWithinLimit() {
+      return permit == null || permit.isWithinLimit();
+    }
   }
 
   /**
@@ -155,7 +155,7 @@ return permit == null || permit.isWithinLimit();
             .orElseThrow(
                 () -> reject(Caller.anonymous(address), "connect", quotas.tooManyConnections()));
     boolean tls = attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) != null;
-ConnectionState state = new ConnectionState(address, tls, permit);
+    ConnectionState state = new ConnectionState(address, tls, permit);
     return attributes.toBuilder().set(CONNECTION_STATE, state).build();
   }
 
@@ -173,8 +173,8 @@ ConnectionState state = new ConnectionState(address, tls, permit);
     String method = call.getMethodDescriptor().getFullMethodName();
     try {
       Caller caller = admit(call.getAttributes(), headers, method);
-String client = quotaKey(caller);
-Optional<ErrorDetail> quotaError = quotas.beginCall(client, maxCalls(caller));
+      String client = quotaKey(caller);
+      Optional<ErrorDetail> quotaError = quotas.beginCall(client, maxCalls(caller));
       if (quotaError.isPresent()) {
         throw reject(caller, method, quotaError.get());
       }
@@ -249,10 +249,20 @@ Optional<ErrorDetail> quotaError = quotas.beginCall(client, maxCalls(caller));
     if (!trust.credentials().isSecure() || Permissions.isPublic(method)) {
       return state.anonymous;
     }
-    Caller caller = byCertificate(state, connection).orElseThrow(() -> reject(state.anonymous, method, Objects.requireNonNull(state.lastFailure).why()));
+    Caller caller =
+        byCertificate(state, connection)
+            .orElseThrow(
+                () ->
+                    reject(
+                        state.anonymous, method, Objects.requireNonNull(state.lastFailure).why()));
     String token = headers.get(Dialer.AUTHORIZATION);
     if (state.tls && token != null) {
-      return byToken(caller, token).orElseThrow(() -> caughtUp ? reject(state.anonymous, method, Permissions.unknownToken()) : notCaughtUp());
+      return byToken(caller, token)
+          .orElseThrow(
+              () ->
+                  caughtUp
+                      ? reject(state.anonymous, method, Permissions.unknownToken())
+                      : notCaughtUp());
     }
     if (!caller.isAuthenticated() && trust.requiresAuthentication()) {
       throw reject(caller, method, Permissions.missingCredentials());
@@ -268,7 +278,8 @@ Optional<ErrorDetail> quotaError = quotas.beginCall(client, maxCalls(caller));
   private Optional<Caller> byCertificate(ConnectionState state, Attributes connection) {
     Caller known = state.tls ? state.certified : state.anonymous;
     VerificationFailure last = state.lastFailure;
-    if (known != null || (last != null && System.nanoTime() - last.atNanos() < FAILURE_CACHE_NANOS)) {
+    if (known != null
+        || (last != null && System.nanoTime() - last.atNanos() < FAILURE_CACHE_NANOS)) {
       return Optional.ofNullable(known);
     }
     SSLSession tls = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
@@ -285,8 +296,10 @@ Optional<ErrorDetail> quotaError = quotas.beginCall(client, maxCalls(caller));
   }
 
   private Caller certify(ConnectionState state, String name, List<X509Certificate> chain) {
-    Caller caller = chain.isEmpty() ? state.anonymous
-        : new Caller(name, "", trust.isCoordinator(name), state.anonymous.address(), chain);
+    Caller caller =
+        chain.isEmpty()
+            ? state.anonymous
+            : new Caller(name, "", trust.isCoordinator(name), state.anonymous.address(), chain);
     state.certified = caller;
     return caller;
   }
@@ -315,13 +328,17 @@ Optional<ErrorDetail> quotaError = quotas.beginCall(client, maxCalls(caller));
     }
     String token = state.tls ? headers.get(Dialer.AUTHORIZATION) : null;
     Caller caller = token == null ? certified : byToken(certified, token).orElse(state.anonymous);
-    boolean known = Permissions.checkCaller(access(), trust.requiresAuthentication(), caller, method).isEmpty();
-    boolean lacksCredentials = !known && token == null && !caller.isAuthenticated() && trust.requiresAuthentication();
+    boolean known =
+        Permissions.checkCaller(access(), trust.requiresAuthentication(), caller, method).isEmpty();
+    boolean lacksCredentials =
+        !known && token == null && !caller.isAuthenticated() && trust.requiresAuthentication();
     String client = known ? quotaKey(caller) : "?" + quotaKey(caller);
-    if (lacksCredentials || quotas.beginCall(client, known ? maxCalls(caller) : MAX_PROBE_CALLS).isPresent()) {
+    if (lacksCredentials
+        || quotas.beginCall(client, known ? maxCalls(caller) : MAX_PROBE_CALLS).isPresent()) {
       return Optional.empty();
     }
-    ClientOrigin origin = new ClientOrigin(certified.address(), state.tls, certified.certificates());
+    ClientOrigin origin =
+        new ClientOrigin(certified.address(), state.tls, certified.certificates());
     return Optional.of(new RelayPermit(origin, () -> quotas.endCall(client)));
   }
 
@@ -343,7 +360,9 @@ Optional<ErrorDetail> quotaError = quotas.beginCall(client, maxCalls(caller));
   }
 
   private int maxCalls(Caller caller) {
-    return caller.isAuthenticated() || !trust.requiresAuthentication() ? limits.streams() : MAX_PROBE_CALLS;
+    return caller.isAuthenticated() || !trust.requiresAuthentication()
+        ? limits.streams()
+        : MAX_PROBE_CALLS;
   }
 
   /** Returns the index of the current accounts. */

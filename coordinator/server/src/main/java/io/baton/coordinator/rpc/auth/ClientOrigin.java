@@ -1,7 +1,7 @@
 package io.baton.coordinator.rpc.auth;
 
-import java.util.List;
 import java.security.cert.X509Certificate;
+import java.util.List;
 
 /**
  * What a relaying follower knows about a client's connection, and the leader cannot see.

@@ -1,6 +1,5 @@
 package io.baton.coordinator.rpc.relay;
 
-
 /**
  * Decides when a relay's connection is pinged, and when it counts as dead. gRPC's own keepalive
  * needs at least ten seconds for that. Time is counted in ticks, so that a pause of this process
@@ -16,7 +15,11 @@ final class LinkSilence {
   /** The first response also waits for a TLS handshake. */
   private static final int FIRST_RESPONSE_TICKS = 50;
 
-  enum Action { NONE, PING, CLOSE }
+  enum Action {
+    NONE,
+    PING,
+    CLOSE
+  }
 
   private int limitTicks = FIRST_RESPONSE_TICKS;
   private int silentTicks;

@@ -1,22 +1,22 @@
 package io.baton.coordinator.rpc.relay;
 
-import java.util.ArrayList;
 import com.google.protobuf.ByteString;
-import java.security.cert.CertificateEncodingException;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import io.baton.coordinator.rpc.auth.ClientOrigin;
-import io.baton.tls.Dialer;
-import java.util.List;
 import com.google.protobuf.MessageLite;
-import io.grpc.Metadata;
-import java.util.Optional;
+import io.baton.coordinator.rpc.auth.ClientOrigin;
 import io.baton.internal.v1.RelayClose;
 import io.baton.internal.v1.RelayFrame;
 import io.baton.internal.v1.RelayMetadata;
 import io.baton.internal.v1.RelayOpen;
+import io.baton.tls.Dialer;
+import io.grpc.Metadata;
 import io.grpc.Status;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Converts the events of a gRPC call to and from the frames of relay.proto. */
 final class RelayCodec {
@@ -25,8 +25,12 @@ final class RelayCodec {
   private RelayCodec() {}
 
   static RelayFrame open(String method, Metadata headers, ClientOrigin origin) {
-    RelayOpen.Builder open = RelayOpen.newBuilder().setMethod(method).setHeaders(encode(headers, origin.tls()))
-        .setAddress(origin.address()).setTls(origin.tls());
+    RelayOpen.Builder open =
+        RelayOpen.newBuilder()
+            .setMethod(method)
+            .setHeaders(encode(headers, origin.tls()))
+            .setAddress(origin.address())
+            .setTls(origin.tls());
     try {
       for (X509Certificate certificate : origin.certificates()) {
         open.addCertificates(ByteString.copyFrom(certificate.getEncoded()));
@@ -43,7 +47,9 @@ final class RelayCodec {
     }
     List<X509Certificate> chain = new ArrayList<>();
     for (ByteString encoded : open.getCertificatesList()) {
-      chain.add((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(encoded.newInput()));
+      chain.add(
+          (X509Certificate)
+              CertificateFactory.getInstance("X.509").generateCertificate(encoded.newInput()));
     }
     return new ClientOrigin(open.getAddress(), open.getTls(), List.copyOf(chain));
   }
@@ -58,7 +64,10 @@ final class RelayCodec {
   }
 
   static RelayFrame close(Status status, Metadata trailers) {
-    RelayClose.Builder close = RelayClose.newBuilder().setCode(status.getCode().value()).setTrailers(encode(trailers, false));
+    RelayClose.Builder close =
+        RelayClose.newBuilder()
+            .setCode(status.getCode().value())
+            .setTrailers(encode(trailers, false));
     Optional.ofNullable(status.getDescription()).ifPresent(close::setDescription);
     return RelayFrame.newBuilder().setClose(close).build();
   }
@@ -72,10 +81,13 @@ final class RelayCodec {
   private static RelayMetadata encode(Metadata metadata, boolean withToken) {
     RelayMetadata.Builder encoded = RelayMetadata.newBuilder();
     for (String name : metadata.keys()) {
-      if (name.matches("baton-[a-z0-9-]+") || (withToken && name.equals(Dialer.AUTHORIZATION.name()))) {
-        encoded.putValues(name, name.endsWith(Metadata.BINARY_HEADER_SUFFIX)
-            ? ByteString.copyFrom(metadata.get(binaryKey(name)))
-            : ByteString.copyFromUtf8(metadata.get(textKey(name))));
+      if (name.matches("baton-[a-z0-9-]+")
+          || (withToken && name.equals(Dialer.AUTHORIZATION.name()))) {
+        encoded.putValues(
+            name,
+            name.endsWith(Metadata.BINARY_HEADER_SUFFIX)
+                ? ByteString.copyFrom(metadata.get(binaryKey(name)))
+                : ByteString.copyFromUtf8(metadata.get(textKey(name))));
       }
     }
     return encoded.build();
@@ -83,13 +95,16 @@ final class RelayCodec {
 
   static Metadata decode(RelayMetadata encoded) {
     Metadata metadata = new Metadata();
-    encoded.getValuesMap().forEach((name, value) -> {
-      if (name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
-        metadata.put(binaryKey(name), value.toByteArray());
-      } else {
-        metadata.put(textKey(name), value.toStringUtf8());
-      }
-    });
+    encoded
+        .getValuesMap()
+        .forEach(
+            (name, value) -> {
+              if (name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
+                metadata.put(binaryKey(name), value.toByteArray());
+              } else {
+                metadata.put(textKey(name), value.toStringUtf8());
+              }
+            });
     return metadata;
   }
 

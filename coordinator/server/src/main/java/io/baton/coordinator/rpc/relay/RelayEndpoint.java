@@ -1,22 +1,22 @@
 package io.baton.coordinator.rpc.relay;
 
-import io.grpc.Attributes;
 import io.baton.coordinator.rpc.auth.AuthInterceptor;
-import java.security.cert.CertificateException;
-import io.grpc.ForwardingServerCallListener;
-import io.grpc.Grpc;
-import java.util.HashMap;
-import io.baton.tls.Keys;
-import java.util.Map;
-import io.grpc.Metadata;
 import io.baton.internal.v1.RelayFrame;
 import io.baton.internal.v1.RelayOpen;
+import io.baton.tls.Keys;
+import io.grpc.Attributes;
+import io.grpc.ForwardingServerCallListener;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Serves the tunnels of followers. Their calls pass through the same {@link AuthInterceptor} as
@@ -32,19 +32,22 @@ public final class RelayEndpoint implements ServerCallHandler<RelayFrame, RelayF
   public RelayEndpoint(AuthInterceptor auth, Server api) {
     this.auth = auth;
     this.api = api;
-    api.getServices().stream().flatMap(service -> service.getMethods().stream())
+    api.getServices().stream()
+        .flatMap(service -> service.getMethods().stream())
         .filter(method -> LeaderCalls.mayNeedLeader(method.getMethodDescriptor()))
         .forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));
   }
 
   /** Starts a tunnel. If it has a TLS session, its port must have verified the certificate. */
   @Override
-  public ServerCall.Listener<RelayFrame> startCall(ServerCall<RelayFrame, RelayFrame> tunnel, Metadata headers) {
+  public ServerCall.Listener<RelayFrame> startCall(
+      ServerCall<RelayFrame, RelayFrame> tunnel, Metadata headers) {
     tunnel.request(1);
     return new TunnelListener(tunnel);
   }
 
-  private ServerCall.Listener<RelayFrame> open(ServerCall<RelayFrame, RelayFrame> tunnel, RelayOpen open) {
+  private ServerCall.Listener<RelayFrame> open(
+      ServerCall<RelayFrame, RelayFrame> tunnel, RelayOpen open) {
     ServerMethodDefinition<?, ?> method = methods.get(open.getMethod());
     if (method == null || api.isShutdown()) {
       return refuse(tunnel, Status.UNIMPLEMENTED.withDescription("the method is not served here"));
@@ -52,7 +55,10 @@ public final class RelayEndpoint implements ServerCallHandler<RelayFrame, RelayF
     Attributes connection;
     try {
       if (open.getTls() && !isFromCoordinator(tunnel)) {
-        return refuse(tunnel, Status.PERMISSION_DENIED.withDescription("relaying credentials requires a coordinator certificate"));
+        return refuse(
+            tunnel,
+            Status.PERMISSION_DENIED.withDescription(
+                "relaying credentials requires a coordinator certificate"));
       }
       connection = auth.relayedConnection(RelayCodec.origin(open));
     } catch (CertificateException | IllegalArgumentException e) {
@@ -61,13 +67,19 @@ public final class RelayEndpoint implements ServerCallHandler<RelayFrame, RelayF
     return serve(tunnel, method, connection, RelayCodec.decode(open.getHeaders()));
   }
 
-  private <Q, A> ServerCall.Listener<RelayFrame> serve(ServerCall<RelayFrame, RelayFrame> tunnel, ServerMethodDefinition<Q, A> method, Attributes connection, Metadata headers) {
+  private <Q, A> ServerCall.Listener<RelayFrame> serve(
+      ServerCall<RelayFrame, RelayFrame> tunnel,
+      ServerMethodDefinition<Q, A> method,
+      Attributes connection,
+      Metadata headers) {
     return new RelayedCall<>(tunnel, method.getMethodDescriptor(), connection)
-        .start((call, sent) -> auth.interceptCall(call, sent, method.getServerCallHandler()), headers);
+        .start(
+            (call, sent) -> auth.interceptCall(call, sent, method.getServerCallHandler()), headers);
   }
 
   private boolean isFromCoordinator(ServerCall<?, ?> tunnel) throws CertificateException {
-    X509Certificate[] chain = Keys.peerCertificates(tunnel.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
+    X509Certificate[] chain =
+        Keys.peerCertificates(tunnel.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
     return chain.length > 0 && auth.trust().isCoordinator(Keys.name(chain[0]));
   }
 
@@ -81,17 +93,18 @@ public final class RelayEndpoint implements ServerCallHandler<RelayFrame, RelayF
     private ServerCall.Listener<RelayFrame> current;
 
     TunnelListener(ServerCall<RelayFrame, RelayFrame> tunnel) {
-      current = new ServerCall.Listener<>() {
-        @Override
-        public void onMessage(RelayFrame frame) {
-          current = open(tunnel, frame.getOpen());
-        }
+      current =
+          new ServerCall.Listener<>() {
+            @Override
+            public void onMessage(RelayFrame frame) {
+              current = open(tunnel, frame.getOpen());
+            }
 
-        @Override
-        public void onHalfClose() {
-          tunnel.close(Status.OK, new Metadata()); // a ping
-        }
-      };
+            @Override
+            public void onHalfClose() {
+              tunnel.close(Status.OK, new Metadata()); // a ping
+            }
+          };
     }
 
     @Override

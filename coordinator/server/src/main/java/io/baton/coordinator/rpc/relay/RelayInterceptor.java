@@ -1,18 +1,18 @@
 package io.baton.coordinator.rpc.relay;
 
-import io.baton.coordinator.service.port.RelayTargets;
 import io.baton.coordinator.rpc.auth.AuthInterceptor;
+import io.baton.coordinator.service.port.RelayTargets;
+import io.baton.tls.Dialer;
 import io.grpc.Context;
 import io.grpc.Contexts;
-import io.baton.tls.Dialer;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import org.jspecify.annotations.Nullable;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Status;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Diverts the calls that ask for a relay to the leader, and names this coordinator in every
@@ -34,7 +34,8 @@ public final class RelayInterceptor implements ServerInterceptor, AutoCloseable 
   }
 
   @Override
-  public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> unnamed, Metadata headers, ServerCallHandler<Q, A> next) {
+  public <Q, A> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, A> unnamed, Metadata headers, ServerCallHandler<Q, A> next) {
     ServerCall<Q, A> call = new NamedCall<>(unnamed);
     MethodDescriptor<Q, A> method = call.getMethodDescriptor();
     if (!"true".equals(headers.get(Dialer.RELAY)) || !LeaderCalls.mayNeedLeader(method)) {

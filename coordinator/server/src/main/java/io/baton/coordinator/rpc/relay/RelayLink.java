@@ -1,19 +1,19 @@
 package io.baton.coordinator.rpc.relay;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
-import java.util.concurrent.ConcurrentHashMap;
-import io.grpc.ConnectivityState;
-import io.grpc.Context;
-import io.baton.tls.Dialer;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.baton.internal.v1.RelayFrame;
 import io.baton.internal.v1.RelayGrpc;
-import java.util.Set;
+import io.baton.tls.Dialer;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ConnectivityState;
+import io.grpc.Context;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A connection to another coordinator's Raft port, which all calls that are relayed there share. It
@@ -30,8 +30,14 @@ final class RelayLink {
   private final LinkSilence silence = new LinkSilence();
 
   RelayLink(Dialer dialer, String address) {
-    channel = dialer.open(NettyChannelBuilder.forTarget(address).proxyDetector(target -> null)
-        .directExecutor().disableRetry().flowControlWindow(WINDOW_BYTES).maxInboundMessageSize(Integer.MAX_VALUE));
+    channel =
+        dialer.open(
+            NettyChannelBuilder.forTarget(address)
+                .proxyDetector(target -> null)
+                .directExecutor()
+                .disableRetry()
+                .flowControlWindow(WINDOW_BYTES)
+                .maxInboundMessageSize(Integer.MAX_VALUE));
   }
 
   /** Returns the mutable set of the calls whose tunnels are open. */
@@ -43,7 +49,8 @@ final class RelayLink {
     // In the client's context, its disconnect would cancel the tunnel, like a failure of the relay.
     Context previous = Context.ROOT.attach();
     try {
-      ClientCall<RelayFrame, RelayFrame> tunnel = channel.newCall(RelayGrpc.getTunnelMethod(), CallOptions.DEFAULT);
+      ClientCall<RelayFrame, RelayFrame> tunnel =
+          channel.newCall(RelayGrpc.getTunnelMethod(), CallOptions.DEFAULT);
       tunnel.start(listener, new Metadata());
       return tunnel;
     } finally {
@@ -64,7 +71,8 @@ final class RelayLink {
     if (action == LinkSilence.Action.PING) {
       openTunnel(new PingListener()).halfClose();
     }
-    return action != LinkSilence.Action.CLOSE && channel.getState(false) != ConnectivityState.TRANSIENT_FAILURE;
+    return action != LinkSilence.Action.CLOSE
+        && channel.getState(false) != ConnectivityState.TRANSIENT_FAILURE;
   }
 
   boolean isClosed() {

@@ -1,16 +1,16 @@
 package io.baton.coordinator.rpc.relay;
 
+import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.service.port.RelayTargets;
 import io.baton.tls.Credentials;
 import io.baton.tls.Dialer;
-import java.util.concurrent.Executors;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import io.baton.coordinator.security.TrustSettings;
 
 /**
  * Opens, watches and closes the connections over which a follower relays. A coordinator that has
@@ -28,7 +28,8 @@ final class RelayLinks {
   private final boolean alwaysTls;
   private final Dialer plain = new Dialer(Credentials.NONE);
   private final Dialer secure;
-  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(RelayLinks::thread);
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(RelayLinks::thread);
   private final Map<Target, RelayLink> links = new HashMap<>();
   private boolean ticking;
   private int idleTicks;
@@ -90,7 +91,8 @@ final class RelayLinks {
         links.remove(target);
       }
       link.close();
-    } else if (targets.isLeader() || !targets.leader().orElse(target.address()).equals(target.address())) {
+    } else if (targets.isLeader()
+        || !targets.leader().orElse(target.address()).equals(target.address())) {
       link.calls().forEach(RelayingCall::onLeaderReplaced);
     }
   }

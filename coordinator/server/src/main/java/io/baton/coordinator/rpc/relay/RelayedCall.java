@@ -1,11 +1,11 @@
 package io.baton.coordinator.rpc.relay;
 
+import io.baton.internal.v1.RelayFrame;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.baton.internal.v1.RelayFrame;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
@@ -22,7 +22,10 @@ final class RelayedCall<Q, A> extends ServerCall<Q, A> {
   private volatile boolean relayFailed;
   private volatile boolean closed;
 
-  RelayedCall(ServerCall<RelayFrame, RelayFrame> tunnel, MethodDescriptor<Q, A> method, Attributes connection) {
+  RelayedCall(
+      ServerCall<RelayFrame, RelayFrame> tunnel,
+      MethodDescriptor<Q, A> method,
+      Attributes connection) {
     this.tunnel = tunnel;
     this.method = method;
     this.connection = connection;

@@ -1,24 +1,24 @@
 package io.baton.coordinator.rpc.relay;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import io.baton.coordinator.rpc.auth.AuthInterceptor;
-import io.grpc.ClientCall;
-import java.util.function.Consumer;
-import io.baton.tls.Dialer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
 import io.baton.internal.v1.RelayClose;
 import io.baton.internal.v1.RelayFrame;
+import io.baton.tls.Dialer;
+import io.grpc.ClientCall;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
-import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The follower's side of one relayed call. It reads from either side only while the other side is
@@ -47,7 +47,8 @@ final class RelayingCall<Q, A> {
   private final AuthInterceptor.RelayPermit permit;
   private final RelayLinks links;
   private final ServerCallHandler<Q, A> localService;
-  private final SynchronizationContext events = new SynchronizationContext((thread, e) -> onError(e));
+  private final SynchronizationContext events =
+      new SynchronizationContext((thread, e) -> onError(e));
 
   private State state = State.AWAITING_REQUEST;
   private @Nullable Q firstRequest;
@@ -57,7 +58,12 @@ final class RelayingCall<Q, A> {
   private boolean requestsPaused;
   private boolean responsesPaused;
 
-  RelayingCall(ServerCall<Q, A> client, Metadata headers, AuthInterceptor.RelayPermit permit, RelayLinks links, ServerCallHandler<Q, A> localService) {
+  RelayingCall(
+      ServerCall<Q, A> client,
+      Metadata headers,
+      AuthInterceptor.RelayPermit permit,
+      RelayLinks links,
+      ServerCallHandler<Q, A> localService) {
     this.client = client;
     this.method = client.getMethodDescriptor();
     this.headers = headers;
@@ -76,11 +82,13 @@ final class RelayingCall<Q, A> {
    * the one that has transferred the leadership.
    */
   void onLeaderReplaced() {
-    events.execute(() -> {
-      if (state == State.AWAITING_LEADER || (state == State.RELAYING && !method.getType().clientSendsOneMessage())) {
-        fail("the leader has changed");
-      }
-    });
+    events.execute(
+        () -> {
+          if (state == State.AWAITING_LEADER
+              || (state == State.RELAYING && !method.getType().clientSendsOneMessage())) {
+            fail("the leader has changed");
+          }
+        });
   }
 
   private void onRequest(Q request) {
@@ -88,7 +96,10 @@ final class RelayingCall<Q, A> {
       forward(request);
     } else if (state == State.AWAITING_REQUEST) {
       firstRequest = request;
-      Optional<RelayLink> link = LeaderCalls.isLocal(request) ? Optional.empty() : links.attach(this, permit.origin().tls());
+      Optional<RelayLink> link =
+          LeaderCalls.isLocal(request)
+              ? Optional.empty()
+              : links.attach(this, permit.origin().tls());
       link.ifPresentOrElse(this::openTunnel, this::serveLocally);
     }
   }
@@ -175,7 +186,9 @@ final class RelayingCall<Q, A> {
     if (state == State.RELAYING) {
       finish();
       client.close(
-          Status.UNAVAILABLE.withDescription("the relay to the coordinator leader has ended, so the outcome is unknown: " + reason),
+          Status.UNAVAILABLE.withDescription(
+              "the relay to the coordinator leader has ended, so the outcome is unknown: "
+                  + reason),
           relayed(new Metadata()));
     } else {
       LOG.debug("cannot relay {}: {}", method.getFullMethodName(), reason);
@@ -300,7 +313,12 @@ final class RelayingCall<Q, A> {
     @Override
     public void onClose(Status status, Metadata trailers) {
       link.calls().remove(RelayingCall.this);
-      events.execute(() -> fail(link.isClosed() ? "the leader is silent, or this coordinator is stopping" : status.getCode() + ": " + status.getDescription()));
+      events.execute(
+          () ->
+              fail(
+                  link.isClosed()
+                      ? "the leader is silent, or this coordinator is stopping"
+                      : status.getCode() + ": " + status.getDescription()));
     }
   }
 }

@@ -1,10 +1,11 @@
 package io.baton.coordinator.raft.fitness;
 
-import java.util.List;
-import io.baton.coordinator.service.port.LogStatus;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.service.port.LogStatus;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 
 final class PeerPathsTest {
   private static final List<String> N3 = List.of("n3");
@@ -38,8 +39,17 @@ final class PeerPathsTest {
   }
 
   private void lead(int seconds, long silentMillisOfN3) {
-    paths.observe(new LogStatus(LogStatus.RaftRole.LEADER, 1, "n1", 1, 1, 1, List.of(
-        new LogStatus.PeerStatus("n2", "", true, 1, 0, false), new LogStatus.PeerStatus("n3", "", true, 1, silentMillisOfN3, false))));
+    paths.observe(
+        new LogStatus(
+            LogStatus.RaftRole.LEADER,
+            1,
+            "n1",
+            1,
+            1,
+            1,
+            List.of(
+                new LogStatus.PeerStatus("n2", "", true, 1, 0, false),
+                new LogStatus.PeerStatus("n3", "", true, 1, silentMillisOfN3, false))));
     now += TimeUnit.SECONDS.toNanos(seconds);
   }
 }
