@@ -29,6 +29,8 @@ final class CoverageTest {
     run(Scenario.SITE_LOSS, 2);
     run(Scenario.BEYOND_DRIFT, 5);
     run(Scenario.REJOIN, 3);
+    run(Scenario.EXTENSIONS, 10);
+    run(Scenario.SHORT_TTL, 2);
     run(Scenario.JOBS, 3);
     run(Scenario.LOCKS, 3);
     run(Scenario.HANDOVERS, 20);
