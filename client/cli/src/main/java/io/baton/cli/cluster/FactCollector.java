@@ -19,6 +19,7 @@ import io.baton.tls.internal.ConnectionPool;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -117,8 +118,13 @@ public final class FactCollector implements AutoCloseable {
   }
 
   private Optional<Leader> leader(ClusterRoster roster) {
+    // The leader comes first, so that the measured latency includes a relay only if it has to.
+    String leaderId = roster.status().map(GetStatusResponse::getLeaderId).orElse("");
     List<HostPort> candidates =
-        serving(roster).map(contact -> Endpoint.parse(contact.address())).toList();
+        serving(roster)
+            .sorted(Comparator.comparing(contact -> !contact.id().equals(leaderId)))
+            .map(contact -> Endpoint.parse(contact.address()))
+            .toList();
     Deadline deadline = Deadline.in(timeout.compareTo(ELECTION_WAIT) < 0 ? timeout : ELECTION_WAIT);
     while (true) {
       Optional<Leader> leader =

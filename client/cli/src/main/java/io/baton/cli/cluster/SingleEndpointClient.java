@@ -24,6 +24,7 @@ import io.baton.tls.internal.ConnectionPool;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
+import io.grpc.stub.MetadataUtils;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -101,7 +102,7 @@ final class SingleEndpointClient {
 
   /**
    * Returns the coordinator's linearizable status, or empty if the request fails, as it does on a
-   * follower.
+   * follower that cannot relay it.
    */
   Optional<GetStatusResponse> leaderStatus(HostPort endpoint) {
     try {
@@ -216,6 +217,7 @@ final class SingleEndpointClient {
 
   private AdminServiceGrpc.AdminServiceBlockingStub admin(HostPort endpoint) {
     return AdminServiceGrpc.newBlockingStub(channels.channelTo(endpoint.toString()))
+        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(ConnectionPool.relayHeaders()))
         .withDeadlineAfter(timeout);
   }
 

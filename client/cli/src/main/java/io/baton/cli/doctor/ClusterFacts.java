@@ -36,6 +36,17 @@ public record ClusterFacts(
     return roster.status().filter(status -> !roundMicros.isEmpty());
   }
 
+  /**
+   * Returns whether the leader serves this machine although no advertised address works. That is
+   * the intended result of a balancer or a forwarded port.
+   */
+  boolean usesSharedAddress() {
+    return confirmedStatus().isPresent()
+        && roster.coordinators().stream()
+            .flatMap(each -> roster.contact(each.getApiAddress()).stream())
+            .allMatch(ContactResult::isAbsent);
+  }
+
   /** Returns the results of the coordinators' self-examinations. */
   List<ExamineResponse> examineResponses() {
     return examinations.stream().flatMap(each -> each.examineResponse().stream()).toList();

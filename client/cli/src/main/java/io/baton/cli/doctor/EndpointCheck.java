@@ -23,7 +23,7 @@ final class EndpointCheck {
       given.stream()
           .filter(contact -> roster.coordinatorAt(contact.address()).isEmpty())
           .forEach(contact -> findStale(roster, contact).ifPresent(findings::add));
-      if (facts.client().fromEnvironment() && findings.isEmpty()) {
+      if (facts.client().fromEnvironment() && !facts.usesSharedAddress() && findings.isEmpty()) {
         missing(roster, given).ifPresent(findings::add);
       }
     } else if (roster.contacts().stream().allMatch(ContactResult::isAbsent)) {

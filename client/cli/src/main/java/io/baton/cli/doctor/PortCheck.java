@@ -32,9 +32,14 @@ final class PortCheck {
 
   static CheckReport of(ClusterFacts facts) {
     PortCheck check = new PortCheck(facts);
-    facts.roster().contacts().forEach(check::checkApiPort);
+    boolean direct = !facts.usesSharedAddress();
+    if (direct) {
+      facts.roster().contacts().forEach(check::checkApiPort);
+    }
     check.linksByTarget().forEach(check::links);
-    facts.examinations().forEach(check::checkHttpPort);
+    if (direct) {
+      facts.examinations().forEach(check::checkHttpPort);
+    }
     return new CheckReport(Area.PORTS, check.measured(), check.findings);
   }
 
@@ -125,8 +130,8 @@ final class PortCheck {
                     text,
                     Remedy.advice(
                         "check that it is running, open the port to the other coordinators, and with"
-                            + " TLS use the same CA for all; snapshots and new coordinators need this"
-                            + " port")))
+                            + " TLS use the same CA for all; extensions, failovers and snapshots need"
+                            + " this port")))
         .ifPresent(findings::add);
     // A starting coordinator opens its Raft port last, so skip the check until it has started.
     if (target

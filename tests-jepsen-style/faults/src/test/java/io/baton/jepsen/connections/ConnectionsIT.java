@@ -152,6 +152,9 @@ final class ConnectionsIT {
     assertThat(client.run(baton + "status --timeout 1m"))
         .contains("later")
         .doesNotContain("does not respond");
+    assertThat(client.run(baton + "doctor --timeout 3s || true"))
+        .contains("3 of 3 running, leader")
+        .doesNotContain("unreachable", "does not respond", "BATON_ENDPOINTS");
     awaitLine("later", "> exists true");
 
     dropConnections();

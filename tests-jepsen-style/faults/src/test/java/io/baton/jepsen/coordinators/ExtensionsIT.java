@@ -70,7 +70,11 @@ final class ExtensionsIT {
 
     await().atMost(TIMEOUT).until(() -> own.extend(request).getConfirmed());
     String status =
-        testbed.shell().with(Credentials.VARIABLE, "admin").run("baton status || echo exit=$?");
+        testbed
+            .shell()
+            .with(Credentials.VARIABLE, "admin")
+            .run(
+                "baton status -e %s || echo exit=$?".formatted(service.cluster.apiAddress(leader)));
     assertThat(status).containsPattern("1 agent live on extensions, for another \\d+");
   }
 

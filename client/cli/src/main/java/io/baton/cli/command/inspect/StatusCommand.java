@@ -68,7 +68,9 @@ public final class StatusCommand extends ClusterSubcommand {
     try {
       fullStatus = fetchStatus(operator, read.local);
     } catch (CommandFailure failure) {
-      throw failure.code() == ExitCode.NO_LEADER ? withProblems(failure, cluster) : failure;
+      throw failure.code() == ExitCode.NO_LEADER || failure.code() == ExitCode.OUTCOME_OPEN
+          ? withProblems(failure, cluster)
+          : failure;
     }
     GetStatusResponse status = group.isEmpty() ? fullStatus : filterByGroup(fullStatus);
     StatusDiagnosis diagnosis =
@@ -97,19 +99,19 @@ public final class StatusCommand extends ClusterSubcommand {
   /**
    * Adds what a coordinator that cannot commit can still tell: which ones are down, and what to do.
    */
-  private CommandFailure withProblems(CommandFailure noLeader, ClusterClient cluster) {
+  private CommandFailure withProblems(CommandFailure failure, ClusterClient cluster) {
     try {
       GetStatusResponse local = context.operator(cluster).localStatus();
       StatusDiagnosis diagnosis =
           StatusDiagnosis.of(local, List.of(), respondingCoordinators(cluster, local));
       if (!diagnosis.facts().isLeaderless() && local.getExtendedSessions() == 0) {
-        return noLeader;
+        return failure;
       }
-      List<String> lines = new ArrayList<>(noLeader.lines());
+      List<String> lines = new ArrayList<>(failure.lines());
       lines.addAll(StatusVerdict.ofCluster(diagnosis).lines());
-      return new CommandFailure(ExitCode.NO_LEADER, lines);
+      return new CommandFailure(failure.code(), lines);
     } catch (CommandFailure unknown) {
-      return noLeader;
+      return failure;
     }
   }
 
