@@ -367,7 +367,7 @@ public final class ClusterClient implements AutoCloseable {
       attemptTimeout =
           attemptTimeout.multipliedBy(last.timedOutAfterSend() && kind != Kind.LOCAL_READ ? 2 : 1);
       if (last.timedOut() || (last.isNotLeader() && reconnectAt.hasPassed())) {
-        channels.reconnect(endpoint.toString());
+        channels.reconnect(endpoint.toString(), last.timedOut() ? limit.toNanos() : 0);
         reconnectAt = Deadline.in(RECONNECT_INTERVAL);
       }
       reroute(kind, last);

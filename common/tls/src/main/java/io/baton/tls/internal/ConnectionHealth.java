@@ -61,6 +61,10 @@ final class ConnectionHealth {
     measuredAt = now;
   }
 
+  synchronized boolean isSilentFor(long duration, long now) {
+    return !isWithin(receivedAt, duration, now);
+  }
+
   /** Returns whether a ping is late, so that new calls should prefer other connections. */
   synchronized boolean isSuspect(long now) {
     return awaitsPing && now - pingedAt >= Math.max(SUSPECT_AFTER, slowPingTimeout(now) / 2);

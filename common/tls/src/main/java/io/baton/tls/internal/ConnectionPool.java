@@ -104,13 +104,15 @@ public class ConnectionPool implements AutoCloseable {
   /**
    * Gives later calls a new connection, which may lead to another coordinator. A handshake in
    * progress still gets its time.
+   *
+   * @param silentNanos keeps a connection that was established or has responded within this time
    */
-  public void reconnect(String route) {
+  public void reconnect(String route, long silentNanos) {
     Connection connection = connections.get(route);
-    if (connection != null && connection.isEstablished()) {
-      replace(route, connection);
-    } else {
+    if (connection == null || !connection.isEstablished()) {
       check(route, 0);
+    } else if (connection.health().isSilentFor(silentNanos, System.nanoTime())) {
+      replace(route, connection);
     }
   }
 

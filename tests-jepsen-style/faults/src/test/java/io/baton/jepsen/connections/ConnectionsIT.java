@@ -79,6 +79,7 @@ final class ConnectionsIT {
   void silentlyDroppedConnectionsToReleasedCoordinatorsCostNoRole() throws Exception {
     LocalCluster cluster = testbed.startCluster(ClusterPlan.of(3).withHome(Release.V0_4_0.home()));
     startHolder("web", String.join(",", cluster.endpoints()));
+    assertStaysActive("web");
 
     for (int round = 0; round < 3; round++) {
       dropConnections();
@@ -187,6 +188,7 @@ final class ConnectionsIT {
     MutualTls.require(testbed, "baton.test", balancerHost);
     options.add("-D" + Credentials.PROPERTY + "=" + testbed.directory().resolve("admin"));
     cluster.startAll();
+    cluster.awaitLeader(Duration.ofMinutes(4));
     cluster.awaitServing();
     return cluster;
   }

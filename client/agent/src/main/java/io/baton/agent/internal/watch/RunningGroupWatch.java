@@ -246,8 +246,9 @@ public final class RunningGroupWatch implements GroupWatch {
     }
     ClientCall<?, ?> current = call;
     if (current != null && System.nanoTime() - lastProgressNanos > STALL_TIMEOUT_NANOS) {
-      if (subscribed.isEmpty()) {
-        runtime.channels().reconnect(route); // behind a balancer, this is the only other way
+      if (subscribed.isEmpty() && settings.runtime() == null) {
+        // Before the first view, there is no other route through a balancer.
+        runtime.channels().reconnect(route, STALL_TIMEOUT_NANOS / 3);
       }
       String reason = problem;
       switchCoordinator(reason == null ? address + " has stopped sending current updates" : reason);

@@ -163,7 +163,7 @@ public abstract class WatchStream<R> {
     }
     receivedSinceLoss = false;
     selector.onFailure(endpoint.toString());
-    channels.reconnect(endpoint.toString());
+    channels.reconnect(endpoint.toString(), 0);
     backOff();
   }
 
