@@ -81,7 +81,7 @@ final class FrozenFileSystemIT {
   @Test
   @Tag(Tier.SOAK)
   void aThousandHoldersKeepTheirRolesFor45Seconds() throws Exception {
-    freeze(1_000, Duration.ofSeconds(45));
+    freeze(Integer.getInteger("holders", 1_000), Duration.ofSeconds(45));
   }
 
   private void freeze(int holders, Duration length) throws Exception {
