@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.proto.v1.ReportCrashRequest;
 import io.baton.proto.v1.ReportCrashResponse;
 import io.baton.proto.v1.SessionServiceGrpc;
+import io.baton.tls.Dialer;
 import io.baton.tls.Tokens;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
@@ -15,6 +20,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,9 +31,19 @@ import org.junit.jupiter.api.Timeout;
 final class ReportDeliveryTest extends SessionServiceGrpc.SessionServiceImplBase {
   private final String secret = Tokens.create();
   private final AtomicInteger calls = new AtomicInteger();
+  private final List<String> relayHeaders = new CopyOnWriteArrayList<>();
   private final Server server =
       NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
           .addService(this)
+          .intercept(
+              new ServerInterceptor() {
+                @Override
+                public <Q, A> ServerCall.Listener<Q> interceptCall(
+                    ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+                  relayHeaders.add(headers.get(Dialer.RELAY));
+                  return next.startCall(call, headers);
+                }
+              })
           .build()
           .start();
   private final String address = "127.0.0.1:" + server.getPort();
@@ -64,6 +80,12 @@ final class ReportDeliveryTest extends SessionServiceGrpc.SessionServiceImplBase
                   List.of("127.0.0.1:" + silent.getLocalPort(), address), secret))
           .isTrue();
     }
+  }
+
+  @Test
+  void retriesAskForARelay() throws Exception {
+    assertThat(ReportDelivery.deliver(List.of(address), secret)).isTrue();
+    assertThat(relayHeaders).endsWith("true", "true");
   }
 
   @Test
