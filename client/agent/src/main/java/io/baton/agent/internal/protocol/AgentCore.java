@@ -146,8 +146,9 @@ public final class AgentCore {
   /** Handles a coordinator's confirmation of the extension request with the given number. */
   public void onExtended(AgentInstant at, long number) {
     beginInput(at);
-    ExtensionRequests.Sent confirmed = extensions.onConfirmed(number);
+    ExtensionRequests.Sent confirmed = extensions.onConfirmed(number, at.nanos());
     if (confirmed != null) {
+      stream.onExtended(at.nanos());
       groups.extend(confirmed, at.nanos());
     }
     evaluate();

@@ -2,8 +2,10 @@ package io.baton.agent.internal.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.stream.Connections;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -102,6 +104,33 @@ class ExtensionTest {
     script.suspendUnmeasured();
     script.advance(500);
     assertThat(script.extensions).isEmpty();
+  }
+
+  @Test
+  void anAgentThatLivesOnExtensionsReconnectsSlowlyUntilALeaderIsAnnounced() {
+    script.activate(30);
+    script.advance(3_000);
+    long first = script.stream;
+    for (int i = 0; i < 200; i++) {
+      confirm();
+      script.advance(100);
+      script.core.onStreamClosed(
+          script.now(), script.stream, new StreamCloseReason.Broken("reset"));
+    }
+    assertThat(script.stream - first).isBetween(4L, 6L);
+
+    long last = script.stream;
+    script.core.onLeaderHint(script.now(), new KnownLeader(9, "n2:1", List.of()));
+    assertThat(script.stream).isEqualTo(last + 1);
+  }
+
+  @Test
+  void aLateConfirmationMakesRetriesLessFrequent() {
+    script.activate(30);
+    script.advance(4_500);
+    script.core.onExtended(script.now(), 1);
+    script.advance(3_000);
+    assertThat(script.extensions).extracting(ExtensionRequest::number).containsOnly(1L, 2L, 3L);
   }
 
   private void confirm() {

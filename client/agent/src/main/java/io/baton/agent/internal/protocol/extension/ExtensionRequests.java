@@ -32,6 +32,9 @@ public final class ExtensionRequests {
   private long retryAt = NanoTimes.DISTANT_PAST;
   private int attempts;
 
+  /** Until when retries are less frequent, because slow confirmations suggest an overload. */
+  private long patientUntil = NanoTimes.DISTANT_PAST;
+
   public ExtensionRequests(SessionState session, CoreEffects effects) {
     this.session = session;
     this.effects = effects;
@@ -47,7 +50,7 @@ public final class ExtensionRequests {
    * confirmed moves on to the next two, and also tries one that has no connection.
    */
   public void send(long now, long keepAlive, List<Extendable> covered, List<String> coordinators) {
-    retryAt = now + Math.max(MIN_RETRY, keepAlive / 2);
+    retryAt = now + Math.max(MIN_RETRY, now < patientUntil ? keepAlive : keepAlive / 2);
     if (covered.isEmpty()) {
       return;
     }
@@ -97,8 +100,11 @@ public final class ExtensionRequests {
   }
 
   /** Returns the confirmed request, or null if it no longer counts. */
-  public @Nullable Sent onConfirmed(long number) {
+  public @Nullable Sent onConfirmed(long number, long now) {
     Sent sent = pending.get(number);
+    if (sent != null && number < lastNumber) {
+      patientUntil = now + 8 * (now - sent.at());
+    }
     pending.headMap(number, true).clear();
     return sent;
   }

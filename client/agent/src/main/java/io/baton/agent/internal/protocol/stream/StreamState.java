@@ -82,6 +82,8 @@ public final class StreamState {
   private long returnDelay = MIN_RETURN_DELAY;
   private boolean returnDue;
   private boolean returning;
+  private long extendedAt = NanoTimes.DISTANT_PAST;
+  private long openedAt;
   private long wakeAt = NanoTimes.NEVER;
   private long openAt = NanoTimes.DISTANT_PAST;
 
@@ -179,8 +181,18 @@ public final class StreamState {
     stagger.cancel();
   }
 
+  /**
+   * Records a confirmed extension. While those keep the leases, quick retries gain nothing, and
+   * those of a thousand agents would take the CPU time that the extensions need.
+   */
+  public void onExtended(long now) {
+    extendedAt = now;
+  }
+
   private long reconnectAt(SessionTiming timing) {
-    return Math.max(openAt, stagger.endsAt(timing));
+    long pace = 2 * timing.keepAlive();
+    long pacedUntil = extendedAt > openedAt - 2 * pace ? openedAt + pace : NanoTimes.DISTANT_PAST;
+    return Math.max(Math.max(openAt, pacedUntil), stagger.endsAt(timing));
   }
 
   /**
@@ -220,6 +232,7 @@ public final class StreamState {
     streamNumber++;
     address = to;
     returning = false;
+    openedAt = now;
     phase = Phase.OPENING;
     lastReceivedAt = now;
     context.effects().openStream(streamNumber, address, session.open(streamNumber));
@@ -379,6 +392,7 @@ public final class StreamState {
       return;
     }
     retries.onNewLeader();
+    extendedAt = NanoTimes.DISTANT_PAST;
     recordWorking(now);
     if (phase == Phase.CLOSED) {
       openAt = now;
@@ -493,6 +507,7 @@ public final class StreamState {
    */
   public long onAck(long number, long now) {
     acknowledgedNumber = number;
+    extendedAt = NanoTimes.DISTANT_PAST;
     lastReceivedAt = now;
     if (retries.onSuccess()) {
       context.effects().reportProblem(null, null);
