@@ -27,6 +27,7 @@ final class CoverageTest {
     run(Scenario.AGENTS_WELL, 5);
     run(Scenario.AGENTS_UNHEARD, 5);
     run(Scenario.SITE_LOSS, 2);
+    run(Scenario.SITE_LOSS.withLevel(4), 1);
     run(Scenario.BEYOND_DRIFT, 5);
     run(Scenario.REJOIN, 3);
     run(Scenario.EXTENSIONS, 10);

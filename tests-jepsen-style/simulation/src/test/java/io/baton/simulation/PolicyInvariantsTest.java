@@ -314,7 +314,11 @@ final class PolicyInvariantsTest {
         cluster.coordinators().stream().filter(c -> c.isReady()).findAny().get();
     cluster.operator().sendWithRetries(new OperatorCommand.Pause("group-1", 60_000));
     cluster.scheduler().runUntil(cluster.scheduler().now() + SimScheduler.SECOND);
-    PendingDelay wait = leader.state().pendingDelays().iterator().next();
+    PendingDelay wait =
+        leader.state().pendingDelays().stream()
+            .filter(each -> each.kind() == PendingDelay.Kind.PAUSE)
+            .findAny()
+            .orElseThrow();
     HistoryEvent paused =
         event(wait.revision(), 0, HistoryEvent.Type.GROUP_PAUSED, "", null, Map.of());
     Command over =

@@ -102,7 +102,7 @@ final class SimulationTest {
 
   @Test
   void aLostSiteFailsOverInTimeAlthoughTheLeaderSuspectsItself() {
-    Coverage coverage = run(Scenario.SITE_LOSS, 1);
+    Coverage coverage = run(Scenario.SITE_LOSS.withLevel(4), 1);
 
     assertThat(
             coverage.missing(List.of(CoverageCase.SUSPECTED_ITSELF, CoverageCase.SITE_FAILED_OVER)))

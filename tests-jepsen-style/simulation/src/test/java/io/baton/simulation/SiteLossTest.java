@@ -12,12 +12,15 @@ import java.util.StringJoiner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests the fault {@code lose-site} itself. */
+/**
+ * Tests the fault {@code lose-site} itself, at the last level at which the leader suspects its own
+ * network for every agent.
+ */
 @Tag(Tier.GATE)
 @Tag(Area.SIMULATION)
 final class SiteLossTest {
   private final SimulatedCluster cluster =
-      new SimulatedCluster(Scenario.SITE_LOSS, 1, SimulationTrace.OFF);
+      new SimulatedCluster(Scenario.SITE_LOSS.withLevel(4), 1, SimulationTrace.OFF);
 
   @Test
   void aSiteThatBeginsWithTheLastMemberStillHasMostMembers() {
