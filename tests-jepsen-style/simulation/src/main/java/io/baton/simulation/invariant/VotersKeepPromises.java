@@ -5,6 +5,7 @@ import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.SimScheduler;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
@@ -69,7 +70,7 @@ public final class VotersKeepPromises extends Invariant {
     }
   }
 
-  private TreeMap<Long, Long> extensionsOf(Key key) {
+  private NavigableMap<Long, Long> extensionsOf(Key key) {
     return extendedAt.computeIfAbsent(key, unused -> new TreeMap<>());
   }
 

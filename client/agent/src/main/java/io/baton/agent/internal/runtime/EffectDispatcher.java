@@ -103,8 +103,7 @@ final class EffectDispatcher implements CoreEffects {
     this.transport =
         settings.isLocal()
             ? new LocalTransport(runtime, outbox, inputs)
-            : new GrpcTransport(
-                runtime.channels(), runtime.leaderWatches(), outbox::execute, inputs);
+            : new GrpcTransport(runtime.channels(), runtime.leaderWatches(), outbox, inputs);
     this.peers = new PeerRequester(runtime.channels(), runtime.log());
     this.observerExecutor = runtime.observers();
     this.emergencyExecutor =

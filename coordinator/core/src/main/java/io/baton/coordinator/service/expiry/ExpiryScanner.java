@@ -37,7 +37,10 @@ public final class ExpiryScanner {
   private final LongSupplier slownessNanos;
 
   public ExpiryScanner(
-      LeaseTiming timing, RenewalTimes renewalTimes, LongSupplier shortestTtlMillis, LongSupplier slownessNanos) {
+      LeaseTiming timing,
+      RenewalTimes renewalTimes,
+      LongSupplier shortestTtlMillis,
+      LongSupplier slownessNanos) {
     this.slownessNanos = slownessNanos;
     this.shortestTtlMillis = shortestTtlMillis;
     this.timing = timing;
