@@ -8,6 +8,7 @@ import io.baton.coordinator.raft.snapshot.SnapshotScheduler;
 import io.baton.coordinator.service.port.FaultHandler;
 import io.baton.coordinator.service.port.LogListener;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -93,6 +94,7 @@ final class RatisMonitor implements AutoCloseable {
         new CoreThreadWatchdog(
             core,
             work,
+            ManagementFactory.getThreadMXBean()::getThreadCpuTime,
             () -> timeouts.current().maxMillis() / TICK_MILLIS,
             () -> onCoreThreadStuck(log));
     this.commitIndexFile = commitIndexFile;

@@ -12,8 +12,10 @@ class CoreThreadWatchdogTest {
   private final Queue<Runnable> core = new ArrayDeque<>();
   private int stuckReports;
   private long applied;
+  private long cpuNanos;
   private final CoreThreadWatchdog watchdog =
-      new CoreThreadWatchdog(core::add, () -> applied, () -> TIMEOUT_TICKS, () -> stuckReports++);
+      new CoreThreadWatchdog(
+          core::add, () -> applied, thread -> cpuNanos, () -> TIMEOUT_TICKS, () -> stuckReports++);
 
   @Test
   void aResponsiveCoreIsNotReported() {
@@ -52,6 +54,18 @@ class CoreThreadWatchdogTest {
     }
 
     assertThat(stuckReports).isEqualTo(1);
+  }
+
+  @Test
+  void aLongComputationIsReportedOnlyAfterTenTimeouts() {
+    tick(1);
+    runCore();
+    int ticks = 0;
+    for (; stuckReports == 0 && ticks < 1_000; ticks++) {
+      cpuNanos += 30_000_000;
+      tick(1);
+    }
+    assertThat(ticks).isBetween(10 * TIMEOUT_TICKS, 12 * TIMEOUT_TICKS);
   }
 
   @Test

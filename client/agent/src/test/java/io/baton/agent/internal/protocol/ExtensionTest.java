@@ -122,6 +122,9 @@ class ExtensionTest {
     long last = script.stream;
     script.core.onLeaderHint(script.now(), new KnownLeader(9, "n2:1", List.of()));
     assertThat(script.stream).isEqualTo(last + 1);
+    script.core.onStreamClosed(script.now(), script.stream, new StreamCloseReason.Broken("reset"));
+    script.advance(1_000);
+    assertThat(script.stream).isEqualTo(last + 1);
   }
 
   @Test

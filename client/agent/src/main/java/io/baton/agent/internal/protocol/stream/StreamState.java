@@ -84,6 +84,7 @@ public final class StreamState {
   private boolean returning;
   private long extendedAt = NanoTimes.DISTANT_PAST;
   private long openedAt;
+  private boolean leaderAnnounced;
   private long wakeAt = NanoTimes.NEVER;
   private long openAt = NanoTimes.DISTANT_PAST;
 
@@ -189,9 +190,15 @@ public final class StreamState {
     extendedAt = now;
   }
 
+  private boolean isExtendedAt(long time, SessionTiming timing) {
+    return extendedAt > time - 4 * timing.keepAlive();
+  }
+
   private long reconnectAt(SessionTiming timing) {
-    long pace = 2 * timing.keepAlive();
-    long pacedUntil = extendedAt > openedAt - 2 * pace ? openedAt + pace : NanoTimes.DISTANT_PAST;
+    long pacedUntil =
+        !leaderAnnounced && isExtendedAt(openedAt, timing)
+            ? openedAt + 2 * timing.keepAlive()
+            : NanoTimes.DISTANT_PAST;
     return Math.max(Math.max(openAt, pacedUntil), stagger.endsAt(timing));
   }
 
@@ -221,7 +228,10 @@ public final class StreamState {
   private long checkAt(SessionTiming timing) {
     long expectedAt =
         lastReceivedAt + busyLeaderDelay() + (phase == Phase.OPENING ? 0 : timing.keepAlive());
-    return Math.max(expectedAt, checkedAt) + Math.max(MIN_CHECK_INTERVAL, timing.keepAlive() / 4);
+    long next =
+        Math.max(expectedAt, checkedAt) + Math.max(MIN_CHECK_INTERVAL, timing.keepAlive() / 4);
+    // While extensions are confirmed on time, one check for each of them is enough.
+    return extendedAt <= checkedAt ? Math.max(next, extendedAt + timing.keepAlive() * 5 / 4) : next;
   }
 
   private long busyLeaderDelay() {
@@ -233,6 +243,7 @@ public final class StreamState {
     address = to;
     returning = false;
     openedAt = now;
+    leaderAnnounced = false;
     phase = Phase.OPENING;
     lastReceivedAt = now;
     context.effects().openStream(streamNumber, address, session.open(streamNumber));
@@ -392,7 +403,7 @@ public final class StreamState {
       return;
     }
     retries.onNewLeader();
-    extendedAt = NanoTimes.DISTANT_PAST;
+    leaderAnnounced = true;
     recordWorking(now);
     if (phase == Phase.CLOSED) {
       openAt = now;
