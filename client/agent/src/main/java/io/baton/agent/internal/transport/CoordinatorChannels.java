@@ -18,6 +18,7 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -114,12 +115,23 @@ public class CoordinatorChannels extends ConnectionPool {
         .withOption(ChannelOption.ALLOCATOR, BUFFERS)
         .flowControlWindow(FLOW_CONTROL_BYTES)
         .maxInboundMessageSize(MAX_MESSAGE_BYTES)
-        .executor(executor)
+        .executor(this::notifyUnlessClosed)
         .offloadExecutor(resolverExecutor)
         .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
         .keepAliveTimeout(PING_TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .keepAliveWithoutCalls(true)
         .disableRetry();
+  }
+
+  /** A channel that races with {@link #close} reports its shutdown after the threads have gone. */
+  private void notifyUnlessClosed(Runnable listener) {
+    try {
+      executor.execute(listener);
+    } catch (RejectedExecutionException e) {
+      if (!isClosed()) {
+        throw e;
+      }
+    }
   }
 
   /**

@@ -208,6 +208,17 @@ class CloseTest {
   }
 
   @Test
+  void aChannelThatIsRequestedAfterTheCloseLogsNoGrpcWarnings() {
+    AgentRuntime runtime = new AgentRuntime();
+    runtime.close();
+    GrpcWarnings warnings = new GrpcWarnings();
+    var channel = ((SharedRuntime) runtime).channels().channelTo(coordinator.address());
+    warnings.close();
+    assertThat(channel.isShutdown()).isTrue();
+    assertThat(warnings.lines).isEmpty();
+  }
+
+  @Test
   void aSharedRuntimeKeepsNoWatchesOfClosedAgents() {
     try (AgentRuntime runtime = new AgentRuntime()) {
       for (int i = 0; i < Size.of(5, 50); i++) {
