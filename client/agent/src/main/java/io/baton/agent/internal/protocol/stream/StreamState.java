@@ -10,7 +10,6 @@ import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.OutboundMessage.KeepAlive;
 import io.baton.agent.internal.protocol.SessionState;
 import io.baton.agent.internal.protocol.StreamCloseReason;
-import io.baton.agent.internal.protocol.stream.ReconnectPolicy.FailureKind;
 import io.baton.tls.internal.AddressSelector;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +60,7 @@ public final class StreamState {
   private final AddressSelector leaders;
   private final ReconnectPolicy retries;
   private final ReconnectStagger stagger;
+  private final StreamProblems problems;
   private final KeepAliveSendTimes sendTimes = new KeepAliveSendTimes();
   private final CommitTimeout commitTimeout = new CommitTimeout();
   private Phase phase = Phase.CLOSED;
@@ -98,6 +98,7 @@ public final class StreamState {
             each -> connections().isConnected(each));
     this.stagger = new ReconnectStagger(context.random());
     this.retries = new ReconnectPolicy(context.random());
+    this.problems = new StreamProblems(context.effects(), retries, leaders);
   }
 
   public boolean isNewest(long number) {
@@ -150,7 +151,11 @@ public final class StreamState {
       }
       leaders.onSilence(address);
       context.effects().abandonStream(streamNumber);
-      closeAndRetry(now, stake, unreachableMessage("no response for two keepalive intervals"));
+      phase = Phase.CLOSED;
+      refusals = 0;
+      leaders.onFailure(address);
+      scheduleReconnect(now, stake);
+      problems.onUnreachable(address, "no response for two keepalive intervals");
     } else if (overdue
         && phase == Phase.OPENING
         && leaders.hasBetterThan(address)
@@ -281,7 +286,8 @@ public final class StreamState {
     leaders.onFailure(address);
     if (closeReason instanceof StreamCloseReason.NotLeader foreign
         && session.isForeign(foreign.hint())) {
-      retry(now, stake, address + " belongs to another cluster: " + foreign.hint().clusterId());
+      scheduleReconnect(now, stake);
+      problems.onForeignCluster(address, foreign.hint().clusterId());
     } else if (closeReason instanceof StreamCloseReason.NotLeader elected
         && elected.isUnreadyLeader(address)) {
       applyHint(elected.hint());
@@ -294,30 +300,13 @@ public final class StreamState {
       leaders.onFailure(address); // a new leader has begun a new round
       leaders.stopSkipping(notLeader.hint().address());
       scheduleReconnect(now, stake);
-      reportIfPersistent(
-          outage(notLeaderMessage(notLeader.hint().address())), FailureKind.REDIRECTED);
+      problems.onRedirected(address, notLeader.hint().address());
     } else if (closeReason instanceof StreamCloseReason.Overloaded overloaded) {
-      overloaded(now, stake, overloaded.problem());
+      openAt = now + retries.delayAfterOverload(now, stake);
+      problems.onOverloaded(address, overloaded.problem());
     } else if (closeReason instanceof StreamCloseReason.Broken broken) {
       scheduleReconnect(now, stake);
-      reportBroken(broken);
-    }
-  }
-
-  private void reportBroken(StreamCloseReason.Broken broken) {
-    String error = broken.message();
-    switch (broken.kind()) {
-      case UNREACHABLE ->
-          reportIfPersistent(outage(unreachableMessage(error)), FailureKind.UNREACHABLE);
-      case READ_ONLY ->
-          reportIfPersistent(
-              outage(error + " (reported by " + address + ")"), FailureKind.READ_ONLY);
-      case TLS ->
-          reportIfPersistent(
-              outage(
-                  "the TLS handshake with %s fails; check ca.crt, and the coordinator's certificate: %s"
-                      .formatted(address, error)),
-              FailureKind.TLS);
+      problems.onBroken(address, broken);
     }
   }
 
@@ -325,21 +314,6 @@ public final class StreamState {
     if (isSynced()) {
       lastWorkingAt = now;
     }
-  }
-
-  private String unreachableMessage(String lastError) {
-    return "no coordinator responds at %s; check that the coordinators are running and reachable, and that the endpoints are their API addresses. Last error from %s: %s"
-        .formatted(String.join(", ", leaders.known()), address, lastError);
-  }
-
-  private void overloaded(long now, ReconnectPolicy.LossAtRisk stake, AgentProblem problem) {
-    openAt = now + retries.delayAfterOverload(now, stake);
-    reportIfPersistent(
-        problem.withMessage(address + ": " + problem.message()), FailureKind.REJECTED);
-  }
-
-  private static AgentProblem outage(String message) {
-    return new AgentProblem(ProblemCode.UNAVAILABLE, message);
   }
 
   /** Closes a stream that another cluster has accepted, and treats that as a rejection. */
@@ -363,35 +337,8 @@ public final class StreamState {
     context.effects().reportProblem(null, reason);
   }
 
-  private void closeAndRetry(long now, ReconnectPolicy.LossAtRisk stake, String reason) {
-    phase = Phase.CLOSED;
-    refusals = 0;
-    leaders.onFailure(address);
-    retry(now, stake, reason);
-  }
-
-  private void retry(long now, ReconnectPolicy.LossAtRisk stake, String reason) {
-    scheduleReconnect(now, stake);
-    reportIfPersistent(outage(reason), FailureKind.UNREACHABLE);
-  }
-
   private void scheduleReconnect(long now, ReconnectPolicy.LossAtRisk stake) {
     openAt = leaders.hasUsableLeader() ? now : now + retries.nextDelay(stake);
-  }
-
-  private String notLeaderMessage(String leader) {
-    return leader.isEmpty()
-        ? "coordinator "
-            + address
-            + " reports no leader; check that a majority of the coordinators is running"
-        : "coordinator %s reports %s as the leader, which does not respond; check that it is reachable at that address"
-            .formatted(address, leader);
-  }
-
-  private void reportIfPersistent(AgentProblem reason, FailureKind cause) {
-    if (retries.shouldReport(reason.code(), cause)) {
-      context.effects().reportProblem(null, reason);
-    }
   }
 
   /**
