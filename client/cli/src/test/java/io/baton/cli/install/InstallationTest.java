@@ -11,6 +11,7 @@ import io.baton.cli.bundle.CoordinatorHost;
 import io.baton.cli.bundle.Issuance;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.operator.internal.CommandFailure;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import io.baton.tls.Credentials;
 import io.baton.tls.authority.Authority;
@@ -38,7 +39,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Installs bundles below a temporary root. InstallationIT covers owners and systemd. */
-@Tag(Tier.SLOW)
+@Tag(Tier.GATE)
+@Tag(Area.OPERATIONS)
 final class InstallationTest {
   private static final Instant LATER = Instant.parse("2999-01-01T00:00:00Z");
   private static final Workload NOTHING = new Workload(List.of(), List.of(), List.of(), "");

@@ -23,6 +23,7 @@ import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.StateLimits;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,7 +125,8 @@ final class HistoryTest {
   }
 
   @Test
-  @Tag(Tier.SLOW)
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void aRollingRestartOf1024SlotsMovesNoneAndLeavesOthersHistoryAlone() {
     raiseLevel();
     cluster.create("orders");

@@ -52,6 +52,9 @@ final class ExhaustiveSearchTest {
       "failback=preferred priority.b=10 cool-down=0 set.ON_DEMOTE_DEADLINE=2";
   private static final String MAX_LAG = ASYNCHRONOUS + " max-lag=10";
 
+  private static final EnumSet<Subject> REPLICATION_SUBJECTS =
+      EnumSet.of(Subject.REPLICATION, Subject.REPLICATION_WITH_DETACH);
+
   private enum Subject {
     LEASES,
     HANDOVERS,
@@ -65,24 +68,46 @@ final class ExhaustiveSearchTest {
   }
 
   @ParameterizedTest(name = "{0} at level {1}")
-  @MethodSource("subjectsAndLevels")
+  @MethodSource("quickSubjects")
   void withinSmallBoundsOnlyTheKnownViolationsOccur(Subject subject, int level) {
     search(smallModels(subject, level), level, 50_000, knownViolations(subject, level));
+  }
+
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
+  @ParameterizedTest(name = "{0} at level {1}")
+  @MethodSource("replicationSubjects")
+  void replicationWithinSmallBoundsHasOnlyTheKnownViolations(Subject subject, int level) {
+    withinSmallBoundsOnlyTheKnownViolationsOccur(subject, level);
   }
 
   @Tag(Tier.SOAK)
   @Tag(Area.SIMULATION)
   @ParameterizedTest(name = "{0} at level {1}")
-  @MethodSource("subjectsAndLevels")
+  @MethodSource("allSubjects")
   void withinLargeBoundsOnlyTheKnownViolationsOccur(Subject subject, int level) {
     // With two commands, a model of leases can also abort a handover.
     Subject known = subject == Subject.LEASES ? Subject.HANDOVERS : subject;
     search(largeModels(subject), level, 1_000_000, knownViolations(known, level));
   }
 
-  static Stream<Arguments> subjectsAndLevels() {
-    return Size.of(
-            Stream.of(Subject.LEASES, Subject.LOCKS, Subject.JOBS), Stream.of(Subject.values()))
+  static Stream<Arguments> quickSubjects() {
+    return withLevels(
+        Size.of(
+            EnumSet.of(Subject.LEASES, Subject.LOCKS, Subject.JOBS),
+            EnumSet.complementOf(REPLICATION_SUBJECTS)));
+  }
+
+  static Stream<Arguments> replicationSubjects() {
+    return withLevels(REPLICATION_SUBJECTS);
+  }
+
+  static Stream<Arguments> allSubjects() {
+    return withLevels(EnumSet.allOf(Subject.class));
+  }
+
+  private static Stream<Arguments> withLevels(Set<Subject> subjects) {
+    return subjects.stream()
         .flatMap(
             subject ->
                 Stream.of(FeatureLevel.THIRD, FeatureLevel.LATEST)
