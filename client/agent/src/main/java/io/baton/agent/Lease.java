@@ -6,6 +6,21 @@ import java.time.Duration;
  * One grant of the right to be active for a slot. A lease that has ended never becomes valid again.
  *
  * <p>All methods are thread-safe and non-blocking.
+ *
+ * <p>A lease becomes invalid a grace period before the agent interrupts a {@code runIfActive} task:
+ *
+ * <ul>
+ *   <li>In a forced handover, it becomes invalid at once. The interrupt follows 1 s later, or after
+ *       half of the lease's remaining time if that is sooner.
+ *   <li>After {@code resign}, {@code close} or {@code closeAsync}, the interrupt comes at that
+ *       call's time limit. The lease becomes invalid 1 s earlier, or halfway to the limit if that
+ *       is later.
+ *   <li>If the lease expires or is lost, it becomes invalid at once. The interrupt follows after
+ *       two fifths of the margin, which is 200 ms at a TTL of 5 s.
+ * </ul>
+ *
+ * <p>With {@code activeDuringRelease(false)}, the lease ends as soon as its release is requested.
+ * An aborted handover then always leads to a new epoch.
  */
 public interface Lease extends Grant {
   /** Returns the name of the lease's group. */

@@ -29,7 +29,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests running, suspending and resuming jobs, and their admission, with real agents. */
+/**
+ * Tests running, suspending and resuming jobs, and their admission, with real agents.
+ *
+ * <p>A requested run starts once, and the due times of a suspension neither run nor are missed. An
+ * unfit member leaves a run to a fit one, and an attempt that never began is free.
+ */
 @Timeout(60)
 @Tag(Tier.SLOW)
 final class JobOrdersTest {

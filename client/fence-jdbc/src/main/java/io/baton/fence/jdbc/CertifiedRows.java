@@ -12,6 +12,9 @@ import java.util.stream.IntStream;
  * <p>Galera compares the rows that transactions have changed, and ignores their locks. So each
  * fenced transaction changes one of these rows, and a claim changes all of them. There are many, so
  * that the transactions of one epoch do not conflict with each other.
+ *
+ * <p>A transaction changes one of 64 rows, if that has its epoch. A claim advances one more, which
+ * shows that the claim is complete.
  */
 final class CertifiedRows {
   static final int COUNT = 64;

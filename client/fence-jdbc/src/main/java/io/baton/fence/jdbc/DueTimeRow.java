@@ -16,6 +16,9 @@ import java.time.Instant;
  * as late as every committed due time that has no such row. While the latest due time has its own
  * row, these rows decide about earlier ones. They stay correct if it is the database's clock that
  * is wrong.
+ *
+ * <p>Otherwise, a due time before the stored one fails, because the row does not show whether it
+ * has committed.
  */
 record DueTimeRow(String key, String resource) {
   private static final long CLOCK_TOLERANCE_MILLIS = Duration.ofMinutes(10).toMillis();

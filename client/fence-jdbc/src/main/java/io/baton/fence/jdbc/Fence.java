@@ -134,6 +134,10 @@ public final class Fence {
    * <p>If the data source reaches several fence tables, such as one per tenant, call it for each.
    * Transactions in the others are refused.
    *
+   * <p>A successor would not stop a transaction in a table that it does not claim. Tables are told
+   * apart by the names of their database and schema, so give each server its own {@code Fence} if
+   * those names are the same.
+   *
    * @throws FencedException if the epoch is superseded, or belongs to another holder
    * @throws java.sql.SQLTimeoutException if a session that cannot be terminated blocks the claim
    */
@@ -188,6 +192,22 @@ public final class Fence {
    * epoch that is not claimed yet is claimed in a separate transaction if possible. Otherwise the
    * claim becomes part of this transaction, and other transactions of the epoch wait until this one
    * ends. Call it again after a rollback to a savepoint that was set before the check.
+   *
+   * <p>The first of these cases that applies decides where the claim commits:
+   *
+   * <ul>
+   *   <li>On PostgreSQL, before the transaction's first statement: on the caller's connection.
+   *   <li>If the pool provides another connection within 100 ms: on that connection. This does not
+   *       apply at REPEATABLE READ or above on PostgreSQL and H2, because the caller's snapshot
+   *       would miss the claim.
+   *   <li>On MariaDB or MySQL, before the first access to a table: on the caller's connection. A
+   *       savepoint or {@code SET TRANSACTION} from before the check is lost.
+   *   <li>Otherwise with the caller's transaction. After a rollback, the next transaction claims
+   *       the epoch again.
+   * </ul>
+   *
+   * <p>A transaction conflicts with a claim only if its snapshot is older than the claim, or if
+   * several transactions claim at once.
    *
    * @throws FencedException if the epoch is superseded; the caller must roll back
    * @throws SQLException the caller must roll back. SQLSTATE 40001 means that the transaction

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Resolves backends to IP addresses, on threads of its own because lookups block. Connections to
  * one backend share a lookup, whose result is used for one second. If the name service fails or is
  * slow, the backend's previous addresses stay in use. Guarded by its own monitor.
+ *
+ * <p>A lookup counts as slow after 250 ms. The proxy does not use the JVM's DNS cache.
  */
 final class BackendResolver {
   static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -28,6 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Runs a {@link ChangingFleet} for months without any housekeeping, and then lets the built CLI
  * check a coordinator that has the resulting state.
+ *
+ * <p>A year of new member names, terminated hosts and renamed jobs must end with {@code status
+ * --check} OK, and at most double the state of its second month.
  */
 @Tag(Area.OPERATIONS)
 final class SimulatedYearTest {

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs a coordinator as an ordinary user, as the package does, while the operator works as root.
+ *
+ * <p>Failed backups must be reported, and root must leave a data directory usable for its owner.
  */
 @Tag(Area.COORDINATORS)
 @Requires({Need.ROOT, Need.NAMESPACES})

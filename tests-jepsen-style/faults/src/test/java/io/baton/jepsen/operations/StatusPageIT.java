@@ -29,6 +29,8 @@ import org.junit.jupiter.api.parallel.Isolated;
  *
  * <p>With {@code -Dscreenshots=docs/images}, they also write the manual's screenshots, which are
  * compressed if pngquant is installed.
+ *
+ * <p>The page's headline, problems and table must agree after every update.
  */
 @Tag(Tier.SOAK)
 @Tag(Area.OPERATIONS)

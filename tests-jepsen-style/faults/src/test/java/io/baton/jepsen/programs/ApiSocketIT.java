@@ -13,7 +13,11 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Who may use the socket of the local API, and what bad requests can do to a member. */
+/**
+ * Who may use the socket of the local API, and what bad requests can do to a member.
+ *
+ * <p>Only the command's processes get grants, and bad requests delay no renewal or heartbeat.
+ */
 @Requires(Need.CURL)
 final class ApiSocketIT extends ApiTestBase {
   @Test

@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A missing file is never evidence. Neither is a free POSIX lock, which a process loses whenever
  * it closes any descriptor of the file.
+ *
+ * <p>The member's own witness waits until no thread with the member's PID and start time is left.
+ * {@code baton witness} requires that its connection has ended although the agent was not closed,
+ * and that the socket refuses connections.
  */
 final class DeathProof implements AutoCloseable {
   private final WatchedProcess process;

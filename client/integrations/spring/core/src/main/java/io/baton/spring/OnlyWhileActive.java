@@ -14,6 +14,21 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>On a passive instance a {@code void} method is skipped, and any other method throws {@link
  * io.baton.agent.NotActiveException}. As with {@code @Transactional}, a call from within the same
  * bean is not intercepted.
+ *
+ * <p>For asynchronous methods:
+ *
+ * <ul>
+ *   <li>A {@code void} method with {@code Async}, or a custom annotation for it, is guarded on the
+ *       executor's thread. Startup fails in AspectJ mode.
+ *   <li>An {@code Async} method that returns a {@code Future} is guarded until that future is
+ *       complete.
+ *   <li>Startup fails if the method returns a {@code Future} without {@code Async}, a {@code
+ *       CompletionStage}, a {@code Callable}, a publisher such as {@code Mono} or {@code Flux},
+ *       Kotlin's {@code Flow} or {@code Deferred}, or an asynchronous result of Spring MVC. It also
+ *       fails for a Kotlin {@code suspend} function.
+ *   <li>If the method declares {@code Object} or a type variable, and returns one of these, the
+ *       call waits for a future, and throws for the others.
+ * </ul>
  */
 @Documented
 @Reflective

@@ -25,6 +25,47 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>A direct call of the method through its bean waits for the job's lock, is fenced, and is
  * interrupted if it loses the lock. It has no due time, and is not recorded. The annotation's
  * strings may have placeholders.
+ *
+ * <p>The lock of a direct call follows these rules:
+ *
+ * <ul>
+ *   <li>If a run or another call has the lock, the call waits without a limit, and logs a warning
+ *       every minute.
+ *   <li>If the calling thread has the lock, also through {@code Locks} or {@code Jobs.runOnce}, the
+ *       call runs under that grant.
+ *   <li>A caller that is in a transaction keeps the lock until that transaction ends.
+ *   <li>If no coordinator responds, the member is drained, or the agent is closed, the call runs
+ *       without lock and fence, and logs a warning. With {@code strict}, it throws {@code
+ *       LocksUnavailableException} instead.
+ *   <li>If a fenced database is unreachable, the call throws after the connection pool's timeout.
+ *   <li>The call loses the lock after {@code maxRunTime}. {@code haltWhenStuck} applies only to
+ *       runs.
+ * </ul>
+ *
+ * <p>A bean without a proxy gets one, unless that could break it. In the following cases direct
+ * calls are not guarded, and startup logs a warning, or fails for a strict job. Scheduled runs are
+ * guarded in any case.
+ *
+ * <ul>
+ *   <li>The bean calls the method on {@code this}.
+ *   <li>The class is final or sealed, or has only private constructors.
+ *   <li>The class has a final method, a static {@code Scheduled} method, or a private method with
+ *       an annotation such as {@code Scheduled} or {@code EventListener}.
+ *   <li>The class has a field that is neither private, final nor injected.
+ *   <li>The bean is part of a circular reference, or has a frozen or opaque proxy.
+ * </ul>
+ *
+ * <p>Startup fails if the method:
+ *
+ * <ul>
+ *   <li>has no {@code Scheduled} annotation, has only an {@code initialDelay}, or has an invalid
+ *       attribute;
+ *   <li>has the same job name as another method, or as a second bean of its class;
+ *   <li>has parameters or a result, or is asynchronous;
+ *   <li>is private, final or static in a bean that has a proxy;
+ *   <li>also has {@code OnlyWhileActive} or {@code SchedulerLock}. The property {@code
+ *       baton.while-active.scheduled} ignores the method.
+ * </ul>
  */
 @Documented
 @Reflective

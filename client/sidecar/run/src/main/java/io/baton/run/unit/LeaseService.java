@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The supervisor's own watchdog is off while it stops, and {@code BindsTo=} stops a unit only
  * gracefully. The timeout is not relayed through the main process, which could deliver an outdated
  * one.
+ *
+ * <p>Whenever this service ends, systemd runs a script that closes the gate and kills the slice and
+ * the marked processes, including {@code ExecStop=} and {@code ExecStopPost=}. The guard runs the
+ * same script at the deadline.
  */
 final class LeaseService {
   private static final String NOTIFY_SOCKET = "/run/systemd/notify";

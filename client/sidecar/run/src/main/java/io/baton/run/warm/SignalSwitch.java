@@ -6,7 +6,13 @@ import io.baton.run.guard.GuardClient;
 import io.baton.run.os.Signal;
 import java.util.Optional;
 
-/** Switches the command with a signal, once its main process handles that signal. */
+/**
+ * Switches the command with a signal, once its main process handles that signal.
+ *
+ * <p>The runtimes of Go and Node.js catch signals before the application does. The switch therefore
+ * waits up to 10 s for a Go program to call {@code signal.Notify} for the signal. It holds SIGUSR1
+ * back as long from a Node.js program that handles neither SIGUSR2 nor SIGHUP.
+ */
 final class SignalSwitch implements RoleSwitch {
   private final String option;
   private final Signal signal;

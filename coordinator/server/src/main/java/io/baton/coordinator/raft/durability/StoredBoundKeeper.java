@@ -22,6 +22,9 @@ import java.util.function.LongSupplier;
  * synced. Before the first write with several entries, or a truncation, the bound durably says that
  * this no longer holds. From then on it is synced with every write, in parallel, until the writes
  * are single again. Runs on Ratis's log writer thread.
+ *
+ * <p>The bound is written to the file {@code committed} after each sync of the log, and that file
+ * is synced at least once per second.
  */
 public final class StoredBoundKeeper implements LogWriterObserver, AutoCloseable {
   /** Keeps a slow disk, whose writes vary in size, from paying for the switch again and again. */
