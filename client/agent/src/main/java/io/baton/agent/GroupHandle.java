@@ -85,7 +85,7 @@ public interface GroupHandle {
   List<Lease> leases();
 
   /**
-   * Returns the member's lease for a slot. A call takes about 2 µs.
+   * Returns the member's lease for a slot. A call does not contact the coordinators.
    *
    * @param slot the slot, counted from 0
    * @return the lease, or empty unless it is currently valid ({@link Lease#isValid}) and not being

@@ -50,7 +50,7 @@ public interface Lease extends Grant {
   }
 
   /**
-   * Verifies that the lease is currently valid. A call takes about 2 µs.
+   * Verifies that the lease is currently valid. A call does not contact the coordinators.
    *
    * @throws NotActiveException if the lease is not valid. The exception is {@linkplain
    *     NotActiveException#isUnconfirmed unconfirmed} if {@link #isHeld} is still true
