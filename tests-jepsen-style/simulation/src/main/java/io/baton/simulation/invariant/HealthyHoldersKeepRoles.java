@@ -3,7 +3,6 @@ package io.baton.simulation.invariant;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.lock.LockClaimState;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.spec.FeatureLevel;
@@ -48,7 +47,7 @@ public final class HealthyHoldersKeepRoles extends Invariant {
   private final HealthTracker health;
   private final Map<SimAgent, List<Held>> held = new HashMap<>();
   private final Map<Long, Long> revokedAt = new HashMap<>();
-  private final Map<String, Long> ttlMillis = new HashMap<>();
+  private final Map<String, String> ttlMillis = new HashMap<>();
   private final Map<String, Long> ttlChangedAt = new HashMap<>();
   private long belowLevelAt;
 
@@ -60,12 +59,10 @@ public final class HealthyHoldersKeepRoles extends Invariant {
   /** Handles a history event when it is first applied. */
   public void onEvent(HistoryEvent event, ClusterState state) {
     long now = cluster.scheduler().now();
-    Group group = state.group(event.group());
-    if (group != null) {
-      Long ttl = group.info().spec().ttlMillis();
-      if (!ttl.equals(ttlMillis.put(event.group(), ttl))) {
-        ttlChangedAt.put(event.group(), now);
-      }
+    // The state would hide a change that the same round has reverted.
+    String ttl = event.details().get("ttl_millis");
+    if (ttl != null && !ttl.equals(ttlMillis.put(event.group(), ttl))) {
+      ttlChangedAt.put(event.group(), now);
     }
     belowLevelAt =
         state.cluster().featureLevel() < FeatureLevel.FIFTH

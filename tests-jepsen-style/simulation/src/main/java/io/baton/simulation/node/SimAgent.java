@@ -399,13 +399,17 @@ public final class SimAgent implements SimMachine {
     wakeAlarm.set(next == Long.MAX_VALUE ? next : clock.trueTimeOf(next));
   }
 
+  private boolean isOpen(long number) {
+    return number == streamNumber && stream != null && !stream.hasEnded();
+  }
+
   public void received(SimProcess receiver, long number, InboundMessage message) {
     runStep(
         receiver,
         () -> {
           cluster.recordCase(CoverageCase.OLD_STREAM_IGNORED, number < streamNumber);
           suspension.onReceived(message);
-          if (number == streamNumber && stream != null) {
+          if (isOpen(number)) {
             renewals.onReceived(message);
           }
           core.onMessage(currentInstant(), number, message);
@@ -414,10 +418,10 @@ public final class SimAgent implements SimMachine {
           }
         });
     // This runs afterwards because an acknowledgement cannot save a lease whose deadline has just
-    // passed. The agent ignores messages that were in flight when it closed the stream.
+    // passed. The agent ignores messages that were in flight when the stream ended.
     receiver.run(
         () -> {
-          if (number == streamNumber && stream != null) {
+          if (isOpen(number)) {
             confirmations.received(message);
           }
         });

@@ -233,6 +233,11 @@ public final class SimNetwork {
           && (relay == null || relay.isFlowing());
     }
 
+    /** Returns whether the agent has closed the stream, or has learned of its end. */
+    public boolean hasEnded() {
+      return ended;
+    }
+
     public boolean isRelayed() {
       return relay != null;
     }
