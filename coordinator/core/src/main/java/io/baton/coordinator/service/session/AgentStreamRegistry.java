@@ -45,10 +45,13 @@ public final class AgentStreamRegistry {
   private final Map<Long, AgentConnection> bySession = new LinkedHashMap<>();
 
   /**
-   * The highest stream number seen from each agent. An entry is kept as long as the agent's session
-   * exists.
+   * The highest stream number seen from each agent. An entry is kept as long as the agent's newest
+   * session exists.
    */
   private final Map<String, Long> highestStreamNumbers = new HashMap<>();
+
+  /** An agent that has missed a Welcome opens a second session, and leaves the first to expire. */
+  private final Map<String, Long> newestSessionByAgent = new HashMap<>();
 
   private final Map<Long, String> agentBySession = new HashMap<>();
   private final Set<Long> sessionsWithoutRelay = new HashSet<>();
@@ -171,6 +174,7 @@ public final class AgentStreamRegistry {
               "the stream was replaced by a newer stream of the same session"));
     }
     agentBySession.put(sessionId, connection.agentId());
+    newestSessionByAgent.merge(connection.agentId(), sessionId, Math::max);
     if (!connection.canUseRelay()) {
       sessionsWithoutRelay.add(sessionId);
     }
@@ -243,7 +247,7 @@ public final class AgentStreamRegistry {
           || event.type() == HistoryEvent.Type.SESSION_SUPERSEDED) {
         sessionsWithoutRelay.remove(event.session());
         String agent = agentBySession.remove(event.session());
-        if (agent != null) {
+        if (agent != null && newestSessionByAgent.remove(agent, event.session())) {
           highestStreamNumbers.remove(agent);
         }
         AgentConnection connection = bySession.get(event.session());
@@ -281,6 +285,7 @@ public final class AgentStreamRegistry {
     views.clear();
     highestStreamNumbers.clear();
     agentBySession.clear();
+    newestSessionByAgent.clear();
     sessionsWithoutRelay.clear();
     all.forEach(c -> c.close(why));
   }

@@ -247,6 +247,22 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
+  void rule13_theEndOfAnAbandonedSessionDoesNotResetTheHighestStreamNumber() {
+    Agent agent = cluster.agent("m");
+    long abandoned = agent.session();
+    agent.connect(first, 2, 0);
+    cluster.commit();
+    long session = agent.session();
+    agent.join(Cluster.GROUP, "m");
+    agent.connect(first, 5, session);
+    cluster.run(10_000, agent);
+    assertThat(first.state().session(abandoned)).isNull();
+
+    assertThat(agent.connect(first, 3, session).closed())
+        .isInstanceOf(RequestFailure.Replaced.class);
+  }
+
+  @Test
   void rule13_assignmentsAndAcksGoToTheNewestStreamOnly() {
     Agent agent = cluster.member("m");
     RecordingStream old = agent.stream;
