@@ -44,6 +44,19 @@ final class ExtensionsTest {
   }
 
   @Test
+  void holdersReplaceConnectionsThatAreDroppedDuringAStall() {
+    String round = "#0s stall-disks * for 6s; #1s pause leader for 5s; #2.#s drop holder";
+    String schedule =
+        IntStream.rangeClosed(1, 8)
+            .mapToObj(i -> round.replace("#", Integer.toString(i)))
+            .collect(Collectors.joining(";"));
+
+    Coverage coverage = run(Scenario.mixed(Set.of(Feature.GRAY_FAILURES)), 1, schedule);
+
+    assertThat(coverage.count(CoverageCase.EXTENDED)).isPositive();
+  }
+
+  @Test
   void aRestoredClusterExtendsNoTicketOfTheLostOne() {
     Scenario scenario = Scenario.mixed(Set.of(Feature.RESTORES, Feature.GRAY_FAILURES));
 

@@ -16,7 +16,7 @@ final class ConnectionHealth {
 
   private static final long MILLI = 1_000_000;
   private static final long UNSET = Long.MIN_VALUE;
-  private static final long PING_INTERVAL = 2_000 * MILLI;
+  private static final long PING_INTERVAL = 500 * MILLI;
   private static final long SUSPECT_AFTER = 400 * MILLI;
   private static final long MIN_PING_TIMEOUT = 900 * MILLI;
   private static final long MAX_SLOW_PING_TIMEOUT = 8_000 * MILLI;

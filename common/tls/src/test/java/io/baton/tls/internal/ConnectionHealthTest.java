@@ -29,6 +29,14 @@ final class ConnectionHealthTest {
   }
 
   @Test
+  void aConnectionThatDiesRightAfterAPingIsTestedAgainPromptly() {
+    assertThat(health.checkEstablished(0, SECOND / 2)).isEqualTo(Action.PING);
+    health.onReceived(0);
+
+    assertThat(health.checkEstablished(SECOND / 2, SECOND / 2)).isEqualTo(Action.PING);
+  }
+
+  @Test
   void aSlowPingLengthensTheNextTimeout() {
     health.onPingAnswered(0, SECOND);
 
