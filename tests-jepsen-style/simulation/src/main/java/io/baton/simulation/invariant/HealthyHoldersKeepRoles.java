@@ -3,6 +3,7 @@ package io.baton.simulation.invariant;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.lock.LockClaimState;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.spec.FeatureLevel;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * path to a majority. Disks, elections and broken streams explain nothing.
  *
  * <p>Old agents, clusters below feature level 5 and {@code disconnect-grace} are exempt. So is a
- * stall of the renewals that coincides with restarts that leave no other majority, a change of the
- * voters or the TTL, or a revocation in the same session.
+ * stall of the renewals that coincides with restarts or a restore that leave no other majority, a
+ * change of the voters or the TTL, or a revocation in the same session.
  */
 public final class HealthyHoldersKeepRoles extends Invariant {
   /**
@@ -39,9 +41,16 @@ public final class HealthyHoldersKeepRoles extends Invariant {
    */
   private static final long TTL_FOR_RECONNECT = 3 * SimScheduler.SECOND;
 
-  /** A lease, lock or job run, and the true time at which it runs out. */
+  /**
+   * A lease, lock or job run, the true time at which it runs out, and the last renewal before that.
+   */
   private record Held(
-      SimProcess process, long session, long epoch, @Nullable LockClaim claim, long until) {}
+      SimProcess process,
+      long session,
+      long epoch,
+      @Nullable LockClaim claim,
+      long until,
+      AcknowledgedRenewals.Acknowledged renewal) {}
 
   private final SimulatedCluster cluster;
   private final HealthTracker health;
@@ -107,9 +116,11 @@ public final class HealthyHoldersKeepRoles extends Invariant {
       }
     }
     current.clear();
+    AcknowledgedRenewals.Acknowledged last = agent.renewals().last();
     for (LeaseLifecycle lease : agent.validLeases()) {
       current.add(
-          new Held(agent.process(), agent.session(), lease.epoch(), null, agent.trueEndOf(lease)));
+          new Held(
+              agent.process(), agent.session(), lease.epoch(), null, agent.trueEndOf(lease), last));
     }
     for (LockClaim claim : agent.locks().validClaims()) {
       current.add(
@@ -118,19 +129,20 @@ public final class HealthyHoldersKeepRoles extends Invariant {
               agent.session(),
               claim.epoch(),
               claim,
-              agent.locks().trueEndOf(claim)));
+              agent.locks().trueEndOf(claim),
+              last));
     }
   }
 
   private void checkLoss(SimAgent agent, Held lost, long at, String cause) {
-    AcknowledgedRenewals.Acknowledged last = agent.renewals().last();
+    AcknowledgedRenewals.Acknowledged last = lost.renewal;
     long since = at - last.ttlNanos();
     if (cluster.upgrades().supportedLevel(agent.id()) < FeatureLevel.FIFTH
         || belowLevelAt >= last.sentAt()
         || !cluster.guaranteesOneHolder(agent.group())
         || lost.process.runningSince() > since
         || (last.ttlNanos() < TTL_FOR_RECONNECT && agent.connections().wasDroppedSince(since))
-        || !reachesMajority(agent, since, since)) {
+        || !reachesMajority(agent, since, each -> each.startedAt() <= since)) {
       return;
     }
     // The agent subtracts its margin and the drift bound, and its clock may be fast.
@@ -156,10 +168,18 @@ public final class HealthyHoldersKeepRoles extends Invariant {
   }
 
   private boolean isExempt(SimAgent agent, long session, long since, long renewedAt) {
-    return !reachesMajority(agent, since, renewedAt)
+    return !reachesMajority(
+            agent, since, each -> each.startedAt() <= renewedAt && !lagsSinceRestore(each, session))
         || cluster.raft().votersChangedSince(renewedAt)
         || ttlChangedAt.getOrDefault(agent.group(), 0L) >= renewedAt
         || revokedAt.getOrDefault(session, 0L) >= renewedAt;
+  }
+
+  /** Returns whether a coordinator has been behind since the wait after a restore, or before. */
+  private static boolean lagsSinceRestore(SimCoordinator coordinator, long session) {
+    ClusterState state = coordinator.state();
+    return state.revision() < session
+        && (state.cluster().id().isEmpty() || StateRestorer.awaitsOldCluster(state));
   }
 
   /** Returns whether anything that a renewal needs has been disturbed since the given time. */
@@ -177,13 +197,11 @@ public final class HealthyHoldersKeepRoles extends Invariant {
                         || !reaches(agent.index(), each, since));
   }
 
-  /**
-   * Returns whether one path has worked throughout, to voters that had started by the given time.
-   */
-  private boolean reachesMajority(SimAgent agent, long since, long startedBy) {
+  /** Returns whether one path has worked throughout, to a majority of voters that count. */
+  private boolean reachesMajority(SimAgent agent, long since, Predicate<SimCoordinator> counts) {
     List<SimCoordinator> voters =
         cluster.coordinators().stream()
-            .filter(each -> cluster.raft().isVoter(each) && each.startedAt() <= startedBy)
+            .filter(each -> cluster.raft().isVoter(each) && counts.test(each))
             .toList();
     return voters.stream()
         .filter(first -> reaches(agent.index(), first, since))
