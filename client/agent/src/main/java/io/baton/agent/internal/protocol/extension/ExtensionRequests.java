@@ -55,14 +55,14 @@ public final class ExtensionRequests {
       return;
     }
     ExtensionRequest request = nextRequest(now, covered);
-    Connections connections = effects.connections();
     if (!pending.isEmpty()) {
       attempts++;
-      // The stream's own tests begin again with each new stream, so they can come too late.
-      connections.check(keepAlive * 9 / 10);
     }
     pending.put(request.number(), new Sent(now, covered));
     pending.remove(request.number() - MAX_PENDING);
+    Connections connections = effects.connections();
+    // The stream's own tests begin again with each new stream, so they can come too late.
+    connections.check(keepAlive * 9 / 10);
     List<String> connected = new ArrayList<>();
     List<String> others = new ArrayList<>();
     Set<String> seen = new HashSet<>();
