@@ -42,6 +42,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 final class SupervisorUptimeIT {
   private static final long TTL_MILLIS = Long.getLong("ttl", 5_000);
   private static final long FLOATING_IP_TTL_MILLIS = 5_000;
+  private static final List<String> GROUPS = List.of("ip", "cold", "warm", "api", "recipe");
   private static final Duration FAULT = Duration.ofSeconds(10);
   private static final Duration CALM = Duration.ofSeconds(6);
 
@@ -54,7 +55,7 @@ final class SupervisorUptimeIT {
   }
 
   @Test
-  void noProgramNoticesStalledDisksOrAFrozenLeader() throws Exception {
+  void noProgramNoticesStalledDisksAFrozenLeaderOrARaisedTtl() throws Exception {
     LocalCluster cluster = testbed.prepareCluster(ClusterPlan.of(3), Machine::withShim);
     cluster.startAll();
     cluster.awaitServing();
@@ -71,6 +72,11 @@ final class SupervisorUptimeIT {
     assertUnchanged(started, FAULT, "while the leader is frozen");
     frozen.release();
     assertUnchanged(started, CALM, "after the leader has thawed");
+
+    for (String group : GROUPS) {
+      testbed.shell().run("baton group set " + group + " --ttl 1m --timeout 1m");
+    }
+    assertUnchanged(started, CALM, "after the TTL was raised");
   }
 
   private void startPrograms() throws InterruptedException {
@@ -111,7 +117,7 @@ final class SupervisorUptimeIT {
   private List<String> observe() throws IOException {
     List<String> seen =
         new ArrayList<>(List.of(Files.readString(host.directory().resolve("seen"))));
-    for (String group : List.of("ip", "cold", "warm", "api", "recipe")) {
+    for (String group : GROUPS) {
       host.readLog(group + ".m")
           .lines()
           .filter(line -> line.contains("passive:"))

@@ -42,6 +42,7 @@ public final class GroupMembership {
   private final PeerAgreementState agreement;
   private final TreeMap<Long, LeaseLifecycle> leases = new TreeMap<>();
   private long ttlMillis;
+  private long acknowledgedTtlMillis;
   private long keepaliveMillis;
   private boolean holdIfFenced;
   private boolean acceptsReleasing;
@@ -63,6 +64,7 @@ public final class GroupMembership {
     this.group = group;
     this.joinRevision = joinRevision;
     this.ttlMillis = ttlMillis;
+    this.acknowledgedTtlMillis = ttlMillis;
     this.context = context;
     this.usedEpochs = usedEpochs;
     this.agreement = new PeerAgreementState(context.durations());
@@ -72,13 +74,20 @@ public final class GroupMembership {
     return joinRevision;
   }
 
-  /** Returns the keepalive interval and connect timeout that this membership needs. */
+  /**
+   * Returns the keepalive interval and connect timeout that this membership needs. Until a raised
+   * TTL is acknowledged, the deadline still follows from the old one, and so must the interval.
+   */
   SessionTiming timing(boolean usesLocks) {
-    if (keepaliveMillis != 0) {
-      return new SessionTiming(
-          keepaliveMillis * NanoTimes.MILLI, 2 * keepaliveMillis * NanoTimes.MILLI);
-    }
-    return NanoTimes.defaultTiming(ttlMillis, usesLocks || !leases.isEmpty());
+    boolean holds = usesLocks || !leases.isEmpty();
+    long configured = keepaliveMillis * NanoTimes.MILLI;
+    SessionTiming timing =
+        configured != 0
+            ? new SessionTiming(configured, 2 * configured)
+            : NanoTimes.defaultTiming(ttlMillis, holds);
+    return acknowledgedTtlMillis < ttlMillis
+        ? timing.min(NanoTimes.defaultTiming(acknowledgedTtlMillis, holds))
+        : timing;
   }
 
   public long deadline() {
@@ -140,6 +149,7 @@ public final class GroupMembership {
       return;
     }
     ttlMillis = grantedTtlMillis;
+    acknowledgedTtlMillis = grantedTtlMillis;
     extendable =
         ticket == null
             ? null

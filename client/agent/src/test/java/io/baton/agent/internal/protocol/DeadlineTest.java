@@ -87,6 +87,24 @@ class DeadlineTest {
   }
 
   @Test
+  void aRaisedTtlSlowsTheKeepalivesOnlyOnceItIsAcknowledged() {
+    CoreScript brief = new CoreScript();
+    brief.ttlMillis = 1_000;
+    brief.joined().activate(30);
+    brief.ackLatest();
+    long before = brief.lastKeepAlive();
+
+    brief.ttlMillis = 10_000;
+    brief.receive(brief.assignment(CoreScript.hold(30)));
+    brief.advance(200);
+    assertThat(brief.lastKeepAlive()).isEqualTo(before + 1);
+
+    brief.ackLatest();
+    brief.advance(1_900);
+    assertThat(brief.lastKeepAlive()).isEqualTo(before + 1);
+  }
+
+  @Test
   void anAcknowledgementThatDoesNotCoverTheMembershipRenewsNothing() {
     LeaseLifecycle lease = script.activate(30);
     long remaining = lease.remainingAt(script.now().nanos());

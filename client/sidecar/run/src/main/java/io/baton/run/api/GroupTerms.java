@@ -8,8 +8,11 @@ import java.util.Optional;
 /** The time limits that apply to all grants. Thread-safe. */
 final class GroupTerms {
   private final Optional<Duration> stopGrace;
-  private volatile Duration stopNotice = Duration.ZERO;
   private volatile Optional<Duration> shutdownGrace = Optional.empty();
+  private Duration groupTtl = Duration.ZERO;
+
+  /** The TTL on which the grants' deadlines rest. After a raise, it lags until the next renewal. */
+  private Duration renewedTtl = Duration.ZERO;
 
   GroupTerms(Optional<Duration> stopGrace) {
     this.stopGrace = stopGrace;
@@ -19,8 +22,11 @@ final class GroupTerms {
    * Sets the group's TTL. A holder gets a quarter of it to stop. While renewals succeed, more than
    * that is always left.
    */
-  void setTtl(Duration ttl) {
-    stopNotice = ttl.dividedBy(4);
+  synchronized void setTtl(Duration ttl) {
+    groupTtl = ttl;
+    if (renewedTtl.isZero() || ttl.compareTo(renewedTtl) < 0) {
+      renewedTtl = ttl;
+    }
   }
 
   /** Limits the time that holders have to finish, because no coordinator does so at a shutdown. */
@@ -36,6 +42,13 @@ final class GroupTerms {
   /** Returns whether the grant is lost, or so close to its deadline that work has to stop. */
   boolean mustStop(Grant grant) {
     return (grant instanceof Lease lease && !lease.isHeld())
-        || GuardDeadline.timeLeft(grant).compareTo(stopNotice) <= 0;
+        || isWithinStopNotice(GuardDeadline.timeLeft(grant));
+  }
+
+  private synchronized boolean isWithinStopNotice(Duration left) {
+    if (left.compareTo(groupTtl.dividedBy(2)) > 0) {
+      renewedTtl = groupTtl;
+    }
+    return left.compareTo(renewedTtl.dividedBy(4)) <= 0;
   }
 }
