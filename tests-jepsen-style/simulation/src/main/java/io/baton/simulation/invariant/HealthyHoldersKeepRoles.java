@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * path to a majority. Disks, elections and broken streams explain nothing.
  *
  * <p>Old agents, clusters below feature level 5 and {@code disconnect-grace} are exempt. So is a
- * stall of the renewals that coincides with restarts or a restore that leave no other majority, a
- * change of the voters or the TTL, or a revocation in the same session.
+ * stall of the renewals that coincides with restarts, snapshots or a restore that leave no other
+ * majority, a change of the voters or the TTL, or a revocation in the same session.
  */
 public final class HealthyHoldersKeepRoles extends Invariant {
   /**
@@ -41,16 +41,9 @@ public final class HealthyHoldersKeepRoles extends Invariant {
    */
   private static final long TTL_FOR_RECONNECT = 3 * SimScheduler.SECOND;
 
-  /**
-   * A lease, lock or job run, the true time at which it runs out, and the last renewal before that.
-   */
+  /** A lease, lock or job run, and the true time at which it runs out. */
   private record Held(
-      SimProcess process,
-      long session,
-      long epoch,
-      @Nullable LockClaim claim,
-      long until,
-      AcknowledgedRenewals.Acknowledged renewal) {}
+      SimProcess process, long session, long epoch, @Nullable LockClaim claim, long until) {}
 
   private final SimulatedCluster cluster;
   private final HealthTracker health;
@@ -116,11 +109,9 @@ public final class HealthyHoldersKeepRoles extends Invariant {
       }
     }
     current.clear();
-    AcknowledgedRenewals.Acknowledged last = agent.renewals().last();
     for (LeaseLifecycle lease : agent.validLeases()) {
       current.add(
-          new Held(
-              agent.process(), agent.session(), lease.epoch(), null, agent.trueEndOf(lease), last));
+          new Held(agent.process(), agent.session(), lease.epoch(), null, agent.trueEndOf(lease)));
     }
     for (LockClaim claim : agent.locks().validClaims()) {
       current.add(
@@ -129,16 +120,18 @@ public final class HealthyHoldersKeepRoles extends Invariant {
               agent.session(),
               claim.epoch(),
               claim,
-              agent.locks().trueEndOf(claim),
-              last));
+              agent.locks().trueEndOf(claim)));
     }
   }
 
   private void checkLoss(SimAgent agent, Held lost, long at, String cause) {
-    AcknowledgedRenewals.Acknowledged last = lost.renewal;
+    AcknowledgedRenewals.Acknowledged last = agent.renewals().lastAt(at);
     long since = at - last.ttlNanos();
+    // An acknowledgement that arrives just before its own deadline has not ended the stall.
+    long renewedAt = agent.renewals().lastAt(at - last.ttlNanos() / 4).sentAt();
+    renewedAt = renewedAt == 0 ? last.sentAt() : renewedAt;
     if (cluster.upgrades().supportedLevel(agent.id()) < FeatureLevel.FIFTH
-        || belowLevelAt >= last.sentAt()
+        || belowLevelAt >= renewedAt
         || !cluster.guaranteesOneHolder(agent.group())
         || lost.process.runningSince() > since
         || (last.ttlNanos() < TTL_FOR_RECONNECT && agent.connections().wasDroppedSince(since))
@@ -149,9 +142,9 @@ public final class HealthyHoldersKeepRoles extends Invariant {
     long limit =
         cluster.maxTtlMillis() * SimScheduler.MILLI * 98 / 100
             - Math.max(250 * SimScheduler.MILLI, last.ttlNanos() / 10);
-    if (at - last.sentAt() >= limit) {
+    if (at - renewedAt >= limit) {
       cluster.recordCase(CoverageCase.EXTENDED_TO_THE_LIMIT);
-    } else if (isExempt(agent, lost.session, since, last.sentAt())
+    } else if (isExempt(agent, lost.session, since, renewedAt)
         && renewalsStalled(agent, lost.session, since)) {
       cluster.recordCase(CoverageCase.STOPPED_UNDER_EXEMPTION);
     } else {
@@ -169,7 +162,9 @@ public final class HealthyHoldersKeepRoles extends Invariant {
 
   private boolean isExempt(SimAgent agent, long session, long since, long renewedAt) {
     return !reachesMajority(
-            agent, since, each -> each.startedAt() <= renewedAt && !lagsSinceRestore(each, session))
+            agent,
+            since,
+            each -> each.stateLoadedAt() <= renewedAt && !lagsSinceRestore(each, session))
         || cluster.raft().votersChangedSince(renewedAt)
         || ttlChangedAt.getOrDefault(agent.group(), 0L) >= renewedAt
         || revokedAt.getOrDefault(session, 0L) >= renewedAt;

@@ -410,7 +410,7 @@ public final class SimAgent implements SimMachine {
           cluster.recordCase(CoverageCase.OLD_STREAM_IGNORED, number < streamNumber);
           suspension.onReceived(message);
           if (isOpen(number)) {
-            renewals.onReceived(message);
+            renewals.onReceived(message, cluster.scheduler().now());
           }
           core.onMessage(currentInstant(), number, message);
           if (message instanceof InboundMessage.JoinAnswer response && response.refused() != null) {

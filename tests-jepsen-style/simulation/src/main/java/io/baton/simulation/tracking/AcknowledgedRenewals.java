@@ -6,7 +6,9 @@ import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.simulation.platform.SimScheduler;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Records which keepalives and joins of one process were acknowledged, and when they were sent. */
@@ -17,10 +19,12 @@ public final class AcknowledgedRenewals {
   private final Map<Long, Long> keepalives = new HashMap<>();
   private final Map<Long, Long> joins = new HashMap<>();
   private final Map<Long, Acknowledged> tickets = new HashMap<>();
-  private Acknowledged last = new Acknowledged(0, 0);
+  private final NavigableMap<Long, Acknowledged> byArrival =
+      new TreeMap<>(Map.of(Long.MIN_VALUE, new Acknowledged(0, 0)));
 
-  public Acknowledged last() {
-    return last;
+  /** Returns the last acknowledgement that had arrived by the given time. */
+  public Acknowledged lastAt(long time) {
+    return Objects.requireNonNull(byArrival.floorEntry(time)).getValue();
   }
 
   Acknowledged ofTicket(long index) {
@@ -36,18 +40,19 @@ public final class AcknowledgedRenewals {
   }
 
   /** Records a message that was received on the current stream. */
-  public void onReceived(InboundMessage message) {
+  public void onReceived(InboundMessage message, long now) {
     if (message instanceof InboundMessage.Ack ack && !ack.covered().isEmpty()) {
-      record(keepalives.remove(ack.number()), ack.covered().get(0), ack.ticket());
+      record(keepalives.remove(ack.number()), ack.covered().get(0), ack.ticket(), now);
     } else if (message instanceof InboundMessage.JoinAnswer answer && answer.joined() != null) {
-      record(joins.get(answer.joinId()), answer.joined(), answer.ticket());
+      record(joins.get(answer.joinId()), answer.joined(), answer.ticket(), now);
     }
   }
 
   private void record(
-      @Nullable Long sentAt, InboundMessage.Coverage coverage, @Nullable Ticket ticket) {
+      @Nullable Long sentAt, InboundMessage.Coverage coverage, @Nullable Ticket ticket, long now) {
     if (sentAt != null) {
-      last = new Acknowledged(sentAt, coverage.ttlMillis() * SimScheduler.MILLI);
+      Acknowledged last = new Acknowledged(sentAt, coverage.ttlMillis() * SimScheduler.MILLI);
+      byArrival.put(now, last);
       if (ticket != null) {
         tickets.put(ticket.index(), last);
       }
