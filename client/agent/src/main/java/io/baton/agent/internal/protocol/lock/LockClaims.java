@@ -363,9 +363,17 @@ public final class LockClaims {
     return !heldByEnd.isEmpty() || !overrun.isEmpty();
   }
 
-  /** Returns whether a lock is held, or is granted and waits for a valid deadline. */
+  /**
+   * Returns whether a lock is held and has not expired, or is granted and waits for a valid
+   * deadline.
+   */
   public boolean needsDeadline() {
-    return holdsLock() || !unconfirmed.isEmpty();
+    for (LockClaim claim : heldByEnd) {
+      if (claim.lostAt() != NanoTimes.DISTANT_PAST) {
+        return true;
+      }
+    }
+    return !overrun.isEmpty() || !unconfirmed.isEmpty();
   }
 
   /** Returns whether no supervised work is running. */

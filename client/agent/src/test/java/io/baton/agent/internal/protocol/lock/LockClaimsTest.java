@@ -8,6 +8,7 @@ import io.baton.agent.internal.protocol.CoreScript;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.NanoTimes;
 import io.baton.agent.internal.protocol.OutboundMessage;
+import io.baton.agent.internal.protocol.extension.Ticket;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,6 +61,20 @@ final class LockClaimsTest {
     assertThat(isValid(claim)).isTrue();
     script.advanceWithoutTick(1);
     assertThat(isValid(claim)).isFalse();
+  }
+
+  @Test
+  void anExpiredLockAsksForNoExtensionThatWouldDelayItsSuccessor() {
+    script.ticket = new Ticket(40, 1, 60_000);
+    script.ackLatest();
+    LockClaim claim = acquire(Long.MAX_VALUE);
+    script.advance(9_000);
+    assertThat(isValid(claim)).isFalse();
+    assertThat(script.extensions).isNotEmpty();
+
+    script.extensions.clear();
+    script.advance(5_000);
+    assertThat(script.extensions).isEmpty();
   }
 
   private SupervisedWork supervise(LockClaim claim, boolean halts) {
