@@ -147,7 +147,11 @@ final class DoctorIT {
     delayApiPorts(120);
     doctor.expect(10, election);
     baton("group set web --ttl 1s");
-    doctor.expect(10, finding("ttl-tight", "web", "baton group set web --ttl"), election);
+    doctor.expect(
+        10,
+        finding("ttl-tight", "web", "baton group set web --ttl"),
+        finding("leases-extended", "", ""),
+        election);
     delayApiPorts(0);
     doctor.expect(0);
     baton("group set web --ttl 5s");
