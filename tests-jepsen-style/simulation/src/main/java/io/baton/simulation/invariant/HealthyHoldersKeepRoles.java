@@ -45,12 +45,16 @@ public final class HealthyHoldersKeepRoles extends Invariant {
   private record Held(
       SimProcess process, long session, long epoch, @Nullable LockClaim claim, long until) {}
 
+  /** A coordinator that has not learned of a session, because it is behind since a restore. */
+  private record Lag(SimCoordinator coordinator, long session) {}
+
   private final SimulatedCluster cluster;
   private final HealthTracker health;
   private final Map<SimAgent, List<Held>> held = new HashMap<>();
   private final Map<Long, Long> revokedAt = new HashMap<>();
   private final Map<String, String> ttlMillis = new HashMap<>();
   private final Map<String, Long> ttlChangedAt = new HashMap<>();
+  private final Map<Lag, Long> laggedAt = new HashMap<>();
   private long belowLevelAt;
 
   public HealthyHoldersKeepRoles(SimulatedCluster cluster, HealthTracker health) {
@@ -102,6 +106,11 @@ public final class HealthyHoldersKeepRoles extends Invariant {
   /** Checks an agent that has just processed an input. */
   public void check(SimAgent agent) {
     long now = cluster.scheduler().now();
+    for (SimCoordinator each : cluster.coordinators()) {
+      if (lagsSinceRestore(each, agent.session())) {
+        laggedAt.put(new Lag(each, agent.session()), now);
+      }
+    }
     List<Held> current = held.computeIfAbsent(agent, unused -> new ArrayList<>());
     for (Held each : current) {
       if (each.until <= now && (each.claim == null || !each.claim.hasReachedMaxHoldTime())) {
@@ -164,7 +173,9 @@ public final class HealthyHoldersKeepRoles extends Invariant {
     return !reachesMajority(
             agent,
             since,
-            each -> each.stateLoadedAt() <= renewedAt && !lagsSinceRestore(each, session))
+            each ->
+                each.stateLoadedAt() <= renewedAt
+                    && laggedAt.getOrDefault(new Lag(each, session), 0L) <= since)
         || cluster.raft().votersChangedSince(renewedAt)
         || ttlChangedAt.getOrDefault(agent.group(), 0L) >= renewedAt
         || revokedAt.getOrDefault(session, 0L) >= renewedAt;
