@@ -181,7 +181,8 @@ pack_image() {
   jq -c --arg name "baton:$version" 'def path: "blobs/" + (.digest | sub(":"; "/"));
     [{Config: (.config | path), RepoTags: [$name], Layers: [.layers[] | path]}]' "$work/manifest" >"$work/oci/manifest.json"
   manifest=$(blob "$work/manifest" manifest.v1+json)
-  jq -c --arg name "baton:$version" '{schemaVersion: 2, mediaType: "application/vnd.oci.image.index.v1+json",
+  # containerd stores this name as it is, whereas a kubelet asks for the fully qualified form of "baton:VERSION".
+  jq -c --arg name "docker.io/library/baton:$version" '{schemaVersion: 2, mediaType: "application/vnd.oci.image.index.v1+json",
     manifests: [. + {annotations: {"org.opencontainers.image.ref.name": "baton", "io.containerd.image.name": $name}}]}' \
     <<<"$manifest" >"$work/oci/index.json"
   echo '{"imageLayoutVersion":"1.0.0"}' >"$work/oci/oci-layout"
