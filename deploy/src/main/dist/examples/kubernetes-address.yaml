@@ -1,5 +1,8 @@
-# The Service "jobs" is a stable endpoint for the active member. It has no selector, because "baton lb kubernetes"
-# maintains its EndpointSlice. Apply this file together with the cold, warm or embedded example.
+# The Service "jobs" is a stable endpoint for the active member. It selects a label that "baton lb kubernetes" keeps on
+# the active pod. Apply this file together with the cold, warm or embedded example.
+#
+# If the Service was routed with --service before, delete its old slice once these pods have replaced the old ones:
+#   kubectl delete endpointslice jobs-baton-ipv4
 #
 # First create the Secret "jobs-baton", and set the image name. See docs/operations/kubernetes.md.
 apiVersion: v1
@@ -7,6 +10,7 @@ kind: Service
 metadata:
   name: jobs
 spec:
+  selector: {app: jobs, role: active}
   ports:
     - {name: http, port: 80, targetPort: 8080}
 ---
@@ -15,7 +19,7 @@ kind: Deployment
 metadata:
   name: jobs-address
 spec:
-  # Two replicas for availability. They write the same endpoints, so they do not conflict.
+  # Two replicas for availability. They write the same labels, so they do not conflict.
   replicas: 2
   selector:
     matchLabels: {app: jobs-address}
@@ -42,7 +46,7 @@ spec:
       containers:
         - name: baton
           image: example.org/baton:0.5.0
-          args: [lb, kubernetes, jobs, --service=jobs, "--http=:8081"]
+          args: [lb, kubernetes, jobs, --pod-label=role=active, "--http=:8081"]
           env:
             - name: BATON_ENDPOINTS
               value: baton-0.baton.baton.svc:7000,baton-1.baton.baton.svc:7000,baton-2.baton.baton.svc:7000
@@ -92,16 +96,8 @@ metadata:
   name: jobs-address
 rules:
   - apiGroups: [""]
-    resources: [services]
-    resourceNames: [jobs]
-    verbs: [get]
-  - apiGroups: [discovery.k8s.io]
-    resources: [endpointslices]
-    verbs: [list, create, update]
-  # Use this rule if you pass --pod-label instead of --service:
-  # - apiGroups: [""]
-  #   resources: [pods]
-  #   verbs: [list, patch]
+    resources: [pods]
+    verbs: [list, patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

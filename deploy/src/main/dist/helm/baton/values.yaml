@@ -9,7 +9,8 @@ fullnameOverride: ""
 # The name of the Baton cluster, and the "cluster" label of its metrics. It cannot change after the first start.
 cluster: prod
 
-# 3 or 5. A later change also requires "baton coordinator add" or "baton coordinator remove".
+# 3 or 5, or 1 for a test cluster without high availability.
+# A later change also requires "baton coordinator add" or "baton coordinator remove".
 # Removing an id is permanent, so a changed value or a rollback never does it.
 replicas: 3
 
@@ -48,7 +49,17 @@ clientService:
 #     reports: {mode: active-passive, ttl: 10s}
 groups: {}
 
-# Coordinator settings, nested as in baton.yaml. A change restarts the coordinators one at a time.
+# Accounts by name, with the role and options of "baton access grant". The Job for groups applies them, and then enables
+# access control. It fails instead of enabling that if a connected member would be locked out, or a coordinator is down.
+# Removing an account from this map does not revoke it, so set its role to "none". With --wait, Helm runs the Job only
+# when all pods of the release are ready, so a parent chart's pods must not depend on it for their readiness. Example:
+#   accounts:
+#     jobs: {role: agent, groups: [jobs], members: "jobs-*", create-groups: true}
+#     prometheus: {role: viewer}
+accounts: {}
+
+# Coordinator settings, nested as in baton.yaml. A change restarts the coordinators one at a time, and a mistake stops
+# that at the first pod. With "bootstrap: {admin: NAME}", a new cluster enforces access control from its first moment.
 config:
   node:
     # A coordinator whose volume was lost rejoins under its old name.
@@ -90,7 +101,8 @@ maintenance: false
 
 # The earliest time at which a started pod is ready, and thus the pause between two pods in rolling updates and node
 # drains. The coordinator already serves meanwhile. A replaced pod has a new IP address, and agents may use the old one
-# for as long as the cluster's DNS server and the JVM cache it, which is commonly 30 s each.
+# for as long as the cluster's DNS server and the JVM cache it, which is commonly 30 s each. A single coordinator
+# does not wait.
 readinessDelaySeconds: 60
 
 podDisruptionBudget:
@@ -109,11 +121,19 @@ priorityClassName: ""
 resources:
   requests: {cpu: 500m, memory: 1Gi}
   limits: {memory: 1Gi}
+# Overrides for the Job that applies groups and accounts. It requests 100m of CPU and 256Mi of memory, which is also its
+# limit. To fit the same ResourceQuota, it takes any CPU limit and ephemeral-storage from "resources".
+jobResources: {}
 # Keep the heap at about half of the memory limit.
 heap: 512m
 javaOptions: ""
 # More environment variables, such as BATON_ON_FAILOVER_AUTHORIZATION from a Secret.
 extraEnv: []
+# More volumes for the coordinators, such as one with a hook's script, as in a pod's specification.
+extraVolumes: []
+extraVolumeMounts: []
+# An existing ServiceAccount for all pods. Baton does not call the Kubernetes API, so the token is not mounted.
+serviceAccountName: ""
 
 # Keeps Baton's ports out of Istio's and Linkerd's sidecars. Baton has its own mTLS, and its leases would otherwise depend
 # on the sidecars. Set it in a mesh, together with the same exclusion for the members.

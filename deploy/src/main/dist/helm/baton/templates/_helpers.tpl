@@ -14,9 +14,9 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{ $name }}-{{ last . }}.{{ $name }}.{{ (first .).Release.Namespace }}.svc
 {{- end }}
 
-{{/* The API addresses of the first three coordinators, which do not change with the number of replicas. */}}
+{{/* The API addresses of the first three coordinators, so that growing to five restarts no pod. */}}
 {{- define "baton.endpoints" -}}
-{{ range until 3 }}{{ if . }},{{ end }}{{ include "baton.host" (list $ .) }}:7000{{ end }}
+{{ range until (min 3 .Values.replicas | int) }}{{ if . }},{{ end }}{{ include "baton.host" (list $ .) }}:7000{{ end }}
 {{- end }}
 
 {{- define "baton.tlsSecret" -}}
@@ -55,7 +55,7 @@ automountServiceAccountToken: false
 enableServiceLinks: false
 securityContext:
   {{- toYaml .Values.podSecurityContext | nindent 2 }}
-{{- range $key, $value := pick .Values "imagePullSecrets" "nodeSelector" "tolerations" "priorityClassName" }}
+{{- range $key, $value := pick .Values "imagePullSecrets" "nodeSelector" "tolerations" "priorityClassName" "serviceAccountName" }}
 {{- if $value }}
 {{ dict $key $value | toYaml }}
 {{- end }}

@@ -29,6 +29,18 @@
 {{- end }}
 {{- end }}
 
+{{- range $name, $account := .Values.accounts }}
+{{- if and (eq $account.role "agent") (not $account.groups) }}
+{{- fail (printf "accounts.%s.groups must list the groups that this agent may join" $name) }}
+{{- end }}
+{{- end }}
+
+{{- range .Values.extraVolumes }}
+{{- if has .name (list "data" "backups" "config" "tls" "tmp") }}
+{{- fail (printf "the volume %s is set by the chart; choose another name in extraVolumes" .name) }}
+{{- end }}
+{{- end }}
+
 {{- if and .Values.tls.certManager.enabled (not .Values.tls.certManager.issuerRef.name) }}
 {{- fail "tls.certManager.enabled requires tls.certManager.issuerRef.name" }}
 {{- end }}

@@ -1,4 +1,4 @@
-{{- if and .Values.groups (not .Values.maintenance) -}}
+{{- if and (or .Values.groups .Values.accounts) (not .Values.maintenance) -}}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -55,12 +55,15 @@ spec:
       containers:
         - name: apply
           {{- include "baton.container" . | nindent 10 }}
-          args: [apply, --file=/etc/baton/config/groups.yaml, --timeout=2m, --reason=Helm release {{ .Release.Name }}]
+          command:
+            - sh
+            - -exc
+            - |
+              {{- include "baton.jobScript" . | trim | nindent 14 }}
           env:
             {{- include "baton.cliEnvironment" . | nindent 12 }}
           resources:
-            requests: {cpu: 100m, memory: 256Mi}
-            limits: {memory: 256Mi}
+            {{- include "baton.jobResources" . | nindent 12 }}
           volumeMounts:
             {{- include "baton.volumeMounts" . | nindent 12 }}
       volumes:

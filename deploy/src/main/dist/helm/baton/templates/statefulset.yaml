@@ -77,7 +77,7 @@ spec:
             httpGet: {path: /ready, port: http}
             # Gives agents time to resolve a replaced pod's new IP address before the next pod is stopped. Evictions
             # would ignore minReadySeconds.
-            initialDelaySeconds: {{ .Values.readinessDelaySeconds }}
+            initialDelaySeconds: {{ eq (int .Values.replicas) 1 | ternary 0 .Values.readinessDelaySeconds }}
             periodSeconds: 2
             timeoutSeconds: 2
           livenessProbe:
@@ -109,10 +109,12 @@ spec:
             - {name: backups, mountPath: /var/backups/baton}
             {{- end }}
             {{- include "baton.volumeMounts" . | nindent 12 }}
+            {{- with .Values.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
       volumes:
         - name: config
           configMap: {name: {{ include "baton.fullname" . }}}
         {{- include "baton.volumes" . | nindent 8 }}
+        {{- with .Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
         {{- if and .Values.backup.enabled .Values.backup.existingClaim }}
         - name: backups
           persistentVolumeClaim: {claimName: {{ quote .Values.backup.existingClaim }}}
