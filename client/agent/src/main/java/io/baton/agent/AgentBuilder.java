@@ -60,6 +60,8 @@ public final class AgentBuilder {
   private @Nullable String crashWitnessMarker;
   private @Nullable String host;
   private String zone = "";
+  private @Nullable String rolloutId;
+  private @Nullable Duration rolloutTrial;
   private Duration margin = Duration.ZERO;
   private @Nullable Duration closeTimeout;
   private EmergencyHook emergencyHook = lease -> {};
@@ -384,6 +386,36 @@ public final class AgentBuilder {
     return this;
   }
 
+  /**
+   * Sets the ID of the release that this process belongs to, such as its pod template's hash. The
+   * default is the environment variable {@code BATON_ROLLOUT}, unless that is empty.
+   *
+   * <p>In each group, the first READY member with a new ID is given the role as a trial. Until it
+   * has worked without failure for the trial time, the other members with that ID fail {@linkplain
+   * #http /ready}. If it fails, the role returns and they stay unready, so that the orchestrator
+   * keeps the old release. There is no trial in local mode, below feature level 5, or {@linkplain
+   * #forOneCommand for one command}.
+   *
+   * @param id up to 128 characters, not blank. It is published as the metadata {@code
+   *     baton.rollout}
+   */
+  public AgentBuilder rollout(String id) {
+    rolloutId = Objects.requireNonNull(id, "id");
+    return this;
+  }
+
+  /**
+   * Sets the {@linkplain #rollout(String) rollout ID} and the trial time. The member on trial is
+   * ready, so the orchestrator must wait for longer than this before it removes an old member.
+   *
+   * @param trial at most one hour. The default is the environment variable {@code
+   *     BATON_ROLLOUT_TRIAL}, or else 10 s
+   */
+  public AgentBuilder rollout(String id, Duration trial) {
+    rolloutTrial = Objects.requireNonNull(trial, "trial");
+    return rollout(id);
+  }
+
   /** Calls {@link #peers(String, String)} with the same address to listen on and to advertise. */
   public AgentBuilder peers(String address) {
     return peers(address, address);
@@ -677,10 +709,14 @@ public final class AgentBuilder {
     String reportedHost = host == null ? HostName.ofThisMachine() : host;
     SettingRules.site("host", reportedHost);
     SettingRules.site("zone", zone);
+    RolloutSettings rollout =
+        forOneCommand
+            ? RolloutSettings.NONE
+            : RolloutSettings.resolve(rolloutId, rolloutTrial, System.getenv());
     List<GroupSettings> settings = new ArrayList<>();
     Set<String> names = new HashSet<>();
     for (GroupDefinition group : groups) {
-      settings.add(group.settings(reportedHost, zone, peerAddress));
+      settings.add(group.settings(reportedHost, zone, peerAddress, rollout));
       if (!names.add(group.name)) {
         throw new InvalidSettingException(
             "group", "'" + group.name + "' is named twice; remove one of them", group.name);

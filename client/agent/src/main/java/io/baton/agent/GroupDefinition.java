@@ -43,12 +43,16 @@ final class GroupDefinition {
     this.name = name;
   }
 
-  GroupSettings settings(String host, String zone, String peerAddress) {
+  GroupSettings settings(String host, String zone, String peerAddress, RolloutSettings rollout) {
     SettingRules.validateGroupName(name);
     SettingRules.member(member, name);
     SettingRules.weight(weight, name);
     SettingRules.address(address, name);
-    SettingRules.metadata(metadata, name);
+    Map<String, String> published = new LinkedHashMap<>(metadata);
+    if (!rollout.id().isEmpty()) {
+      published.put(GroupSettings.ROLLOUT_KEY, rollout.id());
+    }
+    SettingRules.metadata(published, name);
     if (replicatedService != null && address.isEmpty()) {
       throw new InvalidSettingException(
           "address", "a replicated service needs an address that its replicas can follow", name);
@@ -60,7 +64,7 @@ final class GroupDefinition {
         batched,
         ownershipCondition,
         address,
-        metadata,
+        published,
         new ReportedLocation(host, zone, weight, peerAddress),
         Objects.requireNonNullElse(
             readiness, replicatedService == null ? Readiness.SYNCING : Readiness.READY),
@@ -70,6 +74,7 @@ final class GroupDefinition {
         replicatedService,
         createGroup,
         new RoleRequirement(
-            createGroup != null && GroupSpecCodec.declaresActivePassive(createGroup), roleWork));
+            createGroup != null && GroupSpecCodec.declaresActivePassive(createGroup), roleWork),
+        rollout.trial());
   }
 }

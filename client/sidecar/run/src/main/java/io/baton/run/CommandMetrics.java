@@ -1,7 +1,8 @@
 package io.baton.run;
 
-import io.baton.agent.internal.health.CrashLoop;
+import io.baton.agent.internal.runtime.Takeover;
 import io.baton.metrics.MeterGroup;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
@@ -10,26 +11,26 @@ public final class CommandMetrics {
   final AtomicLong starts = new AtomicLong();
   final AtomicLong failures = new AtomicLong();
   public final AtomicLong handovers = new AtomicLong();
-  private volatile CrashLoop crashLoop = new CrashLoop(System::nanoTime);
+  private volatile Optional<Takeover> takeover = Optional.empty();
 
-  /** Makes starts and failures count towards the {@code /healthy} endpoint. */
-  void reportTo(CrashLoop detector) {
-    crashLoop = detector;
+  /** Makes starts and failures count towards confirmations and the {@code /healthy} endpoint. */
+  void reportTo(Takeover target) {
+    takeover = Optional.of(target);
   }
 
   public void onStart() {
     starts.incrementAndGet();
-    crashLoop.onStart();
+    takeover.ifPresent(Takeover::onStart);
   }
 
   /** Records a restart by systemd, which is not one of the supervisor's starts. */
   public void onForeignStart() {
-    crashLoop.onStart();
+    takeover.ifPresent(Takeover::onStart);
   }
 
   public void onFailure() {
     failures.incrementAndGet();
-    crashLoop.onFailure();
+    takeover.ifPresent(Takeover::onFailure);
   }
 
   void register(MeterGroup meters, BooleanSupplier isRunning) {

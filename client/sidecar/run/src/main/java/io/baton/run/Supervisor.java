@@ -5,7 +5,7 @@ import io.baton.agent.AgentBuilder;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.health.Check;
 import io.baton.agent.internal.runtime.AgentMeters;
-import io.baton.agent.internal.runtime.CrashLoops;
+import io.baton.agent.internal.runtime.Takeover;
 import io.baton.files.internal.MetadataKeys;
 import io.baton.metrics.MeterGroup;
 import io.baton.run.address.AddressKeeper;
@@ -124,7 +124,7 @@ public final class Supervisor implements AutoCloseable {
       marker.deleteEarlier();
     }
     status.attach(agent);
-    metrics.reportTo(CrashLoops.of(agent, group));
+    metrics.reportTo(Takeover.of(agent, group));
     AgentMeters.of(agent)
         .orElseThrow()
         .addToPage(

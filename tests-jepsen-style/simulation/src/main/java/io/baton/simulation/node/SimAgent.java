@@ -26,6 +26,7 @@ import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.protocol.stream.Connections;
+import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
@@ -193,7 +194,8 @@ public final class SimAgent implements SimMachine {
             Readiness.READY,
             multiSlot,
             setup.resyncs,
-            null);
+            null,
+            StartConfirmation.DEFAULT_TRIAL_NANOS);
     List<String> endpoints = cluster.coordinators().stream().map(SimCoordinator::id).toList();
     return new AgentCore(
         new CoreConfig(

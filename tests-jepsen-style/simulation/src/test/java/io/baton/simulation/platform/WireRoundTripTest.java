@@ -10,6 +10,9 @@ import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.StreamCloseReason;
+import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
+import io.baton.agent.internal.protocol.takeover.Standing;
+import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.session.FromAgent;
@@ -97,7 +100,8 @@ final class WireRoundTripTest {
             io.baton.agent.Readiness.READY,
             true,
             true,
-            null);
+            null,
+            StartConfirmation.DEFAULT_TRIAL_NANOS);
 
     assertRoundTrip(
         new OutboundMessage.Join(6, member, io.baton.agent.Readiness.SYNCING, 7),
@@ -145,7 +149,9 @@ final class WireRoundTripTest {
             9,
             false,
             new OutboundMessage.Releases(List.of(), List.of(), List.of()),
-            null),
+            null,
+            List.of(),
+            ReportedObstacle.NONE),
         new FromAgent.Report(
             "g",
             1,
@@ -211,7 +217,8 @@ final class WireRoundTripTest {
             null,
             null,
             List.of(),
-            1));
+            1,
+            Standing.CLEAR));
   }
 
   @ParameterizedTest

@@ -17,6 +17,8 @@ import io.baton.agent.internal.protocol.agreement.OfferedPeers;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.lock.LockClaim;
+import io.baton.agent.internal.protocol.takeover.Obstacle;
+import io.baton.agent.internal.protocol.takeover.Standing;
 import io.baton.proto.v1.Ack;
 import io.baton.proto.v1.Assignment;
 import io.baton.proto.v1.Check;
@@ -146,7 +148,24 @@ public final class InboundCodec {
         assignment.hasReplication() ? ReplicationCodec.decode(assignment.getReplication()) : null,
         assignment.hasFloatingIpObstacle() ? assignment.getFloatingIpObstacle() : null,
         assignment.getRequestedJobsList(),
-        assignment.getMaxActive());
+        assignment.getMaxActive(),
+        standing(assignment));
+  }
+
+  private static Standing standing(Assignment assignment) {
+    return new Standing(
+        switch (assignment.getObstacle()) {
+          case OBSTACLE_UNSPECIFIED -> Obstacle.NONE;
+          case OBSTACLE_ROLE_NOT_REQUESTED -> Obstacle.ROLE_NOT_REQUESTED;
+          case OBSTACLE_CANNOT_START, UNRECOGNIZED -> Obstacle.CANNOT_START;
+          case OBSTACLE_ROLLOUT_FAILED -> Obstacle.ROLLOUT_FAILED;
+        },
+        switch (assignment.getRollout()) {
+          case ROLLOUT_STATE_UNSPECIFIED -> Standing.Rollout.NONE;
+          case ROLLOUT_STATE_PENDING, UNRECOGNIZED -> Standing.Rollout.PENDING;
+          case ROLLOUT_STATE_FAILED -> Standing.Rollout.FAILED;
+          case ROLLOUT_STATE_PASSED -> Standing.Rollout.PASSED;
+        });
   }
 
   private static CheckDefinition check(Check check) {

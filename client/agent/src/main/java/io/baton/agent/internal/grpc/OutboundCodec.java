@@ -6,6 +6,7 @@ import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.MemberProgress;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
+import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import io.baton.proto.v1.Acquire;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CloseSession;
@@ -15,6 +16,7 @@ import io.baton.proto.v1.KeepAlive;
 import io.baton.proto.v1.Lapse;
 import io.baton.proto.v1.LapseCause;
 import io.baton.proto.v1.Leave;
+import io.baton.proto.v1.Obstacle;
 import io.baton.proto.v1.Open;
 import io.baton.proto.v1.Release;
 import io.baton.proto.v1.Report;
@@ -103,9 +105,12 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
             .setReadinessDetail(truncate(message.detail()))
             .setPeersRevision(message.peersRevision())
             .setStoppedEpoch(message.stoppedEpoch())
+            .setObstacle(obstacle(message.obstacle()))
+            .setObstacleDetail(truncate(message.obstacle().detail()))
             .setReturns(message.expectsRestart())
             .setHandlesReleaseRequests(true);
     message.started().forEach(grant -> report.addStarted(grant(grant)));
+    message.unconfirmed().forEach(grant -> report.addUnconfirmed(grant(grant)));
     message.stopped().forEach(grant -> report.addStopped(grant(grant)));
     message.lapsed().forEach(lapse -> report.addLapsed(lapse(lapse)));
     message.releases().releasing().forEach(release -> report.addReleasing(lapse(release)));
@@ -119,6 +124,15 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
       }
     }
     return AgentMessage.newBuilder().setReport(report).build();
+  }
+
+  private static Obstacle obstacle(ReportedObstacle obstacle) {
+    return switch (obstacle.kind()) {
+      case NONE -> Obstacle.OBSTACLE_UNSPECIFIED;
+      case ROLE_NOT_REQUESTED -> Obstacle.OBSTACLE_ROLE_NOT_REQUESTED;
+      case CANNOT_START -> Obstacle.OBSTACLE_CANNOT_START;
+      case ROLLOUT_FAILED -> Obstacle.OBSTACLE_ROLLOUT_FAILED;
+    };
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
+import io.baton.agent.internal.protocol.takeover.Standing;
 import java.util.List;
 
 /** A group with one slot and one member, which is granted the lease whenever it is READY. */
@@ -70,7 +71,8 @@ final class LocalGroup {
         ReplicationView.EMPTY,
         null,
         List.of(),
-        1);
+        1,
+        Standing.CLEAR);
   }
 
   InboundMessage.GroupView view() {

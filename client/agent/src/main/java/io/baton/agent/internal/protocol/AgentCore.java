@@ -14,6 +14,7 @@ import io.baton.agent.internal.protocol.stream.ReconnectPolicy;
 import io.baton.agent.internal.protocol.stream.RevisionGate;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
 import io.baton.agent.internal.protocol.stream.StreamState;
+import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -223,6 +224,24 @@ public final class AgentCore {
   /** Records whether the service can take a lease, and the reason if it cannot. */
   public void setReadiness(AgentInstant at, String group, Readiness readiness, String detail) {
     beginInput(at, group).setReadiness(readiness, detail);
+    evaluate();
+  }
+
+  /** Records what the member knows against its taking over. */
+  public void setObstacle(AgentInstant at, String group, ReportedObstacle obstacle) {
+    beginInput(at, group).setObstacle(obstacle);
+    evaluate();
+  }
+
+  /** Sets how long the work must run without failure before a start is confirmed. */
+  public void confirmAfter(AgentInstant at, String group, long nanos) {
+    beginInput(at, group).confirmation().confirmAfter(nanos);
+    evaluate();
+  }
+
+  /** Records that supervised work has died or has been started, which does not end a lease. */
+  public void setWorkRunning(AgentInstant at, String group, boolean runs) {
+    beginInput(at, group).confirmation().setWorkRunning(runs);
     evaluate();
   }
 

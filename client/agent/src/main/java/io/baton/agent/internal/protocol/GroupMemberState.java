@@ -13,6 +13,9 @@ import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.OutageTracker;
 import io.baton.agent.internal.protocol.mode.SingleActiveRule;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
+import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
+import io.baton.agent.internal.protocol.takeover.Standing;
+import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,9 +39,11 @@ final class GroupMemberState {
   private final ReportedState reportedState;
   private final ReplicaReporting replica = new ReplicaReporting();
   private final SingleActiveRule singleActive = new SingleActiveRule();
+  private final StartConfirmation confirmation;
   private final LockClaims claims;
   private final OutageTracker outage = new OutageTracker();
   private @Nullable Assignment earlyAssignment;
+  private @Nullable Standing standing;
   private long demoteNanos = GroupMembership.DEFAULT_DEMOTE_NANOS;
   private boolean closing;
   private long lastRequestNumber;
@@ -51,6 +56,7 @@ final class GroupMemberState {
     this.releases = new ReleaseDriver(context, callbacks);
     this.promises = new GivenPromises(context.durations());
     this.reportedState = new ReportedState(config.readiness());
+    this.confirmation = new StartConfirmation(config.trialNanos());
     this.claims = new LockClaims(config.group());
   }
 
@@ -122,6 +128,7 @@ final class GroupMemberState {
       return;
     }
     demoteNanos = membership.demoteNanos();
+    standing = assignment.standing();
     singleActive.onAssignment(
         assignment.joinRevision(),
         assignment.maxActive(),
@@ -276,6 +283,13 @@ final class GroupMemberState {
     }
   }
 
+  void setObstacle(ReportedObstacle obstacle) {
+    GroupMembership current = memberships.current();
+    if (reportedState.setObstacle(obstacle) && current != null) {
+      current.reportAgain();
+    }
+  }
+
   void requireSingleActive() {
     singleActive.require();
   }
@@ -369,6 +383,7 @@ final class GroupMemberState {
         reportedState.recordResignation(
             now); // back off from now, or the lease could come right back
       }
+      confirmation.onLeaseStopped(lease.epoch());
       holder.onStopped(lease);
       if (error != null) {
         reportedState.recordStopFailure(
@@ -377,6 +392,7 @@ final class GroupMemberState {
     } else if (lease.phase() == Phase.STARTING) {
       if (error == null) {
         reportedState.clearFailure();
+        confirmation.onLeaseStarted(lease.epoch(), now);
         holder.onStarted(lease, now);
       } else {
         onActivationFailed(holder, lease, error, now);
@@ -403,6 +419,7 @@ final class GroupMemberState {
   }
 
   private void failed(LeaseLifecycle lease, String reason, long now) {
+    confirmation.onLeaseFailed(lease.epoch());
     long activeFor = lease.phase() == Phase.ACTIVE ? now - lease.activeSince() : 0;
     reportedState.recordFailure(context.effects().leaseFailed(lease, reason), now, activeFor);
   }
@@ -476,6 +493,17 @@ final class GroupMemberState {
     claims.enforceDeadlines(now, context.effects());
     callbacks.dispatchNext(memberships.past(), memberships.current(), now, promises.expiresAt());
     updateReadiness(now);
+    confirmStarts(now);
+  }
+
+  private void confirmStarts(long now) {
+    boolean trial = standing != null && standing.needsTrial();
+    boolean unhealthy = reportedState.reportedReadiness() == Readiness.UNHEALTHY;
+    GroupMembership current = memberships.current();
+    if (confirmation.evaluate(now, trial, unhealthy, reportedState.obstacle().kind())
+        && current != null) {
+      current.reportAgain();
+    }
   }
 
   /**
@@ -590,8 +618,8 @@ final class GroupMemberState {
       membership
           .takeReport(
               now.nanos(),
-              reportedState.reportedReadiness(),
-              reportedState.reason(),
+              reportedState,
+              confirmation,
               stoppedEpoch(),
               closing && context.expectsRestart(),
               replica.current())
@@ -600,7 +628,7 @@ final class GroupMemberState {
     claims.sendPending(memberships.current(), now.nanos(), out);
     if (mayJoin()) {
       OutboundMessage.Join join =
-          joinAttempts.takeDueJoin(now, joinIds, reportedState.reportedReadiness(), stoppedEpoch());
+          joinAttempts.takeDueJoin(now, joinIds, reportedState.readinessForJoin(), stoppedEpoch());
       if (join != null) {
         out.accept(join);
       }
@@ -633,6 +661,10 @@ final class GroupMemberState {
   boolean isRoleRefused() {
     GroupMembership current = memberships.current();
     return current != null && singleActive.isViolatedBy(current.joinRevision());
+  }
+
+  StartConfirmation confirmation() {
+    return confirmation;
   }
 
   LockClaims claims() {
@@ -675,6 +707,7 @@ final class GroupMemberState {
    */
   long nextWake(long now, boolean canSend) {
     long wake = Math.min(reportedState.nextWake(now), claims.nextWake());
+    wake = Math.min(wake, confirmation.nextWake());
     GroupMembership current = memberships.current();
     if (canSend && mayJoin()) {
       wake = Math.min(wake, joinAttempts.nextWake());

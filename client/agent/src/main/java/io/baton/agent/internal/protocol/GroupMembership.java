@@ -1,7 +1,6 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.Cause;
-import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
@@ -13,6 +12,7 @@ import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.stream.ReportSplitter;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
+import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -659,8 +659,8 @@ public final class GroupMembership {
    */
   List<OutboundMessage.Report> takeReport(
       long now,
-      Readiness readiness,
-      String detail,
+      ReportedState state,
+      StartConfirmation confirmation,
       long stoppedEpoch,
       boolean expectsRestart,
       @Nullable ReplicaUpdate replica) {
@@ -677,8 +677,8 @@ public final class GroupMembership {
           new OutboundMessage.Report(
               group,
               joinRevision,
-              readiness,
-              detail,
+              state.reportedReadiness(),
+              state.reason(),
               part.started,
               part.lapsed,
               part.stopped,
@@ -687,7 +687,11 @@ public final class GroupMembership {
               expectsRestart,
               // Forced stops are sent at every feature level, which may rise before they arrive.
               new OutboundMessage.Releases(part.releasing, part.demoting, part.forced),
-              replica));
+              replica,
+              part.started.stream()
+                  .filter(each -> confirmation.isUnconfirmed(each.epoch()))
+                  .toList(),
+              state.obstacle()));
     }
     return reports;
   }

@@ -8,6 +8,7 @@ import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.job.JobStatus;
 import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
+import io.baton.agent.internal.protocol.takeover.Standing;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -100,7 +101,8 @@ public sealed interface InboundMessage {
       @Nullable ReplicationView replication,
       @Nullable String floatingIpObstacle,
       List<String> requestedJobs,
-      int maxActive)
+      int maxActive,
+      Standing standing)
       implements InboundMessage {
     public Assignment {
       leases = List.copyOf(leases);

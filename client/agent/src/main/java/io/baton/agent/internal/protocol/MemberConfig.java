@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param resyncs whether the member is SYNCING after its membership has ended, until its readiness
  *     is set again
  * @param createGroup the settings with which to create the group if it is missing, or null
+ * @param trialNanos how long the work must run without failure for a rollout ID to pass
  */
 public record MemberConfig(
     String group,
@@ -35,7 +36,8 @@ public record MemberConfig(
     Readiness readiness,
     boolean batched,
     boolean resyncs,
-    @Nullable Map<String, String> createGroup) {
+    @Nullable Map<String, String> createGroup,
+    long trialNanos) {
   public MemberConfig {
     deadIncarnations = List.copyOf(deadIncarnations);
     metadata = Collections.unmodifiableMap(new LinkedHashMap<>(metadata));
@@ -54,6 +56,7 @@ public record MemberConfig(
         readiness,
         batched,
         resyncs,
-        null);
+        null,
+        trialNanos);
   }
 }

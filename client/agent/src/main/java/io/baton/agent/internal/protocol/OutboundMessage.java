@@ -5,6 +5,7 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.job.JobRequest;
 import io.baton.agent.internal.protocol.job.JobResult;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
+import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +83,7 @@ public sealed interface OutboundMessage {
    * @param stoppedEpoch all leases of this process up to this epoch have stopped; 0 if not reported
    * @param expectsRestart whether the agent is closing and is expected to restart
    * @param replica the state of a replicated service's data, or null
+   * @param unconfirmed the entries of {@code started} whose work has not yet run for long enough
    */
   record Report(
       String group,
@@ -95,12 +97,15 @@ public sealed interface OutboundMessage {
       long stoppedEpoch,
       boolean expectsRestart,
       Releases releases,
-      @Nullable ReplicaUpdate replica)
+      @Nullable ReplicaUpdate replica,
+      List<SlotEpoch> unconfirmed,
+      ReportedObstacle obstacle)
       implements OutboundMessage {
     public Report {
       started = List.copyOf(started);
       lapsed = List.copyOf(lapsed);
       stopped = List.copyOf(stopped);
+      unconfirmed = List.copyOf(unconfirmed);
     }
 
     @Override

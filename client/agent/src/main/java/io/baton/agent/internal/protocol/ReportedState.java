@@ -2,6 +2,7 @@ package io.baton.agent.internal.protocol;
 
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
+import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,7 @@ final class ReportedState {
   private String failure = "";
   private String misconfiguration = "";
   private boolean drained;
+  private ReportedObstacle obstacle = ReportedObstacle.NONE;
   private Readiness reportedReadiness;
   private MemberProgress progress = MemberProgress.NONE;
   private MemberProgress sentProgress = MemberProgress.NONE;
@@ -35,6 +37,13 @@ final class ReportedState {
     boolean changed = !newDetail.equals(detail);
     readiness = next;
     detail = newDetail;
+    return changed;
+  }
+
+  /** Sets the obstacle, and returns whether it has changed. */
+  boolean setObstacle(ReportedObstacle next) {
+    boolean changed = !next.equals(obstacle);
+    obstacle = next;
     return changed;
   }
 
@@ -147,6 +156,17 @@ final class ReportedState {
 
   // ------------------------------------------------------------------ queries
 
+  ReportedObstacle obstacle() {
+    return obstacle;
+  }
+
+  /** A join carries no obstacle, so a member that has one becomes READY only with its report. */
+  Readiness readinessForJoin() {
+    return obstacle.isPresent() && reportedReadiness == Readiness.READY
+        ? Readiness.SYNCING
+        : reportedReadiness;
+  }
+
   Readiness reportedReadiness() {
     return reportedReadiness;
   }
@@ -164,7 +184,10 @@ final class ReportedState {
 
   /** Returns whether there is more to report than the readiness that was sent with the join. */
   boolean needsReportAfterJoin(Readiness sentWithJoin) {
-    return sentWithJoin != reportedReadiness || !detail.isEmpty() || !checks.isEmpty();
+    return sentWithJoin != reportedReadiness
+        || !detail.isEmpty()
+        || !checks.isEmpty()
+        || obstacle.isPresent();
   }
 
   ReadinessBlocker readinessBlocker() {

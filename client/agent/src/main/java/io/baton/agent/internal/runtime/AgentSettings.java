@@ -98,7 +98,8 @@ public record AgentSettings(
             HealthSettings.NONE,
             null,
             null,
-            RoleRequirement.NONE);
+            RoleRequirement.NONE,
+            Duration.ZERO);
     return new AgentSettings(
         List.of(endpoint),
         List.of(member),

@@ -115,7 +115,8 @@ final class GroupRuntime {
         readinessEvaluator.evaluate().readiness(),
         settings.batched(),
         settings.health().resync() != null,
-        settings.createGroup());
+        settings.createGroup(),
+        settings.rolloutTrial().toNanos());
   }
 
   ActiveLeases active() {

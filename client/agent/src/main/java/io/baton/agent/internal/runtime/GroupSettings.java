@@ -5,6 +5,7 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.protocol.ReportedLocation;
 import io.baton.agent.replication.ReplicatedService;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,11 @@ public record GroupSettings(
     HealthSettings health,
     @Nullable ReplicatedService replicatedService,
     @Nullable Map<String, String> createGroup,
-    RoleRequirement role) {
+    RoleRequirement role,
+    Duration rolloutTrial) {
+  /** The metadata key of the rollout ID. */
+  public static final String ROLLOUT_KEY = "baton.rollout";
+
   public GroupSettings {
     metadata = Map.copyOf(metadata);
   }

@@ -13,6 +13,7 @@ import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.extension.Ticket;
+import io.baton.agent.internal.protocol.takeover.Standing;
 import io.baton.agent.internal.transport.CoordinatorChannels;
 import java.time.Duration;
 import java.util.List;
@@ -116,7 +117,8 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
         null,
         null,
         List.of(),
-        1);
+        1,
+        Standing.CLEAR);
   }
 
   // ------------------------------------------------------------------ listener

@@ -12,6 +12,8 @@ import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.InboundMessage.Coverage;
 import io.baton.agent.internal.protocol.agreement.PeerMember;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
+import io.baton.agent.internal.protocol.takeover.Standing;
+import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.util.ArrayDeque;
@@ -148,7 +150,8 @@ class AgentCorePropertiesTest {
               Readiness.READY,
               false,
               false,
-              null);
+              null,
+              StartConfirmation.DEFAULT_TRIAL_NANOS);
       core =
           new AgentCore(
               new CoreConfig(
@@ -335,7 +338,8 @@ class AgentCorePropertiesTest {
           null,
           null,
           List.of(),
-          1);
+          1,
+          Standing.CLEAR);
     }
 
     private void sendAssignment() {

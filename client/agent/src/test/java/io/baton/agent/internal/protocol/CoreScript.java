@@ -16,6 +16,8 @@ import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
 import io.baton.agent.internal.protocol.stream.Connections;
+import io.baton.agent.internal.protocol.takeover.Standing;
+import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -48,6 +50,7 @@ public final class CoreScript implements CoreEffects {
   public long ttlMillis = 10_000;
   public long keepaliveMillis;
   int maxActive = 1;
+  public Standing standing = Standing.CLEAR;
   public CoordinatorLossPolicy lossPolicy = CoordinatorLossPolicy.STOP;
   public InboundMessage.Peers peers = InboundMessage.Peers.NONE;
   public final Map<Long, PeerMember> asked = new LinkedHashMap<>();
@@ -126,7 +129,8 @@ public final class CoreScript implements CoreEffects {
         Readiness.READY,
         batched,
         false,
-        null);
+        null,
+        StartConfirmation.DEFAULT_TRIAL_NANOS);
   }
 
   private CoreScript(boolean haltWhenStuck, List<MemberConfig> members, long closeNanos) {
@@ -273,7 +277,8 @@ public final class CoreScript implements CoreEffects {
         null,
         null,
         List.of(),
-        maxActive);
+        maxActive,
+        standing);
   }
 
   public Assignment endedAssignment(Cause cause, AssignedLease... assigned) {
@@ -292,7 +297,8 @@ public final class CoreScript implements CoreEffects {
         null,
         null,
         List.of(),
-        maxActive);
+        maxActive,
+        Standing.CLEAR);
   }
 
   public static AssignedLease hold(int slot, long epoch) {

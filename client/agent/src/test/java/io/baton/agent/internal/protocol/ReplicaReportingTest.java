@@ -7,6 +7,7 @@ import io.baton.agent.internal.protocol.replica.ReplicaReport;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.protocol.replica.ViewDetails;
+import io.baton.agent.internal.protocol.takeover.Standing;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -83,7 +84,8 @@ final class ReplicaReportingTest {
             view,
             null,
             List.of(),
-            1));
+            1,
+            Standing.CLEAR));
   }
 
   private static ReplicaUpdate update(String dataId, long positionRequest) {

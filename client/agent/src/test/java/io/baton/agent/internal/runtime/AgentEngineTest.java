@@ -88,7 +88,8 @@ class AgentEngineTest {
                 List.of(check), Map.of(), null, false, false, HealthSettings.CHILD_PROCESS),
             null,
             null,
-            RoleRequirement.NONE);
+            RoleRequirement.NONE,
+            Duration.ZERO);
     return new AgentSettings(
         List.of("nowhere:1"),
         List.of(group),

@@ -15,6 +15,7 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.agent.internal.protocol.stream.ReconnectPolicy.FailureKind;
+import io.baton.agent.internal.protocol.takeover.Standing;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -96,7 +97,8 @@ class StreamTest {
             null,
             null,
             List.of(),
-            1));
+            1,
+            Standing.CLEAR));
     assertThat(script.core.leases()).isEmpty();
   }
 
@@ -537,7 +539,8 @@ class StreamTest {
             null,
             null,
             List.of(),
-            1));
+            1,
+            Standing.CLEAR));
     assertThat(script.sent(OutboundMessage.Report.class))
         .allMatch(report -> report.stopped().isEmpty());
     script.onPassiveReturns(30);

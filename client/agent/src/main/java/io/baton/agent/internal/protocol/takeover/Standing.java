@@ -1,0 +1,21 @@
+package io.baton.agent.internal.protocol.takeover;
+
+/** The coordinators' judgment of a member, which is part of its assignment. */
+public record Standing(Obstacle obstacle, Rollout rollout) {
+  /** Nothing is known against the member. Clusters below feature level 5 always send this. */
+  public static final Standing CLEAR = new Standing(Obstacle.NONE, Rollout.NONE);
+
+  /** The state of the member's rollout ID. */
+  public enum Rollout {
+    /** The member has no rollout ID, or cannot get a trial. */
+    NONE,
+    PENDING,
+    FAILED,
+    PASSED
+  }
+
+  /** Returns whether the rollout ID has yet to pass, so that any start is a trial. */
+  public boolean needsTrial() {
+    return rollout == Rollout.PENDING || rollout == Rollout.FAILED;
+  }
+}

@@ -1,0 +1,57 @@
+package io.baton.agent.internal.runtime;
+
+import io.baton.agent.Agent;
+import io.baton.agent.internal.health.CrashLoop;
+import io.baton.agent.internal.protocol.takeover.Obstacle;
+import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
+import java.time.Duration;
+
+/**
+ * Lets a supervisor report whether its program can work, which the agent cannot see. Thread-safe.
+ *
+ * <p>So that no grant comes first, start the agent as SYNCING, and call {@link #obstacle} and
+ * {@link #confirmAfter} before the member becomes READY. Both outlast leases and memberships.
+ */
+public final class Takeover {
+  private final AgentEngine engine;
+  private final String group;
+  private final CrashLoop crashLoop;
+
+  private Takeover(AgentEngine engine, String group) {
+    this.engine = engine;
+    this.group = group;
+    this.crashLoop = engine.groupRuntimes().get(group).crashLoop();
+  }
+
+  public static Takeover of(Agent agent, String group) {
+    return new Takeover(((RunningAgent) agent).engine(), group);
+  }
+
+  /** Reports ROLE_NOT_REQUESTED or CANNOT_START, in place of any earlier obstacle. */
+  public void obstacle(Obstacle kind, String detail) {
+    ReportedObstacle obstacle = new ReportedObstacle(kind, detail);
+    engine.drive((core, now) -> core.setObstacle(now, group, obstacle));
+  }
+
+  public void clearObstacle() {
+    obstacle(Obstacle.NONE, "");
+  }
+
+  /** Sets how long the work must run before a start is confirmed. A trial may take longer. */
+  public void confirmAfter(Duration time) {
+    long nanos = time.toNanos();
+    engine.drive((core, now) -> core.confirmAfter(now, group, nanos));
+  }
+
+  /** Records a start or restart of the work. The time until a confirmation counts anew. */
+  public void onStart() {
+    crashLoop.onStart();
+    engine.drive((core, now) -> core.setWorkRunning(now, group, true));
+  }
+
+  /** Records that the work has died. No lease is confirmed until the next {@link #onStart}. */
+  public void onFailure() {
+    crashLoop.onFailure();
+    engine.drive((core, now) -> core.setWorkRunning(now, group, false));
+  }
+}

@@ -1,0 +1,103 @@
+package io.baton.agent.internal.protocol.takeover;
+
+import static io.baton.agent.internal.protocol.CoreScript.GROUP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.CoreScript;
+import io.baton.agent.internal.protocol.OutboundMessage.SlotEpoch;
+import io.baton.agent.internal.protocol.takeover.Standing.Rollout;
+import org.junit.jupiter.api.Test;
+
+class StartConfirmationTest {
+  private static final SlotEpoch LEASE = new SlotEpoch(0, 30);
+  private static final ReportedObstacle UNUSED =
+      new ReportedObstacle(Obstacle.ROLE_NOT_REQUESTED, "no request");
+
+  private final CoreScript script = CoreScript.releasing(false);
+
+  @Test
+  void aCallbackConfirmsItsStartByReturning() {
+    activate(Rollout.PASSED);
+    assertConfirmed();
+  }
+
+  @Test
+  void aBareCommandMustSurviveItsTime() {
+    script.core.confirmAfter(script.now(), GROUP, 2_100_000_000L);
+    activate(Rollout.NONE);
+    assertConfirmedAfter(2_100);
+  }
+
+  @Test
+  void aStartAfterAFailedTrialIsATrialAndItsConfirmationIsFinal() {
+    activate(Rollout.FAILED);
+    assertConfirmedAfter(10_000);
+    script.core.setReadiness(script.now(), GROUP, Readiness.UNHEALTHY, "ill");
+    assertConfirmed();
+  }
+
+  @Test
+  void theTimeCountsAnewWhenDeadWorkIsRestarted() {
+    activate(Rollout.PENDING);
+    script.advanceRenewing(9_000);
+    script.core.setWorkRunning(script.now(), GROUP, false);
+    script.advanceRenewing(20_000);
+    script.core.setWorkRunning(script.now(), GROUP, true);
+    assertConfirmedAfter(10_000);
+  }
+
+  @Test
+  void anUnhealthyMemberDoesNotPassItsTrial() {
+    activate(Rollout.PENDING);
+    script.core.setReadiness(script.now(), GROUP, Readiness.UNHEALTHY, "ill");
+    script.advanceRenewing(20_000);
+    script.core.setReadiness(script.now(), GROUP, Readiness.READY, "");
+    assertConfirmedAfter(10_000);
+  }
+
+  @Test
+  void aProgramThatDoesNotAskForTheRoleDoesNotPassItsTrial() {
+    activate(Rollout.PENDING);
+    script.core.setObstacle(script.now(), GROUP, UNUSED);
+    script.advanceRenewing(20_000);
+    script.core.setObstacle(script.now(), GROUP, ReportedObstacle.NONE);
+    assertConfirmedAfter(10_000);
+  }
+
+  @Test
+  void aFailedTaskIsNotConfirmedWhileOtherTasksFinish() {
+    script.demoteMillis = 60_000;
+    activate(Rollout.PENDING);
+    script.tasks.add(LEASE.epoch());
+    script.core.resign(script.now(), GROUP, true, "crashed");
+    script.advanceRenewing(20_000);
+    assertThat(script.lastReport().unconfirmed()).containsExactly(LEASE);
+  }
+
+  @Test
+  void aMemberWithAnObstacleBecomesReadyOnlyTogetherWithIt() {
+    script.core.setObstacle(script.now(), GROUP, UNUSED);
+    script.joined();
+    assertThat(script.lastJoin().readiness()).isEqualTo(Readiness.SYNCING);
+    assertThat(script.lastReport().readiness()).isEqualTo(Readiness.READY);
+    assertThat(script.lastReport().obstacle()).isEqualTo(UNUSED);
+  }
+
+  private void activate(Rollout rollout) {
+    script.standing = new Standing(Obstacle.NONE, rollout);
+    script.joined().activate(LEASE.epoch());
+  }
+
+  private void assertConfirmedAfter(long millis) {
+    script.advanceRenewing(millis - 1);
+    assertThat(script.lastReport().unconfirmed()).containsExactly(LEASE);
+    script.advance(1);
+    assertConfirmed();
+  }
+
+  private void assertConfirmed() {
+    assertThat(script.lastReport().started()).containsExactly(LEASE);
+    assertThat(script.lastReport().unconfirmed()).isEmpty();
+  }
+}
