@@ -19,6 +19,14 @@ metadata:
   name: jobs
 spec:
   replicas: 2
+  # A new release gets the active role for a trial of 10 s (see BATON_ROLLOUT), and no old pod is removed meanwhile. If the
+  # trial fails, an old pod takes the role back, and the rollout stalls until "kubectl rollout undo" or the next release.
+  strategy:
+    rollingUpdate: {maxUnavailable: 0}
+  # Must exceed the trial (BATON_ROLLOUT_TRIAL) plus the time until the readiness probe reports a failure (3 times 2 s).
+  minReadySeconds: 25
+  # "kubectl rollout status" fails after this time without progress. It must cover an image pull and a pod's start.
+  progressDeadlineSeconds: 300
   selector:
     matchLabels: {app: jobs}
   template:
@@ -48,6 +56,9 @@ spec:
         - name: baton
           image: example.org/baton:0.5.0
           command: [/opt/baton/bin/baton-copy, /baton]
+          resources:
+            requests: {cpu: 100m, memory: 512Mi}
+            limits: {cpu: "2", memory: 512Mi}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -77,6 +88,10 @@ spec:
               value: baton-0.baton.baton.svc:7000,baton-1.baton.baton.svc:7000,baton-2.baton.baton.svc:7000
             - name: BATON_CREDENTIALS
               value: /etc/baton/credentials
+            # Identifies the release. Without it, a release that fails only when it is promoted would replace every pod.
+            - name: BATON_ROLLOUT
+              valueFrom:
+                fieldRef: {fieldPath: "metadata.labels['pod-template-hash']"}
             - name: NODE_NAME
               valueFrom:
                 fieldRef: {fieldPath: spec.nodeName}
@@ -86,17 +101,23 @@ spec:
           ports:
             - {name: http, containerPort: 8080}
             - {name: role, containerPort: 7080}
-          # /ready succeeds on a healthy member whether it is active or passive, so a rollout does not wait for a pod to
-          # become active.
+          # The memory includes about 200 MB for Baton. Keep the CPU limit generous: a throttled member can lose its lease.
+          resources:
+            requests: {cpu: 100m, memory: 512Mi}
+            limits: {cpu: "2", memory: 512Mi}
           startupProbe:
             httpGet: {path: /live, port: role}
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 150
+          # /ready succeeds on a healthy member, active or passive. Standbys of a new release first wait for its trial.
+          # A container that starts while the coordinators are down stays unready, and so leaves every Service, even one that
+          # needs no role. If that matters more than safe rollouts, probe the application's own readiness instead.
           readinessProbe:
             httpGet: {path: /ready, port: role}
             periodSeconds: 2
             timeoutSeconds: 2
+            failureThreshold: 3
           livenessProbe:
             httpGet: {path: /live, port: role}
             periodSeconds: 10

@@ -8,6 +8,14 @@ metadata:
   name: jobs
 spec:
   replicas: 2
+  # A new release gets the active role for a trial of 10 s (see BATON_ROLLOUT), and no old pod is removed meanwhile. If the
+  # trial fails, an old pod takes the role back, and the rollout stalls until "kubectl rollout undo" or the next release.
+  strategy:
+    rollingUpdate: {maxUnavailable: 0}
+  # Must exceed the trial (BATON_ROLLOUT_TRIAL) plus the time until the readiness probe reports a failure (3 times 2 s).
+  minReadySeconds: 25
+  # "kubectl rollout status" fails after this time without progress. It must cover an image pull and a pod's start.
+  progressDeadlineSeconds: 300
   selector:
     matchLabels: {app: jobs}
   template:
@@ -40,6 +48,10 @@ spec:
               value: baton-0.baton.baton.svc:7000,baton-1.baton.baton.svc:7000,baton-2.baton.baton.svc:7000
             - name: BATON_CREDENTIALS
               value: /etc/baton/credentials
+            # Identifies the release. Without it, a release that fails only when it is promoted would replace every pod.
+            - name: BATON_ROLLOUT
+              valueFrom:
+                fieldRef: {fieldPath: "metadata.labels['pod-template-hash']"}
             - name: BATON_GROUP
               value: jobs
             # The first member creates the group with these settings. To change an existing group, use "baton apply".
@@ -65,17 +77,23 @@ spec:
           ports:
             - {name: http, containerPort: 8080}
             - {name: role, containerPort: 7080}
-          # /ready succeeds on a healthy member whether it is active or passive, so a rollout does not wait for a pod to
-          # become active.
+          # Keep the CPU limit generous: a throttled member can lose its lease.
+          resources:
+            requests: {cpu: 100m, memory: 512Mi}
+            limits: {cpu: "2", memory: 512Mi}
           startupProbe:
             httpGet: {path: /live, port: role}
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 150
+          # /ready succeeds on a healthy member, active or passive. Standbys of a new release first wait for its trial.
+          # A container that starts while the coordinators are down stays unready, and so leaves every Service, even one that
+          # needs no role. If that matters more than safe rollouts, probe the application's own readiness instead.
           readinessProbe:
             httpGet: {path: /ready, port: role}
             periodSeconds: 2
             timeoutSeconds: 2
+            failureThreshold: 3
           livenessProbe:
             httpGet: {path: /live, port: role}
             periodSeconds: 10
@@ -94,6 +112,7 @@ spec:
           args: [witness, /run/baton]
           resources:
             requests: {cpu: 10m, memory: 40Mi}
+            limits: {cpu: "1", memory: 128Mi}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
