@@ -47,6 +47,14 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - uses: mamba-org/setup-micromamba@v2
+      - name: Delegate the container's cgroup to the Kubernetes tests
+        if: matrix.tests == 'gate' || matrix.tests == 'soak kubernetes'
+        working-directory: /sys/fs/cgroup
+        run: |
+          mkdir job
+          for pid in $(cat cgroup.procs); do echo "$pid" >job/cgroup.procs || true; done
+          sed 's/[a-z_]\+/+&/g' cgroup.controllers >cgroup.subtree_control
+          echo "TEST_CGROUP=$PWD" >>"$GITHUB_ENV"
       - run: git config --global --add safe.directory "$PWD" && scripts/prove ${{ matrix.tests }}
       - name: Keep the report and the logs
         if: always()

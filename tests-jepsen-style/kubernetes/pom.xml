@@ -10,7 +10,7 @@
 
   <artifactId>baton-tests-kubernetes</artifactId>
   <name>Baton: Kubernetes tests</name>
-  <description>Runs the chart and the examples on a real control plane, with a stand-in for the kubelet.</description>
+  <description>Runs the chart and the examples in a real Kubernetes cluster.</description>
 
   <dependencies>
     <dependency>

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * A real kube-apiserver with RBAC and Pod Security admission, on an etcd of its own. It has no
@@ -31,16 +30,10 @@ public final class KubernetesApiServer implements AutoCloseable {
 
   /** Starts a server on a free loopback port, and waits until it is ready. */
   public static KubernetesApiServer start(Path directory) throws IOException, InterruptedException {
-    return start(directory, LOOPBACK);
-  }
-
-  /** Like {@link #start(Path)}, at a local IP address and with additional flags. */
-  public static KubernetesApiServer start(Path directory, String address, String... flags)
-      throws IOException, InterruptedException {
     var server = new KubernetesApiServer(Files.createDirectories(directory).toAbsolutePath());
     try {
-      server.createKeys(address);
-      server.startServers(address, flags);
+      server.createKeys();
+      server.startServers();
       return server;
     } catch (IOException | InterruptedException | RuntimeException e) {
       server.close();
@@ -72,7 +65,7 @@ public final class KubernetesApiServer implements AutoCloseable {
   }
 
   /** Starts a program in the server's directory. It is killed when the server is closed. */
-  public Process launch(String name, String... arguments) throws IOException {
+  private Process launch(String name, String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of(Programs.get(name).toString()));
     command.addAll(List.of(arguments));
     ProcessBuilder builder =
@@ -87,26 +80,25 @@ public final class KubernetesApiServer implements AutoCloseable {
     return process;
   }
 
-  private void createKeys(String address) throws IOException, InterruptedException {
+  private void createKeys() throws IOException, InterruptedException {
     for (String arguments :
         List.of(
             "ecparam -name prime256v1 -genkey -noout -out accounts.key",
             "ecparam -name prime256v1 -genkey -noout -out tls.key",
             "req -x509 -key tls.key -out tls.crt -days 30 -subj /CN=kubernetes -addext"
                 + " subjectAltName=DNS:kubernetes.default.svc,IP:198.51.100.1,IP:"
-                + address)) {
+                + LOOPBACK)) {
       if (launch("openssl", arguments.split(" ")).waitFor() != 0) {
         throw failure("openssl");
       }
     }
   }
 
-  private void startServers(String address, String... flags)
-      throws IOException, InterruptedException {
+  private void startServers() throws IOException, InterruptedException {
     String clientUrl = "http://" + LOOPBACK + ":" + FreePorts.one();
     String peerUrl = "http://" + LOOPBACK + ":" + FreePorts.one();
     int port = FreePorts.one();
-    createAdministrator("https://" + address + ":" + port);
+    createAdministrator("https://" + LOOPBACK + ":" + port);
     Process etcd =
         launch(
             "etcd",
@@ -118,26 +110,23 @@ public final class KubernetesApiServer implements AutoCloseable {
             "--initial-advertise-peer-urls=" + peerUrl,
             "--initial-cluster=default=" + peerUrl);
     // A loopback address cannot be advertised. Without a reconciler, the placeholder is not used.
-    boolean loopback = address.equals(LOOPBACK);
-    Stream<String> defaults =
-        Stream.of(
+    Process apiServer =
+        launch(
+            "kube-apiserver",
             "--etcd-servers=" + clientUrl,
-            "--bind-address=" + address,
+            "--bind-address=" + LOOPBACK,
             "--secure-port=" + port,
-            "--advertise-address=" + (loopback ? "192.0.2.1" : address),
-            "--endpoint-reconciler-type=" + (loopback ? "none" : "lease"),
+            "--advertise-address=192.0.2.1",
+            "--endpoint-reconciler-type=none",
             "--tls-cert-file=tls.crt",
             "--tls-private-key-file=tls.key",
             "--token-auth-file=tokens.csv",
             "--authorization-mode=RBAC",
             "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
-            "--kubelet-preferred-address-types=InternalIP",
             "--service-account-key-file=accounts.key",
             "--service-account-signing-key-file=accounts.key",
             "--service-account-issuer=https://kubernetes.default.svc",
             "--service-cluster-ip-range=198.51.100.0/24");
-    Process apiServer =
-        launch("kube-apiserver", Stream.concat(defaults, Stream.of(flags)).toArray(String[]::new));
     long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
     while (!isReady()) {
       if (apiServer.waitFor(1, TimeUnit.SECONDS) || System.nanoTime() - deadline > 0) {

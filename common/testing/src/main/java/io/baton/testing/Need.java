@@ -166,6 +166,13 @@ public enum Need {
   SENTINEL(debian("redis-sentinel", "redis-sentinel")),
   KEEPALIVED(debian("keepalived", "keepalived")),
 
+  /** The programs of a Kubernetes node, and CoreDNS. */
+  KUBELET(
+      debian("containerd", "containerd"),
+      debian("runc", "runc"),
+      debian("/usr/lib/cni/bridge", "containernetworking-plugins"),
+      conda("kubelet", "coredns", "kubernetes-node=1.34", "coredns")),
+
   /** The control plane, kubectl and Helm. */
   KUBERNETES(
       debian("etcd", "etcd-server"),

@@ -1,10 +1,9 @@
 package io.baton.jepsen.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
-import io.baton.jepsen.kubernetes.node.KubernetesCluster;
 import io.baton.jepsen.machine.Await;
-import io.baton.jepsen.machine.Machine;
 import io.baton.operator.Operator;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
@@ -20,26 +19,36 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.Security;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
- * Starts a cluster for a test class, installs the chart, and enables authorization. The commands
- * come from the code blocks of the manual, with a longer {@code --timeout}. The cluster runs until
- * the JVM exits.
+ * Gives a test class a cluster with the chart. The commands come from the code blocks of the
+ * manual, with a longer {@code --timeout}.
  */
 @Tag(Area.KUBERNETES)
-@Requires({Need.ROOT, Need.NAMESPACES, Need.KUBERNETES, Need.PACKAGING, Need.CURL, Need.PYTHON})
+@Requires({
+  Need.ROOT,
+  Need.NAMESPACES,
+  Need.KUBERNETES,
+  Need.KUBELET,
+  Need.PACKAGING,
+  Need.CURL,
+  Need.PYTHON
+})
 abstract class ChartFixture {
-  static final Path DISTRIBUTION = Checkout.root().resolve("deploy/target/baton");
+  /** Saves a minute in a test that does not replace one coordinator after another. */
+  static final String NO_READINESS_DELAY = "readinessDelaySeconds: 0\n";
 
   private static final Page MANUAL =
       Page.of(Checkout.root().resolve("docs/operations/kubernetes.md"));
@@ -48,87 +57,70 @@ abstract class ChartFixture {
       "baton-0.baton.baton.svc:7000,baton-1.baton.baton.svc:7000,baton-2.baton.baton.svc:7000";
 
   static KubernetesCluster cluster;
+  static WorkLog workLog;
 
-  /** The user's workstation, with the chart, the examples and the certificates. */
-  static Machine desk;
+  /** Starts the cluster, and installs the chart with more values and the applications' accounts. */
+  static void install(int nodes, String moreValues, List<Application> applications)
+      throws IOException {
+    cluster = new KubernetesCluster(nodes);
+    workLog = new WorkLog();
+    shell("cp -r %s/deploy/target/baton/{examples,helm} .".formatted(Checkout.root()));
+    ApplicationImages.add(applications);
 
-  private static Path directory;
-  private static boolean deployed;
-
-  @BeforeAll
-  static void installChart() throws IOException, InterruptedException {
-    // Pods change their addresses, so neither the JVM nor gRPC may cache them.
-    for (String name : List.of("networkaddress.cache.ttl", "networkaddress.cache.negative.ttl")) {
-      Security.setProperty(name, "0");
-      System.setProperty(name, "0");
-    }
-    directory = Files.createTempDirectory("kubernetes.");
-    System.out.println("The logs of the pods and of the control plane are in " + directory);
-    Files.createDirectory(directory.resolve("images"));
-    cluster = KubernetesCluster.start(directory);
-    desk = cluster.machines().machine("desk");
-    shell("ln -s %s/{examples,helm} .".formatted(DISTRIBUTION));
-    addImage("baton");
-    shell("mkdir -p jobs-image/usr/bin");
-    for (String name : List.of("my-scheduler", "my-service")) {
-      shell("install %s jobs-image/usr/bin/%s".formatted(resource("service.py"), name));
-    }
-    addImage("jobs jobs-image");
-
-    // The default of 60 s also allows for a cache in the DNS server, which this cluster lacks.
-    String values = MANUAL.section("Installing").blocks("yaml").get(0);
-    desk.write("values.yaml", values + "readinessDelaySeconds: 30\n");
+    // The coordinators use the name in the image's archive, and the examples use a further tag.
+    String image = Files.readString(cluster.file("cluster/baton-image")).strip();
+    String values =
+        MANUAL
+            .section("Installing")
+            .blocks("yaml")
+            .get(0)
+            .replace("registry.example.org/baton", image.replaceFirst(".*:", "baton, tag: "));
+    String account =
+        values.lines().filter(line -> line.startsWith("  jobs:")).findAny().orElseThrow();
+    List<String> accounts = applications.stream().map(each -> each.rename(account)).toList();
+    Files.writeString(
+        cluster.file("values.yaml"),
+        values.replace(account, String.join("\n", accounts)) + moreValues);
     commands("Installing").forEach(ChartFixture::shell);
-    awaitVoters(3);
     assertThat(groups()).contains("reports");
   }
 
-  static Path resource(String name) {
-    return Checkout.root().resolve("tests-jepsen-style/kubernetes/src/test/resources/" + name);
-  }
-
-  static void addImage(String arguments) {
-    shell(Checkout.root().resolve("scripts/kubernetes") + " image " + arguments);
+  @AfterAll
+  static void stopCluster() {
+    if (cluster != null) {
+      cluster.close();
+    }
   }
 
   /** Returns the shell blocks under a heading. A busy machine can use up the CLI's timeout. */
   static List<String> commands(String heading) {
     List<String> blocks = MANUAL.section(heading).blocks("sh");
     assertThat(blocks).as("commands under %s", heading).isNotEmpty();
-    String command = "-- baton (access|coordinator) (?!.*--timeout).*";
+    String command = "baton (status|coordinator) (?!.*--timeout).*";
     return blocks.stream().map(block -> block.replaceAll(command, "$0 --timeout 2m")).toList();
   }
 
-  /** Runs a script on the workstation up to its first failure, and logs it. */
-  static String shell(String script) {
-    System.out.println(Instant.now() + " $ " + script.strip());
-    String variables =
-        "export HOME=$PWD TEST_CLUSTER=%1$s KUBECONFIG=%1$s/control/admin.conf PATH=%2$s/bin:$PATH"
-            .formatted(directory, DISTRIBUTION);
-    String output = desk.run("set -o pipefail; unset \"${!HELM_@}\"; " + variables + "\n" + script);
-    System.out.println(output);
-    return output;
+  static String shell(String commands) {
+    return cluster.shell(commands);
   }
 
-  /** Replaces the application by an example, which must create its group and start at once. */
-  static void deploy(String example) throws InterruptedException {
-    String file = "kubernetes-" + example + ".yaml";
-    String commands = commands("Applications").get(0).replace("kubernetes-cold.yaml", file);
-    if (deployed) {
-      shell("kubectl -n jobs delete deployment jobs --cascade=foreground");
-      shell("kubectl -n baton exec baton-0 -- baton group delete jobs --timeout 2m");
-      await("the deletion of the group", () -> !groups().contains("jobs"));
-      commands = "kubectl -n jobs apply -f examples/" + file;
+  /**
+   * Runs a scenario for all applications at once, because it mostly waits. Reports each failure.
+   */
+  static void inParallel(List<Application> applications, ThrowingConsumer<Application> scenario) {
+    List<Executable> results = new ArrayList<>();
+    for (Application application : applications) {
+      Runnable run = () -> assertAll(application.name(), () -> scenario.accept(application));
+      FutureTask<Boolean> task = new FutureTask<>(run, true);
+      new Thread(task, application.name()).start();
+      results.add(task::get);
     }
-    deployed = true;
-    assertThat(shell(commands)).doesNotContain("Warning:");
-    assertNoRestart(awaitReady("jobs", "jobs", 2));
-    assertNoRestart(awaitReady("jobs", "jobs-address", 2));
+    assertAll(results);
   }
 
   /** Asks the leader over a new connection, so that no cached address is involved. */
   static GetStatusResponse status() {
-    Path credentials = desk.directory().resolve("coordinator-pods");
+    Path credentials = cluster.file("coordinator-pods");
     try (Operator operator =
         Operator.builder(ENDPOINTS).credentials(credentials).timeout(TIMEOUT).connect()) {
       return operator.status();
@@ -173,7 +165,7 @@ abstract class ChartFixture {
     return !pod.isMarkedForDeletion() && Readiness.isPodReady(pod);
   }
 
-  private static void assertNoRestart(List<Pod> pods) {
+  static void assertNoRestart(List<Pod> pods) {
     pods.forEach(pod -> assertThat(restarts(pod)).as("restarts of %s", name(pod)).isZero());
   }
 

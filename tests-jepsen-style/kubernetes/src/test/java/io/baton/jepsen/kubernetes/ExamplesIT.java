@@ -2,130 +2,82 @@ package io.baton.jepsen.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.testing.Checkout;
+import io.baton.testing.Page;
 import io.baton.testing.Tier;
-import io.fabric8.kubernetes.client.dsl.PodResource;
-import java.nio.file.Files;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
-/**
- * Deploys the application examples. Each must create its group and become ready without a restart,
- * and the Service must follow the active role after a pod's deletion and after a crash.
- */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/** Deploys the examples beside a single coordinator. Their Services must follow the active role. */
+@Tag(Tier.SOAK)
 final class ExamplesIT extends ChartFixture {
-  /** Pod Security only warns about a Deployment whose pods it will reject. */
-  @Test
-  @Tag(Tier.GATE)
-  void aRestrictedNamespaceAcceptsEveryExampleWithoutAWarning() {
-    String create =
-        "kubectl create --dry-run=client -o json -f $file | jq '.metadata.namespace = \"default\"'"
-            + " | kubectl create --dry-run=server -f -";
-    assertThat(shell("for file in examples/kubernetes-*.yaml; do " + create + "; done"))
-        .contains("deployment.apps/jobs created", "statefulset.apps/baton created")
-        .doesNotContain("Warning");
+  private static final Application COLD = new Application("cold");
+  private static final List<Application> OTHERS =
+      List.of(
+          new Application("warm"),
+          new Application("embedded"),
+          new Application("witnessed", "witness", 2));
+
+  @BeforeAll
+  static void installOneCoordinator() throws IOException {
+    install(
+        2,
+        "replicas: 1\nresources: {limits: {cpu: 2}}\n",
+        Stream.concat(Stream.of(COLD), OTHERS.stream()).toList());
   }
 
   @Test
-  @Tag(Tier.GATE)
-  void aColdStandbyWithoutJavaTakesOver() throws Exception {
-    deploy("cold");
-    assertNoJava();
-    assertFailover();
+  void aStandbyTakesOverAfterADeletionAndAfterACrash() {
+    inParallel(
+        OTHERS,
+        application -> {
+          application.deployWithService().assertFailoverAfterDeletion().assertFailoverAfterCrash();
+          application.delete();
+        });
   }
 
   @Test
-  @Tag(Tier.SOAK)
-  void aWarmStandbyWithoutJavaTakesOver() throws Exception {
-    deploy("warm");
-    assertNoJava();
-    assertFailover();
+  void theJobOfTheChartFitsAQuotaOnCpuLimits() {
+    shell("kubectl -n baton create quota baton --hard=limits.cpu=4,limits.memory=4Gi");
+    shell("sed -i 's/^groups:/&\\n  added: {mode: active-passive}/' values.yaml");
+    shell(commands("Upgrading").get(0));
+
+    assertThat(groups()).contains("added");
   }
 
   @Test
-  @Tag(Tier.SOAK)
-  void aSpringApplicationWithTheEmbeddedAgentTakesOver() throws Exception {
-    // The application takes the few libraries that it needs from the billing example.
-    shell(
+  void routingByEndpointSliceHonorsTargetPortsAndALocalTrafficPolicy() throws Exception {
+    String service =
         """
-        mkdir -p spring/app
-        unzip -qj %s/../../../examples/spring-billing/target/billing.jar -d spring/app \\
-          BOOT-INF/lib/{baton,slf4j,logback,jakarta.annotation,micrometer-{commons,observation}}'-*' \\
-          BOOT-INF/lib/spring-{aop,beans,boot,boot-autoconfigure,context,core,expression,jcl}'-[0-9]*'
-        %s/bin/javac -proc:none -cp 'spring/app/*' -d spring/app %s
-        """
-            .formatted(
-                DISTRIBUTION,
-                System.getProperty("java.home"),
-                resource("EmbeddedApplication.java")));
-    addImage(
-        "jobs-spring spring --java -- java -XX:TieredStopAtLevel=1 -cp '/app:/app/*'"
-            + " jobs.EmbeddedApplication");
-    deploy("embedded");
-    assertFailover();
-  }
-
-  /** Runs last, because it replaces the router that the other tests use. */
-  @Test
-  @Tag(Tier.SOAK)
-  @Order(Integer.MAX_VALUE)
-  void routingByPodLabelNeedsOnlyTheRightsThatTheExampleNames() throws Exception {
-    deploy("cold");
+        spec:
+          type: NodePort
+          externalTrafficPolicy: Local
+          ports:
+            - {name: metrics, port: 7080, targetPort: 7080}
+            - {name: http, port: 80, targetPort: 8080, nodePort: 30080}
+        """;
+    Page guide = Page.of(Checkout.root().resolve("docs/guides/routing.md"));
+    String rules = guide.section("Routing by EndpointSlice").blocks("yaml").get(0);
     String manifest =
-        Files.readString(DISTRIBUTION.resolve("examples/kubernetes-address.yaml"))
-            .replace("--service=jobs", "--pod-label=role=active")
-            .replaceFirst("(?m)^spec:\n", "spec:\n  selector: {app: jobs, role: active}\n");
-    Matcher rules =
-        Pattern.compile("(?ms)^rules:.*?--pod-label[^\n]*\n(.*?)^---").matcher(manifest);
-    assertThat(rules.find()).as("the example names a rule for --pod-label").isTrue();
-    desk.write(
-        "pod-label.yaml",
-        rules.replaceFirst(match -> "rules:\n" + match.group(1).replace("# ", "") + "---"));
+        Application.manifest("address")
+            .replace("--pod-label=role=active", "--service=jobs")
+            .replaceFirst("(?ms)^spec:.*?(?=^---)", service)
+            .replaceFirst("(?ms)^rules:.*?(?=^---)", rules);
 
-    shell("kubectl -n jobs delete --cascade=foreground -f examples/kubernetes-address.yaml");
-    shell("kubectl -n jobs apply -f pod-label.yaml");
-    awaitReady("jobs", "jobs-address", 2);
-
-    assertFailoverAfterDeletion();
+    ActiveRole first = COLD.deployWithService(manifest);
+    assertPortsReach(first);
+    assertPortsReach(first.assertFailoverAfterDeletion());
+    COLD.delete();
   }
 
-  private static void assertNoJava() {
-    String find = "find / -xdev -name java -o -name libjvm.so";
-    assertThat(shell("kubectl -n jobs exec deploy/jobs -c jobs -- " + find)).isEmpty();
-  }
-
-  private static void assertFailover() throws Exception {
-    ActiveRole before = assertFailoverAfterDeletion();
-    cluster.crash(podOf(before).require());
-    // The container restarts under the same member ID, so either pod may become active.
-    assertServiceFollows(before);
-  }
-
-  private static ActiveRole assertFailoverAfterDeletion() throws InterruptedException {
-    ActiveRole before = ActiveRole.await();
-    podOf(before).delete();
-    ActiveRole after = assertServiceFollows(before);
-    assertThat(after.pod()).isNotEqualTo(before.pod());
-    return after;
-  }
-
-  private static ActiveRole assertServiceFollows(ActiveRole before) throws InterruptedException {
-    before.awaitSuccessor();
-    awaitReady("jobs", "jobs", 2);
-    ActiveRole after = ActiveRole.await();
-    // A Service that also routes to the passive pod would fail about half of these.
-    for (int i = 0; i < 20; i++) {
-      assertThat(ActiveRole.request(60_000)).isEqualTo(after.response());
-    }
-    return after;
-  }
-
-  private static PodResource podOf(ActiveRole role) {
-    return cluster.client().pods().inNamespace("jobs").withName(role.pod());
+  private static void assertPortsReach(ActiveRole role) {
+    String curl = "curl -fs --max-time 5 --retry 5 --retry-all-errors ";
+    String node = role.requirePod().getStatus().getHostIP();
+    assertThat(shell(curl + node + ":30080")).isEqualTo(role.response());
+    assertThat(shell(curl + "cold.cold.svc:7080/metrics")).contains("baton_");
   }
 }

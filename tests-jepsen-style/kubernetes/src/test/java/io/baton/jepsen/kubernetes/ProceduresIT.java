@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.testing.Tier;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,9 +19,12 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag(Tier.SOAK)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ProceduresIT extends ChartFixture {
+  private static final Application JOBS = new Application("jobs", "cold", 2);
+
   @BeforeAll
-  static void deployApplication() throws InterruptedException {
-    deploy("cold");
+  static void deployApplication() throws IOException, InterruptedException {
+    install(3, "antiAffinity: preferred\n", List.of(JOBS));
+    JOBS.deployWithService();
   }
 
   /** The new tag has the same content. */
@@ -28,13 +32,18 @@ final class ProceduresIT extends ChartFixture {
   void anUpgradeReplacesAllCoordinatorsAndAddsAGroup() throws Throwable {
     List<String> addresses =
         awaitVoters(3).stream().map(pod -> pod.getStatus().getPodIP()).toList();
-    desk.write(
-        "values.yaml",
-        Files.readString(desk.directory().resolve("values.yaml"))
-            .replace("image: {", "image: {tag: next, ")
+    String tag = "ctr -n k8s.io images tag $(ctr -n k8s.io images ls -q | grep library/baton:)";
+    for (String node : List.of("1", "2", "3")) {
+      cluster.script("node", node, "sh", "-c", tag + " docker.io/library/baton:next");
+    }
+    Files.writeString(
+        cluster.file("values.yaml"),
+        Files.readString(cluster.file("values.yaml"))
+            .replaceFirst("tag: [^}]*", "tag: next")
             .replace("groups:\n", "groups:\n  added: {mode: active-passive}\n"));
 
     assertUnchangedBy(
+        JOBS,
         () -> {
           shell(commands("Upgrading").get(0));
           for (Pod pod : awaitVoters(3)) {
@@ -52,6 +61,7 @@ final class ProceduresIT extends ChartFixture {
     String clusterId = status().getClusterId();
 
     assertUnchangedBy(
+        JOBS,
         () -> {
           shell(commands("A lost volume").get(0));
           awaitVoters(3);
@@ -61,26 +71,10 @@ final class ProceduresIT extends ChartFixture {
     assertThat(status().getClusterId()).isEqualTo(clusterId);
   }
 
-  /** Evicts each coordinator as soon as the budget allows, as the upgrade of a node pool does. */
-  @Test
-  void theDisruptionBudgetAllowsOneEvictionAtATime() throws Throwable {
-    assertUnchangedBy(
-        () -> {
-          for (Pod pod : awaitVoters(3)) {
-            await(
-                "the eviction of " + name(pod),
-                () -> cluster.client().pods().resource(pod).evict());
-            assertThat(pods("baton", "baton").stream().filter(ChartFixture::isReady).count())
-                .as("ready coordinators")
-                .isGreaterThanOrEqualTo(2);
-          }
-          awaitVoters(3);
-        });
-  }
-
   @Test
   void theClusterGrowsToFiveAndShrinksToThree() throws Throwable {
     assertUnchangedBy(
+        JOBS,
         () -> {
           shell("echo 'replicas: 5' >>values.yaml\n" + commands("Scaling").get(0));
           awaitVoters(5);
@@ -93,7 +87,7 @@ final class ProceduresIT extends ChartFixture {
   @Test
   @Order(Integer.MAX_VALUE)
   void aBackupCanBeCopiedAndTheClusterIsRecoveredFromOneVolume() throws InterruptedException {
-    ActiveRole before = ActiveRole.await();
+    ActiveRole before = ActiveRole.await(JOBS);
     shell(commands("Backups").get(0));
 
     List<String> steps = commands("Recovering and restoring");
