@@ -147,27 +147,30 @@ final class ApiHolderFaultsIT extends ApiTestBase {
 
   @Test
   @Tag(Tier.GATE)
-  void anOutageKillsOnlyTheCommandWhoseGrantStaysOpen() throws Exception {
+  void anOutageKillsOnlyTheHolderWhoseGrantStaysOpen() throws Exception {
     spec.setTtlMillis(6_000);
     startActive(member("a"));
-    start(member("b"));
+    SupervisorProcess b = start(member("b"));
     worker("a", "role", COOPERATE, "working");
     worker("a", "lock", "cooperate('locks/y', 'y')", "working");
-    worker("b", "deaf", "ignore_events(Grant('locks/x', 'lock'))", "working");
+    String deaf = "g = Grant('locks/x', 'lock'); start_subprocess(g); ignore_events(g)";
+    worker("b", "deaf", deaf, "working");
+    ProcessHandle holder = process(b, "deaf");
     worker("b", "standby", COOPERATE);
 
     ProcessSuspension outage = testbed.cluster().freeze(0);
-    awaitStarts("b", 2);
+    await("the holder is killed").until(() -> !holder.isAlive());
     await("the lease of a expires").until(() -> log("a").contains("passive: deadline"));
     assertThat(events("role")).containsSubsequence("stop", "released 204");
     assertThat(events("deaf")).contains("stop");
     assertServerSurvived("a");
-    worker("b", "restarted", COOPERATE);
+    assertServerSurvived("b");
     outage.release();
 
     awaitEvent("lock", "working", 2);
+    worker("a", "successor", "cooperate('locks/x', 'lock')", "working");
     await("the role is held again")
-        .until(() -> events("role", "working").size() + events("restarted", "working").size() > 1);
+        .until(() -> events("role", "working").size() + events("standby", "working").size() > 1);
   }
 
   @ParameterizedTest

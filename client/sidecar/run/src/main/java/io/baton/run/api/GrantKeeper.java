@@ -95,7 +95,7 @@ final class GrantKeeper {
       openGrants.put(id, open);
       try {
         send(request.exchange(), granted, open);
-        watch(request, grant, open);
+        watch(request, grant, open, entry);
       } catch (RuntimeException | Error e) {
         open.ending().complete(new Ending.Abandoned("could not be supervised: " + e));
       }
@@ -121,14 +121,16 @@ final class GrantKeeper {
                 .complete(exchange.wasFirstLineUnread() ? new Ending.Undelivered() : closed));
   }
 
-  private void watch(GrantRequest request, Grant grant, OpenGrant open) {
+  private void watch(GrantRequest request, Grant grant, OpenGrant open, GuardDeadline.Entry entry) {
     GrantTimeline timeline = new GrantTimeline(System.nanoTime(), request.maxSilence());
     while (!awaitEnding(grant, open)) {
+      boolean lost = terms.mustStop(grant);
       GrantTimeline.Step step =
           timeline.next(
               new GrantTimeline.Observation(
                   System.nanoTime(),
-                  terms.mustStop(grant),
+                  lost,
+                  lost && terms.mustKill(entry.remaining()),
                   grant.isReleaseRequested() && GuardDeadline.timeLeft(grant).toNanos() > 0,
                   terms.finishLimit(),
                   open.heartbeats().get(),
@@ -148,7 +150,7 @@ final class GrantKeeper {
 
   /**
    * The agent interrupts work under a lease once its time is up. It interrupts work under a lost
-   * lock at once, but the holder has until the guard's deadline to stop.
+   * lock at once, but the holder has until shortly before the guard's deadline to stop.
    */
   private static boolean awaitEnding(Grant grant, OpenGrant open) {
     try {

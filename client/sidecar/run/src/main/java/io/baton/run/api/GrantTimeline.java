@@ -21,6 +21,7 @@ final class GrantTimeline {
    * The state of a grant at one moment.
    *
    * @param lost whether the holder must stop, because the grant has ended or is about to
+   * @param expiring whether only the time for a kill is left before the guard's deadline
    * @param finishLimit how long the holder may take after a release was requested; empty if the
    *     coordinators enforce the limit
    * @param heartbeats how many heartbeats have arrived
@@ -29,6 +30,7 @@ final class GrantTimeline {
   record Observation(
       long nowNanos,
       boolean lost,
+      boolean expiring,
       boolean releaseRequested,
       Optional<Duration> finishLimit,
       long heartbeats,
@@ -80,6 +82,9 @@ final class GrantTimeline {
     if (seen.lost() && !stopSent) {
       stopSent = true;
       return new Send("stop");
+    }
+    if (seen.expiring()) {
+      return new Kill("did not release before the grant's deadline");
     }
     if (seen.releaseRequested() && !finishSent && !stopSent) {
       finishSent = true;

@@ -7,6 +7,8 @@ import java.util.Optional;
 
 /** The time limits that apply to all grants. Thread-safe. */
 final class GroupTerms {
+  private static final Duration MAX_KILL_TIME = Duration.ofMillis(500);
+
   private final Optional<Duration> stopGrace;
   private volatile Optional<Duration> shutdownGrace = Optional.empty();
   private Duration groupTtl = Duration.ZERO;
@@ -43,6 +45,15 @@ final class GroupTerms {
   boolean mustStop(Grant grant) {
     return (grant instanceof Lease lease && !lease.isHeld())
         || isWithinStopNotice(GuardDeadline.timeLeft(grant));
+  }
+
+  /**
+   * Returns whether a holder has to be killed now, so that it is provably gone before the guard's
+   * deadline. The guard itself can only kill the whole command.
+   */
+  synchronized boolean mustKill(Duration untilGuardDeadline) {
+    return untilGuardDeadline.compareTo(MAX_KILL_TIME) <= 0
+        && untilGuardDeadline.compareTo(renewedTtl.dividedBy(16)) <= 0;
   }
 
   private synchronized boolean isWithinStopNotice(Duration left) {

@@ -49,6 +49,14 @@ final class GuardDeadline {
       return confirmed.join();
     }
 
+    /** Returns the time until the guard kills the whole command because of this grant. */
+    Duration remaining() {
+      synchronized (GuardDeadline.this) {
+        long nowNanos = KernelTimer.nowNanos();
+        return Duration.ofNanos(update(nowNanos) - nowNanos);
+      }
+    }
+
     /** A grant that is lost, or awaits its reconfirmation, keeps its last deadline. */
     private long update(long nowNanos) {
       long leftNanos = timeLeft(grant).toNanos();

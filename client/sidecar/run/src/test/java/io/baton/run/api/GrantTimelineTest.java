@@ -15,6 +15,7 @@ final class GrantTimelineTest {
   private GrantTimeline timeline = new GrantTimeline(0, Optional.empty());
   private long nowNanos;
   private boolean lost;
+  private boolean expiring;
   private boolean releaseRequested;
   private Optional<Duration> finishLimit = Optional.empty();
   private long heartbeats;
@@ -29,6 +30,14 @@ final class GrantTimelineTest {
     lost = true;
     assertThat(after(50)).isEqualTo(new Send("stop"));
     assertThat(after(50)).isEqualTo(new Continue());
+  }
+
+  @Test
+  void aHolderThatIgnoresStopIsKilledAheadOfTheGuard() {
+    lost = true;
+    assertThat(after(50)).isEqualTo(new Send("stop"));
+    expiring = true;
+    assertThat(after(50)).isInstanceOf(Kill.class);
   }
 
   @Test
@@ -83,6 +92,7 @@ final class GrantTimelineTest {
         new Observation(
             nowNanos,
             lost,
+            expiring,
             releaseRequested,
             finishLimit,
             heartbeats,
