@@ -75,6 +75,7 @@ import io.baton.cli.command.sidecar.LockCommand;
 import io.baton.cli.command.sidecar.OnceCommand;
 import io.baton.cli.command.sidecar.ProxyCommand;
 import io.baton.cli.command.sidecar.RunCommand;
+import io.baton.cli.command.sidecar.RunHelp;
 import io.baton.cli.command.sidecar.WitnessCommand;
 import io.baton.cli.output.InputRules;
 import io.baton.cli.output.OutputFormat;
@@ -182,6 +183,7 @@ public final class BatonCommand implements Runnable {
     boolean mayPrintHelp = named.isEmpty() || wantsHelp;
     if (mayPrintHelp) {
       RootHelp.applyTo(line.getCommandSpec().usageMessage());
+      RunHelp.applyTo(Objects.requireNonNull(line.getSubcommands().get("run")).getCommandSpec());
     }
     return configureParser(line, InputRules.forFlags(streams))
         .setUsageHelpWidth(mayPrintHelp ? helpWidth(streams) : MIN_HELP_WIDTH);

@@ -56,6 +56,28 @@ class RootHelpTest {
         .doesNotContain("Example:");
   }
 
+  @Test
+  void runPresentsEachModeWithItsOwnOptions() {
+    CommandLine run = ROOT.getSubcommands().get("run");
+    String help = run.getUsageMessage(CommandLine.Help.Ansi.OFF);
+
+    assertThat(matches("(?m)^(\\w+ mode| {6}--[a-z-]+)", help))
+        .map(String::strip)
+        .doesNotHaveDuplicates()
+        .containsSubsequence(
+            "Cold mode",
+            "Unit mode",
+            "--install",
+            "API mode",
+            "--api-socket",
+            "Warm mode",
+            "--on-active",
+            "Recipe mode",
+            "--recipe",
+            "--restarts",
+            "--member");
+  }
+
   private static List<String> matches(String regex, String text) {
     return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList();
   }

@@ -4,6 +4,7 @@ import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.runtime.FloatingIpCheck;
 import io.baton.agent.internal.runtime.GroupTimes;
+import io.baton.agent.internal.runtime.Takeover;
 import io.baton.agent.internal.runtime.Vacancies;
 import io.baton.health.MemberWarning;
 import io.baton.run.address.AddressKeeper;
@@ -22,6 +23,8 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   private final Runnable onFinished;
   private final Map<MemberWarning, String> warnings = new EnumMap<>(MemberWarning.class);
   private @Nullable Agent agent;
+  private volatile @Nullable Candidacy candidacy;
+  private volatile String defect = "";
   private Readiness readiness = Readiness.SYNCING;
   private String reason = "baton run is starting";
   private String startProblem = "";
@@ -39,9 +42,19 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   /** Sets the agent. This must be called before anything is reported. */
   synchronized void attach(Agent started) {
     agent = started;
+    candidacy = new Candidacy(Takeover.of(started, group));
     started.observe((name, active) -> onActiveMembersChanged());
     // The agent's default reason speaks of the Java API.
     publish();
+  }
+
+  public Candidacy candidacy() {
+    return Objects.requireNonNull(candidacy, "the agent has not started");
+  }
+
+  @Override
+  public boolean isOnTrial() {
+    return candidacy().isOnTrial();
   }
 
   private synchronized void onActiveMembersChanged() {
@@ -93,6 +106,17 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   public void refuse(String message) {
     refusal = message;
     onFinished.run();
+  }
+
+  /** Ends the supervisor with a failure, because only a restart can make it work again. */
+  public void abort(String why) {
+    defect = why;
+    onFinished.run();
+  }
+
+  /** Returns the reason for {@link #abort}, or an empty string. */
+  String defect() {
+    return defect;
   }
 
   /** Returns the message of {@link #refuse}, or an empty string. */
@@ -185,6 +209,9 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   }
 
   private synchronized void publish() {
+    candidacy()
+        .set(
+            Candidacy.Reason.START_FAILED, warnings.getOrDefault(MemberWarning.COMMAND_BROKEN, ""));
     if (withheld) {
       agent().group(group).setReadiness(Readiness.SYNCING, "checking that the group suits --ip");
     } else if (!programProblem.isEmpty()) {

@@ -131,8 +131,7 @@ public final class CommandKeeper {
                 // A role change has interrupted this thread, and now controls the command.
               } catch (RuntimeException | Error e) {
                 // The member must not keep a lease if its command is no longer monitored.
-                status.log("cannot supervise the command: " + e);
-                giveUp("cannot supervise the command: " + e);
+                giveUpAfter(e);
               }
             },
             "baton-command");
@@ -211,6 +210,9 @@ public final class CommandKeeper {
       } catch (IOException e) {
         status.log("cannot start the command: " + e.getMessage());
         giveUp("cannot start the command: " + e.getMessage());
+      } catch (RuntimeException | Error e) {
+        // No role change would start this thread again on a member that is UNHEALTHY.
+        giveUpAfter(e);
       }
     }
   }
@@ -241,7 +243,7 @@ public final class CommandKeeper {
   /** Waits until the command may be restarted, or gives up and returns false. */
   private boolean awaitRestart(ProgramExit exit) throws InterruptedException {
     OptionalLong delayNanos = restarts.nextDelayNanos(System.nanoTime());
-    if (delayNanos.isEmpty()) {
+    if (delayNanos.isEmpty() || status.isOnTrial()) {
       giveUp(exit.describe("the command"));
       return false;
     }
@@ -249,6 +251,11 @@ public final class CommandKeeper {
     status.log("restarting the command" + (delaySeconds == 0 ? "" : " in " + delaySeconds + " s"));
     TimeUnit.NANOSECONDS.sleep(delayNanos.getAsLong());
     return true;
+  }
+
+  private void giveUpAfter(Throwable unexpected) {
+    status.log("cannot supervise the command: " + unexpected);
+    giveUp("cannot supervise the command: " + unexpected);
   }
 
   private void giveUp(String reason) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -18,7 +19,12 @@ public final class CrashWatch {
   /** A command that fails sooner than this has not really started. */
   private static final Duration MIN_RUN_TIME = Duration.ofSeconds(5);
 
+  /** How long a failed start keeps planned moves away, as it does on the coordinators. */
+  private static final Duration BROKEN_TIME = Duration.ofMinutes(10);
+
   private final MemberStatus status;
+  private final Executor afterBrokenTime;
+  private long activations;
   private List<Long> failedAtMillis = List.of();
   private long startedAtMillis;
 
@@ -26,17 +32,23 @@ public final class CrashWatch {
   private boolean hasRun = true;
 
   public CrashWatch(MemberStatus status) {
+    this(status, CompletableFuture.delayedExecutor(BROKEN_TIME.toSeconds(), TimeUnit.SECONDS));
+  }
+
+  CrashWatch(MemberStatus status, Executor afterBrokenTime) {
     this.status = status;
+    this.afterBrokenTime = afterBrokenTime;
   }
 
   /** Notes that the member has become active, and has started the command. */
-  synchronized void activated() {
+  public synchronized void activated() {
+    activations++;
     hasRun = false;
     restarted();
     status.clearWarning(MemberWarning.COMMAND_BROKEN);
   }
 
-  synchronized void restarted() {
+  public synchronized void restarted() {
     startedAtMillis = nowMillis();
   }
 
@@ -60,10 +72,18 @@ public final class CrashWatch {
   }
 
   /** Notes that the active member gives up its lease because of the failures. */
-  synchronized void gaveUp(String description) {
+  public synchronized void gaveUp(String description) {
     if (!hasRun) {
       status.warn(
           MemberWarning.COMMAND_BROKEN, "the command failed at every start: " + description);
+      long failedActivation = activations;
+      afterBrokenTime.execute(() -> forget(failedActivation));
+    }
+  }
+
+  private synchronized void forget(long failedActivation) {
+    if (activations == failedActivation) {
+      status.clearWarning(MemberWarning.COMMAND_BROKEN);
     }
   }
 

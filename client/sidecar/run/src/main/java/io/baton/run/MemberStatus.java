@@ -34,6 +34,12 @@ public interface MemberStatus {
   /** Gives up the lease after the guard has killed the command that ran under it. */
   void leaseExpired(String reason);
 
+  /**
+   * Returns whether the member is active for the trial of its rollout ID. Failed work is not
+   * restarted then, so that the trial fails before an orchestrator removes the old members.
+   */
+  boolean isOnTrial();
+
   /** Reports that the command has completed its work, which makes the supervisor exit. */
   void finished();
 

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param restarts how often a failed command is restarted within {@code restartWindow} before the
  *     member gives up its lease
  * @param epochFile the file to which the lease variables are written, or null for none
+ * @param standbyCheck tests whether a standby could take over, or null for none
  */
 public record RunSettings(
     String group,
@@ -35,7 +36,8 @@ public record RunSettings(
     Stop stop,
     int restarts,
     Duration restartWindow,
-    @Nullable Path epochFile) {
+    @Nullable Path epochFile,
+    @Nullable CheckLine standbyCheck) {
   public RunSettings {
     command = List.copyOf(command);
   }
@@ -65,8 +67,12 @@ public record RunSettings(
         nextStop,
         restarts,
         restartWindow,
-        epochFile);
+        epochFile,
+        standbyCheck);
   }
+
+  /** A shell command line that must exit with status 0 within the timeout. */
+  public record CheckLine(String line, Duration timeout) {}
 
   /** How the service follows the member's role. Every mode can also hold floating IP addresses. */
   public sealed interface Mode permits Cold, Warm, Replicated, Api, Units, AddressOnly {}

@@ -46,10 +46,10 @@ public final class Supervisor implements AutoCloseable {
   private static final Duration CLOSE_ALLOWANCE = Duration.ofSeconds(5);
 
   /**
-   * The number of threads. Each periodic task has its own, because the start probe and a write to
+   * The number of threads. Each slow periodic task has its own, because the checks and a write to
    * the guard can block.
    */
-  private static final int THREADS = 4;
+  private static final int THREADS = 5;
 
   private final Consumer<String> log;
   private final SystemdNotifier systemd = new SystemdNotifier(System.getenv());
@@ -270,17 +270,28 @@ public final class Supervisor implements AutoCloseable {
       status.setWithheld(true);
       checkGroupOnce();
     }
-    probeStart();
     schedulePeriodically(ONE_SECOND, new GuardMonitor(guard, log));
-    schedulePeriodically(ONE_SECOND, this::probeStart);
+    schedulePeriodically(ONE_SECOND, () -> guard.lastingStartFailure().ifPresent(status::abort));
     schedulePeriodically(systemd.interval(), this::reportLiveness);
+    // The first results must reach the coordinators no later than the readiness.
+    runNowAndEverySecond(() -> status.candidacy().updateSurvivalTime(settings));
+    runNowAndEverySecond(this::probeStart);
+    runNowAndEverySecond(new StandbyCheck(settings, command, guard, status, this::holdsLease));
     command.ifPresentOrElse(Workload::start, status::ready);
+  }
+
+  private void runNowAndEverySecond(Runnable task) {
+    task.run();
+    schedulePeriodically(ONE_SECOND, task);
   }
 
   private void schedulePeriodically(Duration period, Runnable task) {
     var unused =
         timers.scheduleWithFixedDelay(
-            task, period.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);
+            new VitalTask(task, status::abort),
+            period.toMillis(),
+            period.toMillis(),
+            TimeUnit.MILLISECONDS);
   }
 
   private static Thread daemonThread(Runnable task) {
@@ -296,6 +307,7 @@ public final class Supervisor implements AutoCloseable {
   private void probeStart() {
     try {
       String problem = commandHoldsLease() || probe.isEmpty() ? "" : probe.get().findProblem();
+      status.candidacy().set(Candidacy.Reason.PROGRAM_UNUSABLE, commandHoldsLease() ? "" : problem);
       if (problem.isEmpty() || commandHoldsLease()) {
         problem = addresses.map(AddressKeeper::findProblem).orElse("");
       }
@@ -306,6 +318,10 @@ public final class Supervisor implements AutoCloseable {
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private boolean holdsLease() {
+    return commandHoldsLease() || !agent.group(group).leases().isEmpty();
   }
 
   private boolean commandHoldsLease() {
@@ -328,7 +344,9 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private void reportLiveness() {
-    systemd.keepAlive();
+    if (!agent.isBroken()) {
+      systemd.keepAlive();
+    }
     problems.sample(agent.problems());
     logStandbyOnce();
   }
@@ -352,13 +370,15 @@ public final class Supervisor implements AutoCloseable {
   /**
    * Blocks until the command has completed its work, or a signal requests a shutdown.
    *
+   * @return why the supervisor has to be restarted, or empty after a regular end
    * @throws IllegalArgumentException if the group is unsafe for the floating addresses or the units
    */
-  public void await() throws InterruptedException {
+  public Optional<String> await() throws InterruptedException {
     finished.await();
     if (!status.refusal().isEmpty()) {
       throw new IllegalArgumentException(status.refusal());
     }
+    return Optional.of(status.defect()).filter(why -> !why.isEmpty());
   }
 
   /** Stops the command gracefully, hands the lease over, and waits for the command's output. */

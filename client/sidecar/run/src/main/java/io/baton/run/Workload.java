@@ -32,6 +32,11 @@ public interface Workload extends RoleListener {
     return "";
   }
 
+  /** Returns why a promotion would probably fail, or an empty string. It may block. */
+  default String checkStandby() throws InterruptedException {
+    return "";
+  }
+
   boolean holdsLease();
 
   boolean isCommandRunning();

@@ -9,6 +9,8 @@ import io.baton.agent.ForcedStopException;
 import io.baton.health.MemberWarning;
 import io.baton.testing.Tier;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -106,6 +108,33 @@ final class ColdModeTest extends RealGuardTest {
     until(() -> command.warnings.containsKey(MemberWarning.COMMAND_BROKEN));
 
     command.promote();
+    assertThat(command.warnings).isEmpty();
+  }
+
+  @Test
+  void aCrashDuringATrialIsNotRestarted() throws Exception {
+    command = new SupervisorFixture(guard, "exit 3", null, null, 1);
+    command.onTrial = true;
+    command.promote();
+
+    until(() -> !command.failures.isEmpty());
+
+    assertThat(command.metrics.starts).hasValue(1);
+  }
+
+  @Test
+  void aFailedStartIsForgottenSomeTimeAfterTheLatestOne() throws Exception {
+    command = new SupervisorFixture(guard, IDLE, null, null, 0);
+    List<Runnable> timers = new ArrayList<>();
+    CrashWatch crashes = new CrashWatch(command, timers::add);
+    for (int i = 0; i < 2; i++) {
+      crashes.activated();
+      crashes.gaveUp("exited");
+    }
+
+    timers.get(0).run();
+    assertThat(command.warnings).containsKey(MemberWarning.COMMAND_BROKEN);
+    timers.get(1).run();
     assertThat(command.warnings).isEmpty();
   }
 

@@ -29,6 +29,7 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
   volatile boolean ready;
   volatile boolean readyForVacancy;
   volatile boolean finished;
+  volatile boolean onTrial;
 
   SupervisorFixture(
       GuardClient guard,
@@ -49,6 +50,7 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
             new RunSettings.Stop(Signal.TERM, Duration.ZERO, stopGrace, false),
             restarts,
             Duration.ofMinutes(10),
+            null,
             null));
   }
 
@@ -115,6 +117,11 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
   @Override
   public void leaseExpired(String reason) {
     failures.add(reason);
+  }
+
+  @Override
+  public boolean isOnTrial() {
+    return onTrial;
   }
 
   @Override

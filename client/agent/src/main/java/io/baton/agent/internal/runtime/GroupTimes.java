@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** The current durations in a group's spec, which a supervisor needs before it takes a lease. */
-public record GroupTimes(Duration ttl, Duration demoteDeadline) {
+public record GroupTimes(Duration ttl, Duration promoteDeadline, Duration demoteDeadline) {
   /** Returns the durations, or empty while the agent is not a member. */
   public static Optional<GroupTimes> of(Agent agent, String group) {
     return ((RunningAgent) agent)
@@ -16,6 +16,8 @@ public record GroupTimes(Duration ttl, Duration demoteDeadline) {
         .map(
             each ->
                 new GroupTimes(
-                    Duration.ofMillis(each.ttlMillis()), Duration.ofMillis(each.demoteMillis())));
+                    Duration.ofMillis(each.ttlMillis()),
+                    Duration.ofMillis(each.promoteMillis()),
+                    Duration.ofMillis(each.demoteMillis())));
   }
 }

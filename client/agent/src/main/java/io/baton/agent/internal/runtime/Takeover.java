@@ -4,6 +4,7 @@ import io.baton.agent.Agent;
 import io.baton.agent.internal.health.CrashLoop;
 import io.baton.agent.internal.protocol.takeover.Obstacle;
 import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
+import io.baton.agent.internal.protocol.takeover.Standing;
 import java.time.Duration;
 
 /**
@@ -53,5 +54,25 @@ public final class Takeover {
   public void onFailure() {
     crashLoop.onFailure();
     engine.drive((core, now) -> core.setWorkRunning(now, group, false));
+  }
+
+  /** Suspends or resumes confirmations, for a reason that is not a start or a crash. */
+  public void setWorking(boolean working) {
+    engine.drive((core, now) -> core.setWorkRunning(now, group, working));
+  }
+
+  /** Returns whether the member has a lease for the first trial of its rollout ID. */
+  public boolean isOnTrial() {
+    return engine
+        .assignment(group)
+        .filter(
+            each ->
+                !each.leases().isEmpty() && each.standing().rollout() == Standing.Rollout.PENDING)
+        .isPresent();
+  }
+
+  /** Returns whether the group is known to have health checks. */
+  public boolean hasChecks() {
+    return engine.assignment(group).filter(each -> !each.checks().isEmpty()).isPresent();
   }
 }

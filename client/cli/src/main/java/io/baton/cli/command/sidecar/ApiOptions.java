@@ -27,7 +27,8 @@ final class ApiOptions {
 
   @Option(
       names = "--role-optional",
-      description = "With --api, do not warn if the command does not ask for the active role.")
+      description =
+          "With --api, do not warn if the command does not ask for the active role. Once it has asked, the member keeps the role however long it goes unused.")
   boolean roleOptional;
 
   /** Adds the local API to the other settings, if it is enabled. */

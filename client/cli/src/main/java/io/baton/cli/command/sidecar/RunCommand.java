@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -26,9 +27,9 @@ import picocli.CommandLine.Spec;
 /** Runs a supervisor in this process until the command has finished or a signal shuts it down. */
 @Command(
     name = "run",
+    abbreviateSynopsis = true,
     description = {
       "Run a command only while this member of the group is active.",
-      "baton run GROUP -- COMMAND...",
       "The command runs on one machine at a time. If it or its machine fails, another member takes"
           + " over. SIGHUP, SIGQUIT, SIGUSR1, SIGUSR2 and SIGWINCH are forwarded to it."
     })
@@ -167,6 +168,22 @@ public final class RunCommand implements Callable<Integer> {
       description = "Where to write BATON_GROUP, BATON_MEMBER and BATON_EPOCH while active.")
   @Nullable Path epochFile;
 
+  @Option(
+      names = "--standby-check",
+      paramLabel = "LINE",
+      description =
+          "A shell command line that tests whether this member could take over, such as 'nginx -t'."
+              + " It runs every 10s on a standby. While it fails, planned moves skip the member,"
+              + " and a failover chooses it last.")
+  String standbyCheck = "";
+
+  @Option(
+      names = "--standby-check-timeout",
+      paramLabel = "DURATION",
+      description =
+          "How long --standby-check may run before it is killed and has failed. Default: 10s.")
+  @Nullable Duration standbyCheckTimeout;
+
   public RunCommand(CliContext context) {
     this.context = context;
   }
@@ -206,7 +223,10 @@ public final class RunCommand implements Callable<Integer> {
       Thread hook = new Thread(() -> shutDown(supervisor), "baton-shutdown");
       Runtime.getRuntime().addShutdownHook(hook);
       try {
-        supervisor.await();
+        Optional<String> defect = supervisor.await();
+        if (defect.isPresent()) {
+          throw new CommandFailure(ExitCode.FAILED, defect.get() + "; restart baton run");
+        }
       } finally {
         Runtime.getRuntime().removeShutdownHook(hook);
       }
@@ -238,6 +258,9 @@ public final class RunCommand implements Callable<Integer> {
     if (startsPassive && !warm) {
       throw new CommandFailure(ExitCode.USAGE, "--starts-passive needs --warm");
     }
+    if (standbyCheckTimeout != null && standbyCheck.isEmpty()) {
+      throw new CommandFailure(ExitCode.USAGE, "--standby-check-timeout needs --standby-check");
+    }
     return new RunSettings(
         group,
         member.id(context),
@@ -248,7 +271,12 @@ public final class RunCommand implements Callable<Integer> {
         new RunSettings.Stop(stopSignal(), linger, stopGrace, exitOnSighup),
         restarts,
         restartWindow,
-        epochFile);
+        epochFile,
+        standbyCheck.isEmpty()
+            ? null
+            : new RunSettings.CheckLine(
+                standbyCheck,
+                Objects.requireNonNullElse(standbyCheckTimeout, Duration.ofSeconds(10))));
   }
 
   private RunSettings.Mode mode() throws IOException {

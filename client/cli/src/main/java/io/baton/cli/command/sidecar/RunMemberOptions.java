@@ -6,6 +6,7 @@ import io.baton.cli.command.CliContext;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -94,6 +95,22 @@ final class RunMemberOptions {
       description = "Allow the group's `command` checks to run on this machine.")
   boolean specCommands;
 
+  @Option(
+      names = "--rollout",
+      paramLabel = "ID",
+      description =
+          "The release that this member runs. A new ID gets the role for a trial, and its standbys"
+              + " fail /ready until it has passed. A crash fails the trial, whatever --restarts"
+              + " allows, and the role returns. Default: $BATON_ROLLOUT.")
+  @Nullable String rollout;
+
+  @Option(
+      names = "--rollout-trial",
+      paramLabel = "DURATION",
+      description =
+          "How long a new release must work to pass its trial. Default: $BATON_ROLLOUT_TRIAL, or 10s.")
+  @Nullable Duration rolloutTrial;
+
   @Mixin CreateGroupOption createGroup = new CreateGroupOption();
 
   String id(CliContext context) {
@@ -121,7 +138,21 @@ final class RunMemberOptions {
     if (!peers.isEmpty()) {
       builder.peers(peers, peersAdvertise.isEmpty() ? peers : peersAdvertise);
     }
+    addRollout(builder, context.streams().environment().getOrDefault("BATON_ROLLOUT", ""));
     return createGroup.applyTo(builder, context, group);
+  }
+
+  /** The agent takes from the environment whatever is not set here. */
+  private void addRollout(AgentBuilder builder, String inheritedId) {
+    if (rolloutTrial != null) {
+      if (rollout == null && inheritedId.isEmpty()) {
+        throw new CommandFailure(
+            ExitCode.USAGE, "--rollout-trial needs --rollout or BATON_ROLLOUT");
+      }
+      builder.rollout(rollout == null ? inheritedId : rollout, rolloutTrial);
+    } else if (rollout != null) {
+      builder.rollout(rollout);
+    }
   }
 
   private void validate() {

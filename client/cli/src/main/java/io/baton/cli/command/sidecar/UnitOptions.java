@@ -27,7 +27,12 @@ final class UnitOptions {
       List.of("--api", "--containment", "--epoch-file", "--start-timeout", "--stop-signal");
 
   private static final Set<String> SAVED_VARIABLES =
-      Set.of("BATON_JAVA_HOME", "JAVA_HOME", "BATON_JAVA_OPTS");
+      Set.of(
+          "BATON_JAVA_HOME",
+          "JAVA_HOME",
+          "BATON_JAVA_OPTS",
+          "BATON_ROLLOUT",
+          "BATON_ROLLOUT_TRIAL");
 
   @Option(
       names = "--unit",

@@ -112,7 +112,7 @@ public final class AddressKeeper implements AutoCloseable {
   private void refresh(Lease lease) {
     try {
       extend(lease);
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       removeAll(String.valueOf(e.getMessage()));
       holder.giveUpLease("cannot hold the floating IP: " + e.getMessage());
     }

@@ -9,6 +9,7 @@ import io.baton.agent.Lease;
 import io.baton.files.internal.MetadataKeys;
 import io.baton.health.MemberWarning;
 import io.baton.run.AgentStatus;
+import io.baton.run.Candidacy;
 import io.baton.run.CommandKeeper;
 import io.baton.run.CommandMetrics;
 import io.baton.run.DelegatedWork;
@@ -86,10 +87,27 @@ public final class ApiCommand implements Workload {
     /** The role's work gets as many tries on this member as a command does. */
     @Override
     public synchronized void onRoleFailed(String reason) {
-      if (failures.nextDelayNanos(System.nanoTime()).isEmpty()) {
+      status.candidacy().suspendConfirmation();
+      if (failures.nextDelayNanos(System.nanoTime()).isEmpty() || status.isOnTrial()) {
         status.log("giving up the lease, because the active work keeps failing: " + reason);
         status.giveUpLease(reason);
       }
+    }
+
+    @Override
+    public void onRoleGranted() {
+      status.candidacy().resumeConfirmation();
+    }
+
+    @Override
+    public void onRoleDemand(boolean wanted) {
+      String detail = wanted ? "" : "no process of the command asks for the role";
+      status.candidacy().set(Candidacy.Reason.ROLE_NOT_REQUESTED, detail);
+    }
+
+    @Override
+    public void onDefect(String reason) {
+      status.abort("local API: " + reason);
     }
 
     @Override

@@ -35,7 +35,7 @@ final class GrantRoutes {
     int slot = parameters.number("slot", 0, MAX_SLOT).map(Long::intValue).orElse(SlotQueue.ANY);
     boolean shared = parameters.flag("shared").orElse(false);
     GrantRequest request = reserve(exchange, holder, parameters);
-    demand.onRoleRequested();
+    demand.onRoleRequested(System.nanoTime());
     threads.start(request, ApiError.NOT_ACTIVE, roles.enqueue(context.group(), slot, shared));
   }
 

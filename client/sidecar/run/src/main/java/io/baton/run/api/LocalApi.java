@@ -6,6 +6,7 @@ import io.baton.agent.ShardListener;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
 import io.baton.agent.internal.runtime.GroupTimes;
 import io.baton.agent.watch.GroupWatch;
+import io.baton.run.VitalTask;
 import io.baton.run.api.http.SocketServer;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.os.ThisProcess;
@@ -45,6 +46,15 @@ public final class LocalApi implements AutoCloseable {
      */
     void onRoleFailed(String reason);
 
+    /** Reports that the member has got a lease, or that a process is getting the role. */
+    void onRoleGranted();
+
+    /** Reports whether the program wants the role, at the start and then several times a second. */
+    void onRoleDemand(boolean wanted);
+
+    /** Reports that the API cannot work any more. */
+    void onDefect(String reason);
+
     void log(String line);
   }
 
@@ -66,7 +76,7 @@ public final class LocalApi implements AutoCloseable {
   private final MemberSlots slots;
   private final RoleGrants roles;
   private final GrantThreads threads;
-  private final RoleDemand demand = new RoleDemand();
+  private final RoleDemand demand;
   private final int maxConnections =
       Math.max(
           MIN_CONNECTIONS,
@@ -91,6 +101,7 @@ public final class LocalApi implements AutoCloseable {
     keeper =
         new GrantKeeper(
             member.group(), guard, deadline, terms, this::heardUntilNanos, listener::log);
+    demand = new RoleDemand(settings.roleOptional());
     slots = new MemberSlots(terms);
     roles = new RoleGrants(slots, keeper, listener);
     threads = new GrantThreads(maxConnections * 2 / 3, listener::log);
@@ -137,16 +148,22 @@ public final class LocalApi implements AutoCloseable {
             new SocketServer.Limits(maxConnections, REQUEST_TIMEOUT),
             router::identify,
             listener::log);
+    listener.onRoleDemand(false);
     var unused =
         timers.scheduleWithFixedDelay(
-            () -> tick(agent, status), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+            new VitalTask(() -> tick(agent, status), listener::onDefect),
+            0,
+            TICK_MILLIS,
+            TimeUnit.MILLISECONDS);
   }
 
   private void tick(Agent agent, StatusRoutes status) {
     GroupTimes.of(agent, member.group()).map(GroupTimes::ttl).ifPresent(terms::setTtl);
     slots.dispatch();
     status.publish();
-    boolean idle = !settings.roleOptional() && !slots.isAnyHeld() && !slots.current().isEmpty();
+    boolean active = !slots.current().isEmpty();
+    listener.onRoleDemand(demand.isWanted(System.nanoTime(), slots.isAnyHeldOrAwaited(), active));
+    boolean idle = active && !slots.isAnyHeld();
     if (demand.isUnused(System.nanoTime(), idle) != roleUnused) {
       roleUnused = !roleUnused;
       listener.onUnusedRole(

@@ -40,6 +40,10 @@ final class MemberSlots {
     return queue.hasHolders();
   }
 
+  synchronized boolean isAnyHeldOrAwaited() {
+    return queue.hasHolders() || queue.hasWaiters();
+  }
+
   synchronized void enqueue(Ticket ticket) {
     queue.add(ticket);
     dispatch();

@@ -48,6 +48,7 @@ final class RoleGrants implements ShardListener, OptionalRoleWork {
 
   @Override
   public void onAssigned(List<Lease> leases) {
+    listener.onRoleGranted();
     slots.add(leases);
     Lease first = leases.get(0);
     listener.log(
@@ -129,6 +130,7 @@ final class RoleGrants implements ShardListener, OptionalRoleWork {
 
   private void hold(GrantRequest request, Lease lease) throws InterruptedException {
     keeper.admit(request, lease);
+    listener.onRoleGranted();
     Ending ending = keeper.hold(request, lease, new Json().put("slot", lease.slot()));
     if (ending instanceof Ending.Abandoned abandoned && lease.isReleaseRequested()) {
       forcedStops.put(lease, abandoned.reason());

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +26,13 @@ public final class GuardClient implements AutoCloseable {
   /** How long the guard has for a kill before the supervisor also kills the processes itself. */
   private static final Duration KILL_TIMEOUT = Duration.ofMillis(100);
 
+  private static final int MAX_FAILED_STARTS = 30;
+
   private final GuardRequest.Configure configuration;
   private final Consumer<String> log;
   private final Object startLock = new Object();
+  private final AtomicInteger failedStarts = new AtomicInteger();
+  private volatile String startFailure = "";
   private @Nullable GuardConnection connection;
   private GuardRequest.@Nullable Arm armed;
   private boolean closed;
@@ -65,6 +70,25 @@ public final class GuardClient implements AutoCloseable {
   }
 
   private GuardConnection connect() throws IOException, InterruptedException {
+    try {
+      GuardConnection guard = startIfNeeded();
+      failedStarts.set(0);
+      return guard;
+    } catch (IOException e) {
+      startFailure = String.valueOf(e.getMessage());
+      failedStarts.incrementAndGet();
+      throw e;
+    }
+  }
+
+  /** Returns why a guard that has died cannot be replaced, as after the removal of this Java. */
+  public Optional<String> lastingStartFailure() {
+    return failedStarts.get() < MAX_FAILED_STARTS
+        ? Optional.empty()
+        : Optional.of("cannot replace the guard process: " + startFailure);
+  }
+
+  private GuardConnection startIfNeeded() throws IOException, InterruptedException {
     synchronized (startLock) {
       Optional<GuardConnection> current = current();
       if (current.isPresent()) {
@@ -199,7 +223,13 @@ public final class GuardClient implements AutoCloseable {
 
   /** Runs a health check, whose output is not logged. An interrupt kills it. */
   public ProgramExit runCheck(Program program) throws IOException, InterruptedException {
-    return run(new GuardRequest.RunHook(program, true), NO_TIMEOUT);
+    return runCheck(program, NO_TIMEOUT);
+  }
+
+  /** Runs a check, and throws if it had to be killed after the timeout. */
+  public ProgramExit runCheck(Program program, Duration timeout)
+      throws IOException, InterruptedException {
+    return run(new GuardRequest.RunHook(program, true), timeout);
   }
 
   private ProgramExit run(GuardRequest.RunHook request, Duration timeout)

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -19,7 +20,8 @@ import java.util.function.Supplier;
 
 /**
  * The units of one group on this machine. One thread at a time may call the methods, and any thread
- * may call {@link #refreshDeadline}, {@link #killNow} and {@link #hasProcesses}.
+ * may call {@link #refreshDeadline}, {@link #killNow}, {@link #findStartProblem} and {@link
+ * #hasProcesses}.
  */
 public final class ManagedUnits implements Closeable {
   private final UnitLayout layout;
@@ -135,22 +137,39 @@ public final class ManagedUnits implements Closeable {
     leaseService.openGate(sliceCgroup, variables);
   }
 
-  /** Starts the units, or those that have failed, and throws if they do not run afterwards. */
-  public void start() throws IOException, InterruptedException {
+  /** Starts the units, and throws if they do not run afterwards. The caller limits the time. */
+  void start(UnitTransitions.Limits limits) throws IOException, InterruptedException {
+    startWith("start", limits);
+  }
+
+  /** Starts the units that have failed. It does not wait, so that {@link #check} sees a hang. */
+  void restart(UnitTransitions.Limits limits) throws IOException, InterruptedException {
+    startWith("start --no-block", limits);
+  }
+
+  private void startWith(String subcommand, UnitTransitions.Limits limits)
+      throws IOException, InterruptedException {
     Set<String> starting = new TreeSet<>(units.started());
     starting.addAll(UnitWatch.namesIn(resetFailures(), "failed"));
     pendingStops.beforeStart();
-    systemctl.call("start", starting, Systemctl.NO_TIMEOUT);
+    systemctl.call(subcommand, starting, Systemctl.NO_TIMEOUT);
     watch = new UnitWatch(units.named());
-    UnitWatch.Finding finding = check();
+    UnitWatch.Finding finding = check(limits);
     if (finding.condition().compareTo(UnitWatch.Condition.STOPPED) >= 0) {
       throw new IOException("after its start, " + finding.description());
     }
   }
 
   /** Asks systemd for the units' condition. */
-  public UnitWatch.Finding check() throws IOException, InterruptedException {
-    return watch.next(sample());
+  UnitWatch.Finding check(UnitTransitions.Limits limits) throws IOException, InterruptedException {
+    return watch.next(sample(), System.nanoTime(), limits);
+  }
+
+  /** Returns why systemd could not start the units now, if that is evident. */
+  Optional<String> findStartProblem() throws IOException, InterruptedException {
+    return systemctl.show(UnitStartCheck.PROPERTIES, units.all()).stream()
+        .flatMap(unit -> UnitStartCheck.findProblem(unit).stream())
+        .findFirst();
   }
 
   /** Returns the PIDs in the units' cgroups. Unlike {@link #check}, this starts no process. */

@@ -13,6 +13,9 @@ public final class Systemctl {
 
   private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(2);
 
+  /** Keeps the output within what the guard passes on. */
+  private static final int UNITS_PER_QUERY = 10;
+
   /** Runs programs. */
   public interface Runner {
     /**
@@ -33,7 +36,15 @@ public final class Systemctl {
   /** Returns the properties, whose names are separated by commas, of each unit. */
   List<UnitProperties> show(String properties, Collection<String> units)
       throws IOException, InterruptedException {
-    return UnitProperties.parse(run(List.of("show", "-p", properties), units, QUERY_TIMEOUT));
+    List<UnitProperties> shown = new ArrayList<>();
+    int done = 0;
+    do {
+      List<String> batch = units.stream().skip(done).limit(UNITS_PER_QUERY).toList();
+      shown.addAll(
+          UnitProperties.parse(run(List.of("show", "-p", properties), batch, QUERY_TIMEOUT)));
+      done += batch.size();
+    } while (done < units.size());
+    return shown;
   }
 
   UnitProperties show(String properties, String unit) throws IOException, InterruptedException {

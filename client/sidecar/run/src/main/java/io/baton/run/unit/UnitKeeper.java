@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -88,7 +89,9 @@ final class UnitKeeper {
 
   void startUnits() throws IOException, InterruptedException {
     metrics.onStart();
-    units.start();
+    status.candidacy().suspendConfirmation();
+    units.start(limits());
+    crashes.activated();
   }
 
   void keepActive() {
@@ -111,7 +114,7 @@ final class UnitKeeper {
       next.run();
     } catch (InterruptedException paused) {
       // A role change now controls the units.
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       // The member must not keep a lease if its units are no longer watched.
       giveUp(e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString());
     }
@@ -151,6 +154,8 @@ final class UnitKeeper {
         keepStopped();
       } catch (IOException e) {
         giveUp("cannot adopt the units: " + e.getMessage());
+      } catch (RuntimeException | Error e) {
+        giveUp("cannot supervise the units: " + e);
       }
     }
   }
@@ -207,6 +212,14 @@ final class UnitKeeper {
         status.groupTimes().map(GroupTimes::demoteDeadline).orElse(Duration.ZERO));
   }
 
+  /** The group's times are unknown while the agent rejoins, and nothing counts as stuck then. */
+  private UnitTransitions.Limits limits() {
+    return status
+        .groupTimes()
+        .map(times -> new UnitTransitions.Limits(times.promoteDeadline(), times.demoteDeadline()))
+        .orElse(new UnitTransitions.Limits(Systemctl.NO_TIMEOUT, Systemctl.NO_TIMEOUT));
+  }
+
   private void adoptIfNeeded() throws IOException, InterruptedException {
     if (!adopted || !units.areAdopted()) {
       adopted = false;
@@ -239,6 +252,12 @@ final class UnitKeeper {
         boolean settled = finding.get().condition() == Condition.RUNNING;
         checkAt = MonotonicDeadline.after(settled ? IDLE_CHECK : Duration.ZERO);
         respondTo(finding.get());
+        // A crashed unit is only "activating" while it waits for its own Restart=.
+        if (settled) {
+          status.candidacy().resumeConfirmation();
+        } else {
+          status.candidacy().suspendConfirmation();
+        }
       }
     }
   }
@@ -246,7 +265,7 @@ final class UnitKeeper {
   /** Returns empty if systemd does not respond for a short time, as during its own upgrade. */
   private Optional<Finding> check(MonotonicDeadline due) throws IOException, InterruptedException {
     try {
-      return Optional.of(units.check());
+      return Optional.of(units.check(limits()));
     } catch (IOException e) {
       if (System.nanoTime() - due.nanos() > TOLERATED_SILENCE.toNanos()) {
         throw e;
@@ -259,21 +278,24 @@ final class UnitKeeper {
   private void respondTo(Finding finding) throws IOException, InterruptedException {
     switch (finding.condition()) {
       case RUNNING, CHANGING -> {}
-      case STOPPED -> throw new IOException(finding.description());
+      case STOPPED, STUCK -> throw new IOException(finding.description());
       case RESTARTED, FAILED -> {
         metrics.onFailure();
         crashes.failed(finding.description(), false);
-        long delayNanos =
-            restarts
-                .nextDelayNanos(System.nanoTime())
-                .orElseThrow(() -> new IOException(finding.description()));
+        OptionalLong delayNanos = restarts.nextDelayNanos(System.nanoTime());
+        if (delayNanos.isEmpty() || status.isOnTrial()) {
+          crashes.gaveUp(finding.description());
+          throw new IOException(finding.description());
+        }
         status.log(finding.description());
         if (finding.condition() == Condition.FAILED) {
-          TimeUnit.NANOSECONDS.sleep(delayNanos);
-          startUnits();
+          TimeUnit.NANOSECONDS.sleep(delayNanos.getAsLong());
+          metrics.onStart();
+          units.restart(limits());
         } else {
           metrics.onForeignStart();
         }
+        crashes.restarted();
       }
     }
   }

@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 public final class UnitWatch {
   static final String PROPERTIES =
       "Id,ActiveState,Job,Result,NRestarts,TriggeredBy,ControlGroup,Slice,"
-          + "SubState,SourcePath,RemainAfterExit";
+          + "SubState,SourcePath,RemainAfterExit,"
+          + UnitTransitions.PROPERTIES;
 
   /** The conditions of the units, from the best to the worst. */
   public enum Condition {
@@ -29,7 +30,9 @@ public final class UnitWatch {
     RESTARTED,
     /** A unit has ended without an error, as after {@code systemctl stop}. */
     STOPPED,
-    FAILED
+    FAILED,
+    /** A unit has been starting, stopping or reloading for too long. */
+    STUCK
   }
 
   /** The worst condition in a sample, and a sentence that names the unit. */
@@ -40,6 +43,7 @@ public final class UnitWatch {
   private final Set<String> expected;
   private final Map<String, Long> restarts = new HashMap<>();
   private final Set<String> scriptsWithDaemon = new HashSet<>();
+  private final UnitTransitions transitions = new UnitTransitions();
   private Set<String> inactive;
 
   /** Expects these units to stay active, and also the others once they have been active. */
@@ -50,7 +54,7 @@ public final class UnitWatch {
   }
 
   /** Takes the next sample, with the {@link #PROPERTIES} of all units. */
-  Finding next(List<UnitProperties> units) {
+  Finding next(List<UnitProperties> units, long nowNanos, UnitTransitions.Limits limits) {
     Set<String> active = namesIn(units, "active");
     expected.addAll(active);
     Finding worst = FINE;
@@ -62,7 +66,10 @@ public final class UnitWatch {
       }
     }
     inactive = namesIn(units, "inactive");
-    return worst;
+    return transitions
+        .findStuck(units, nowNanos, limits)
+        .map(description -> new Finding(Condition.STUCK, description))
+        .orElse(worst);
   }
 
   private Finding examine(UnitProperties unit) {
@@ -72,8 +79,8 @@ public final class UnitWatch {
     if (before != null && count > before) {
       return new Finding(Condition.RESTARTED, name + " has ended, and systemd has restarted it");
     }
-    if (!unit.get("Job").isEmpty() || unit.get("ActiveState").endsWith("ing")) {
-      return new Finding(Condition.CHANGING, "");
+    if (unit.hasJob() || unit.isChanging()) {
+      return unit.isBatchJob() ? FINE : new Finding(Condition.CHANGING, "");
     }
     if (unit.is("ActiveState", "failed")) {
       return new Finding(Condition.FAILED, describeFailure(unit));

@@ -80,6 +80,15 @@ public final class UnitWorkload implements Workload {
   }
 
   @Override
+  public String checkStandby() throws InterruptedException {
+    try {
+      return units.findStartProblem().orElse("");
+    } catch (IOException e) {
+      return "cannot examine the units: " + e.getMessage();
+    }
+  }
+
+  @Override
   public void onActive(Lease granted) throws IOException, InterruptedException {
     lease = granted;
     keeper.pause();

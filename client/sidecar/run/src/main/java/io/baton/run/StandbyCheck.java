@@ -1,0 +1,79 @@
+package io.baton.run;
+
+import io.baton.run.guard.GuardClient;
+import io.baton.run.guard.Program;
+import io.baton.run.guard.ProgramExit;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Runs the workload's and the user's checks of a standby. They can be wrong, unlike the {@link
+ * StartProbe}, so a member that fails them stays ready as a last resort. Run it once a second, from
+ * one thread at a time.
+ */
+final class StandbyCheck implements Runnable {
+  private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+  private final RunSettings settings;
+  private final Optional<Workload> workload;
+  private final GuardClient guard;
+  private final AgentStatus status;
+  private final BooleanSupplier holdsLease;
+  private MonotonicDeadline due = MonotonicDeadline.after(Duration.ZERO);
+
+  StandbyCheck(
+      RunSettings settings,
+      Optional<Workload> workload,
+      GuardClient guard,
+      AgentStatus status,
+      BooleanSupplier holdsLease) {
+    this.settings = settings;
+    this.workload = workload;
+    this.guard = guard;
+    this.status = status;
+    this.holdsLease = holdsLease;
+  }
+
+  @Override
+  public void run() {
+    if (holdsLease.getAsBoolean()) {
+      due = MonotonicDeadline.after(Duration.ZERO);
+      status.candidacy().set(Candidacy.Reason.CHECK_FAILED, "");
+    } else if (due.hasPassed()) {
+      try {
+        report(findProblem());
+      } catch (InterruptedException closing) {
+        Thread.currentThread().interrupt();
+      }
+      due = MonotonicDeadline.after(INTERVAL);
+    }
+  }
+
+  /** A promotion during the check makes its result meaningless. */
+  private void report(String problem) {
+    if (!holdsLease.getAsBoolean()
+        && status.candidacy().set(Candidacy.Reason.CHECK_FAILED, problem)) {
+      status.log(
+          problem.isEmpty()
+              ? "the standby's checks pass again"
+              : "warning: this member cannot take over: " + problem);
+    }
+  }
+
+  private String findProblem() throws InterruptedException {
+    String problem = workload.isPresent() ? workload.get().checkStandby() : "";
+    RunSettings.CheckLine check = settings.standbyCheck();
+    if (check == null || !problem.isEmpty()) {
+      return problem;
+    }
+    try {
+      Program program = Program.shell(check.line(), LeaseEnvironment.passive(settings).variables());
+      ProgramExit exit = guard.runCheck(program, check.timeout());
+      return exit.isSuccess() ? "" : exit.describe("--standby-check");
+    } catch (IOException e) {
+      return "--standby-check: " + e.getMessage();
+    }
+  }
+}
