@@ -4,6 +4,7 @@ import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.Rollout;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.replica.ReplicatedData;
 import io.baton.coordinator.state.spec.StateLimits;
@@ -24,6 +25,7 @@ public final class Group {
   private final TreeMap<Integer, Slot> slots = new TreeMap<>();
   private final TreeMap<String, Member> members = new TreeMap<>();
   private final TreeMap<String, Member> nonSyncingMembers = new TreeMap<>();
+  private final TreeMap<String, Member> membersWithRolloutId = new TreeMap<>();
   private final LinkedHashMap<String, Member> formerMembers = new LinkedHashMap<>();
   private GroupInfo info;
   private @Nullable ReplicatedData replication;
@@ -54,6 +56,11 @@ public final class Group {
   /** Returns the current members that are not {@code SYNCING}. Only these can be candidates. */
   public Collection<Member> nonSyncingMembers() {
     return nonSyncingMembers.values();
+  }
+
+  /** Returns the current members that report a rollout ID. */
+  public Collection<Member> membersWithRolloutId() {
+    return membersWithRolloutId.values();
   }
 
   /** Returns the most recent former members, in the order in which their memberships ended. */
@@ -116,6 +123,11 @@ public final class Group {
   }
 
   void put(Member member) {
+    if (member.isCurrent() && member.metadata().containsKey(Rollout.METADATA_KEY)) {
+      membersWithRolloutId.put(member.id(), member);
+    } else {
+      membersWithRolloutId.remove(member.id());
+    }
     if (member.isCurrent() && member.readiness() != MemberReadiness.SYNCING) {
       nonSyncingMembers.put(member.id(), member);
     } else {

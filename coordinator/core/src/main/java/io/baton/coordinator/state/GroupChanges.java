@@ -215,6 +215,9 @@ public final class GroupChanges {
     if (delay.kind() == PendingDelay.Kind.FLAP) {
       changes.updateOperatingState(delay.group(), s -> s.withoutBudgetEntry(delay.number()));
     }
+    if (delay.kind() == PendingDelay.Kind.FAILED_START) {
+      changes.markAssignmentChanged(delay.number(), delay.group());
+    }
     if (delay.kind() == PendingDelay.Kind.CALM) {
       changes.updateOperatingState(delay.group(), OperatingState::withoutMemberFailures);
     }

@@ -31,6 +31,8 @@ final class LeaseChanges {
   private final AgreementChanges agreements;
   private final ReleaseChanges releases;
   private final ReplicationChanges replication;
+  private final MoveChanges moves;
+  private final RolloutChanges rollouts;
 
   LeaseChanges(
       ClusterState state,
@@ -45,6 +47,8 @@ final class LeaseChanges {
     this.agreements = agreements;
     this.releases = releases;
     this.replication = replication;
+    this.moves = new MoveChanges(state, changes);
+    this.rollouts = new RolloutChanges(state, changes);
   }
 
   void leaseGranted(LeaseEvent.LeaseGranted event) {
@@ -71,7 +75,8 @@ final class LeaseChanges {
             null,
             null,
             false,
-            former == null ? 0 : former.abortedRevision());
+            former == null ? 0 : former.abortedRevision(),
+            false);
     if (former != null) {
       releases.onLeaseRegained(lease);
     }
@@ -79,6 +84,8 @@ final class LeaseChanges {
       failovers.count(group, slot);
     }
     changes.put(group, slot.grant(lease).withHome(HomeZones.afterGrant(group, member)));
+    moves.onLeaseGranted(group, lease, member);
+    rollouts.onLeaseGranted(group, member);
     replication.onLeaseGranted(group, lease);
     changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
     state.requireSession(member.session()).hold(event.group(), event.slot());
@@ -88,17 +95,32 @@ final class LeaseChanges {
   void leaseStarted(LeaseEvent.LeaseStarted event) {
     Group group = state.requireGroup(event.group());
     Slot slot = changes.slot(event.group(), event.slot());
-    Lease started = changes.lease(event.group(), event.slot()).start();
+    Lease started = changes.lease(event.group(), event.slot()).start(event.unconfirmed());
     changes.put(group, slot.start(started));
-    Member holder = group.member(started.member());
-    if (holder != null && holder.startFailed()) {
-      changes.put(group, holder.withStartSucceeded());
+    if (started.works()) {
+      onStartSucceeded(group, started);
     }
     failovers.endFinishedFailovers(group);
     agreements.onLeaseStarted(started);
     releases.onLeaseStarted(started);
     replication.onLeaseStarted(group, started);
     changes.markViewChanged(event.group());
+  }
+
+  void leaseConfirmed(LeaseEvent.LeaseConfirmed event) {
+    Lease confirmed = event.lease().start(false);
+    Group group = state.requireGroup(confirmed.group());
+    changes.put(group, changes.slot(confirmed.group(), confirmed.slot()).with(confirmed));
+    onStartSucceeded(group, confirmed);
+  }
+
+  private void onStartSucceeded(Group group, Lease lease) {
+    moves.onStartSucceeded(group, lease);
+    rollouts.onStartSucceeded(group, lease);
+  }
+
+  void trialBegan(LeaseEvent.TrialBegan event) {
+    rollouts.trialBegan(event);
   }
 
   void leaseRevoked(LeaseEvent.LeaseRevoked event) {
@@ -146,6 +168,8 @@ final class LeaseChanges {
     Group group = state.requireGroup(event.group());
     Lease lease = changes.lease(event.group(), event.slot());
     Slot slot = changes.slot(event.group(), event.slot());
+    Lease.Revocation revocation = lease.revocation();
+    ChangeCause cause = revocation == null ? event.cause() : revocation.cause();
     boolean removesSlot =
         group.info().spec().mode().hasSlotPerMember()
             || event.slot() >= group.info().spec().slots();
@@ -167,12 +191,20 @@ final class LeaseChanges {
     }
     Member member = group.member(lease.member());
     if (member != null) {
+      boolean failed = member.session() == lease.session() && isFailedStart(lease, cause);
       changes.put(
           group,
           member.withYieldedRevision(
-              nextYieldedRevision(member, lease), hasFailedToStart(member, lease, event)));
+              nextYieldedRevision(member, lease), member.startFailed() || failed));
+      if (failed) {
+        moves.onStartFailed(member);
+      }
     }
-    countFailure(group, lease, event);
+    rollouts.onLeaseEnded(group, lease, cause);
+    if (!removesSlot) {
+      moves.onLeaseEnded(group, lease, cause, event.cause() == ChangeCause.STOPPED);
+    }
+    countFailure(group, lease, cause);
     changes.markLeaseChanged(lease);
   }
 
@@ -192,10 +224,8 @@ final class LeaseChanges {
    * not keep its lease is not. Applies from feature level 2 on, to active-passive and n-active
    * groups.
    */
-  private void countFailure(Group group, Lease lease, LeaseEvent.LeaseEnded event) {
+  private void countFailure(Group group, Lease lease, ChangeCause cause) {
     GroupSpec spec = group.info().spec();
-    Lease.Revocation revocation = lease.revocation();
-    ChangeCause cause = revocation == null ? event.cause() : revocation.cause();
     if (state.cluster().has(Feature.PLACEMENT_BY_FAILURES)
         && cause.isFailure()
         && !spec.mode().isSharded()
@@ -205,9 +235,9 @@ final class LeaseChanges {
               || cause == ChangeCause.PROMOTION_FAILED
               || cause == ChangeCause.SERVICE_FAILED;
       changes.updateOperatingState(
-          event.group(), s -> s.withMemberFailures(lease.member(), processAlive ? 2 : 1));
+          lease.group(), s -> s.withMemberFailures(lease.member(), processAlive ? 2 : 1));
       changes.startDelay(
-          event.group(), PendingDelay.Kind.CALM, 0, spec.failover().flapWindowMillis());
+          lease.group(), PendingDelay.Kind.CALM, 0, spec.failover().flapWindowMillis());
     }
   }
 
@@ -221,13 +251,12 @@ final class LeaseChanges {
         : Math.max(member.yieldedRevision(), member.joinRevision());
   }
 
-  private static boolean hasFailedToStart(Member member, Lease lease, LeaseEvent.LeaseEnded event) {
-    Lease.Revocation revocation = lease.revocation();
-    ChangeCause cause = revocation == null ? event.cause() : revocation.cause();
-    return member.startFailed()
-        || (member.session() == lease.session()
-            && !lease.started()
-            && (cause == ChangeCause.PROMOTION_FAILED || cause == ChangeCause.SERVICE_FAILED));
+  private static boolean isFailedStart(Lease lease, ChangeCause cause) {
+    return switch (cause) {
+      case PROMOTION_FAILED, SERVICE_FAILED -> !lease.works();
+      case UNHEALTHY -> lease.unconfirmed();
+      default -> false;
+    };
   }
 
   /**
@@ -248,7 +277,7 @@ final class LeaseChanges {
         revocation == null ? "" : revocation.target(),
         Math.max(unfinished == null ? 0 : unfinished.position(), position),
         cause == ChangeCause.FAILOVER,
-        unfinished != null && isResumed(unfinished),
+        slot.move() != null || (unfinished != null && isResumed(unfinished)),
         record(lease, event, position, earlier));
   }
 

@@ -84,19 +84,52 @@ public sealed interface LeaseEvent extends Event {
     }
   }
 
-  record LeaseStarted(String group, int slot, String member, long epoch) implements LeaseEvent {
+  record LeaseStarted(String group, int slot, String member, long epoch, boolean unconfirmed)
+      implements LeaseEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.LEASE_STARTED)
           .group(group)
           .member(member)
           .lease(slot, epoch)
+          .detail("unconfirmed", unconfirmed ? "true" : "")
           .startedSlot(before.requireGroup(group).slots().get(slot));
     }
 
     @Override
     public void applyTo(LeaseChanges changes) {
       changes.leaseStarted(this);
+    }
+  }
+
+  record LeaseConfirmed(Lease lease) implements LeaseEvent {
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.LEASE_CONFIRMED)
+          .group(lease.group())
+          .member(lease.member())
+          .lease(lease.slot(), lease.epoch());
+    }
+
+    @Override
+    public void applyTo(LeaseChanges changes) {
+      changes.leaseConfirmed(this);
+    }
+  }
+
+  /** Uses up the one trial of a rollout ID. The planned move to the member follows. */
+  record TrialBegan(String group, String member, String rollout) implements LeaseEvent {
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.ROLLOUT_TRIAL_BEGAN)
+          .group(group)
+          .member(member)
+          .detail("rollout", rollout);
+    }
+
+    @Override
+    public void applyTo(LeaseChanges changes) {
+      changes.trialBegan(this);
     }
   }
 

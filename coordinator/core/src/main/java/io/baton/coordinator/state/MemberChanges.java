@@ -13,6 +13,7 @@ import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.SessionInfo;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.FailoverCounter;
+import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.replica.ReplicationChanges;
 import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSetting;
@@ -95,7 +96,8 @@ final class MemberChanges {
             before == null ? 0 : before.yieldedRevision(),
             false,
             null,
-            event.handlesReleaseRequests());
+            event.handlesReleaseRequests(),
+            null);
     changes.put(group, member);
     replication.onMemberJoined(group);
     lifetimes.onMemberJoined(member);
@@ -143,6 +145,7 @@ final class MemberChanges {
     changes.put(
         group, member.asGone(new Member.Gone(state.revision(), changes.atMillis(), event.cause())));
     replication.onMemberGone(group, member);
+    changes.endDelay(TakeoverRules.failedStartKey(member));
     Member evicted = group.evictOldestFormerMember();
     if (evicted != null) {
       changes.touch(evicted.key());
@@ -171,6 +174,12 @@ final class MemberChanges {
         failovers.endFinishedFailovers(group);
       }
     }
+  }
+
+  void obstacleChanged(MemberEvent.ObstacleChanged event) {
+    Member member = event.member();
+    changes.put(state.requireGroup(member.group()), member);
+    changes.markAssignmentChanged(member.session(), member.group());
   }
 
   private static boolean isHeldBy(Slot slot, Member member) {

@@ -6,6 +6,7 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.OneCommandIds;
 import java.util.Map;
 
@@ -175,6 +176,24 @@ public sealed interface MemberEvent extends Event {
     @Override
     public void applyTo(MemberChanges changes) {
       changes.readinessChanged(this);
+    }
+  }
+
+  /** Stores a member with the obstacle that it now reports. */
+  record ObstacleChanged(Member member) implements MemberEvent {
+    @Override
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      Obstacle obstacle = member.obstacle();
+      return HistoryEventBuilder.of(HistoryEvent.Type.OBSTACLE_CHANGED)
+          .group(member.group())
+          .member(member.id())
+          .detail("obstacle", obstacle == null ? "" : obstacle.kind().name())
+          .detail("detail", obstacle == null ? "" : obstacle.detail());
+    }
+
+    @Override
+    public void applyTo(MemberChanges changes) {
+      changes.obstacleChanged(this);
     }
   }
 

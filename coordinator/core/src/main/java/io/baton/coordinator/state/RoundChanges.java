@@ -13,6 +13,7 @@ import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.DrainOrder;
+import io.baton.coordinator.state.policy.RolloutRules;
 import io.baton.coordinator.state.replica.SyncRanks;
 import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.StateLimits;
@@ -296,6 +297,12 @@ public final class RoundChanges {
       Group group = state.group(name);
       if (group != null && SyncRanks.applyTo(group)) {
         group.leases().forEach(lease -> markAssignmentChanged(lease.session(), name));
+      }
+      // Likewise, it can change whether a member waits for its trial.
+      if (group != null) {
+        new RolloutRules(state, group)
+            .membersNotPassed()
+            .forEach(member -> markAssignmentChanged(member.session(), name));
       }
     }
     return take(unsettledGroups);

@@ -8,6 +8,7 @@ import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** A fake agent that sends the protocol messages a test asks for and records those it receives. */
@@ -108,6 +109,8 @@ public final class Agent {
             false,
             new FromAgent.Releases(handlesReleaseRequests, List.of(), Map.of()),
             null,
+            null,
+            Set.of(),
             null));
   }
 

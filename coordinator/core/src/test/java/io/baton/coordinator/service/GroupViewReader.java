@@ -86,7 +86,8 @@ public final class GroupViewReader implements CoordinatorApi.GroupSink {
         0,
         false,
         member.gone(),
-        false);
+        false,
+        null);
   }
 
   public final List<GroupViewUpdate> updates = new ArrayList<>();
@@ -195,6 +196,7 @@ public final class GroupViewReader implements CoordinatorApi.GroupSink {
         lease.revocation(),
         lease.release(),
         lease.withdrawn(),
-        0);
+        0,
+        false);
   }
 }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -151,6 +152,8 @@ final class ObedientAgent {
             false,
             new FromAgent.Releases(true, List.of(), Map.of()),
             null,
+            null,
+            Set.of(),
             null));
   }
 }

@@ -18,6 +18,7 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests the timing of graceful releases, as seen by the agents and the leader. The TTL is 5 s. */
@@ -106,6 +107,8 @@ final class ReleaseTimingTest {
         false,
         releases,
         null,
+        null,
+        Set.of(),
         null);
   }
 

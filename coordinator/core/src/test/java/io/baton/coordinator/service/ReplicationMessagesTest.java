@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests replicated data through the agents' streams and the leader's timers. */
@@ -71,7 +72,9 @@ final class ReplicationMessagesTest {
             false,
             FromAgent.Releases.NONE,
             new ReplicaReport(++sequence, "m", 20, epoch, 0, epoch, 20, Map.of(), false, null),
-            new InSyncSet(epoch, 1, Map.of(), 0)));
+            new InSyncSet(epoch, 1, Map.of(), 0),
+            Set.of(),
+            null));
     cluster.commit();
   }
 

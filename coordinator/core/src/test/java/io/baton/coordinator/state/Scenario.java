@@ -22,10 +22,12 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.OperatingState.WithheldFailovers;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.ReplicationProgress;
+import io.baton.coordinator.state.model.Rollout;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.policy.CrossZoneWait;
 import io.baton.coordinator.state.policy.PlacementExplanation;
@@ -66,6 +68,7 @@ import org.jspecify.annotations.Nullable;
  * > drain-zone Z               > undrain-zone Z               > abort-handover zone=Z
  * > pause G millis=60000       > pause                        > resume G      > resume
  * > over G COOL_DOWN number=0  > disconnected A G
+ * > obstacle A G CANNOT_START  > obstacle A G NONE            > started A G unconfirmed=1
  * > peers A G                  acknowledges the peer list that is currently offered
  * > returns A G                announces that the member is restarting and will return
  * > raise level=3              raises the cluster's feature level, by default to 2
@@ -87,7 +90,8 @@ import org.jspecify.annotations.Nullable;
  *       lock-delay, cool-down, flap-budget, failback, zones, max-lag and max-moves. {@code
  *       priority.M} and {@code weight.M} apply to member M, and {@code set.SPREAD=2} sets a {@link
  *       GroupSetting}.
- *   <li>{@code join}: host, zone, weight, peer (the member's peer address) and stopped (an epoch).
+ *   <li>{@code join}: host, zone, weight, rollout, peer (the member's peer address) and stopped (an
+ *       epoch).
  *   <li>{@code ready}: detail.
  *   <li>{@code failover}: holder-is-dead=1.
  *   <li>Any command: by and why, which set the actor and the reason.
@@ -370,7 +374,21 @@ public final class Scenario {
               joinRevision(session, group),
               MemberReadiness.valueOf(words.word(3)),
               words.option("detail", ""));
-      case "started" -> new AgentCommand.Started(session, group, slot(words), epoch(words, group));
+      case "started" ->
+          new AgentCommand.Started(
+              session,
+              group,
+              slot(words),
+              epoch(words, group),
+              words.option("unconfirmed", 0) == 1);
+      case "obstacle" ->
+          new AgentCommand.SetObstacle(
+              session,
+              group,
+              joinRevision(session, group),
+              words.word(3).equals("NONE")
+                  ? null
+                  : new Obstacle(Obstacle.Kind.valueOf(words.word(3)), "reported"));
       case "stopped" ->
           new AgentCommand.Stopped(session, group, slot(words), epoch(words, group), stop(words));
       case "enable" ->
@@ -480,7 +498,9 @@ public final class Scenario {
   private static Command join(ScenarioWords words, long session, String group) {
     String member = words.word(3);
     String dead = words.option("dead", "");
+    String rollout = words.option("rollout", "");
     return JoinBuilder.of(session, group, member)
+        .with(rollout.isEmpty() ? Map.of() : Map.of(Rollout.METADATA_KEY, rollout))
         .withReadiness(MemberReadiness.valueOf(words.word(4)))
         .as(words.option("incarnation", member + "-1"))
         .from(words.option("directory", ""))

@@ -3,6 +3,7 @@ package io.baton.coordinator.codec;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.disk.v1.AcknowledgePeersCommand;
 import io.baton.disk.v1.CloseSessionCommand;
@@ -15,6 +16,7 @@ import io.baton.disk.v1.OpenSessionCommand;
 import io.baton.disk.v1.ProposeInSyncCommand;
 import io.baton.disk.v1.ReportReplicaCommand;
 import io.baton.disk.v1.ReturnsCommand;
+import io.baton.disk.v1.SetObstacleCommand;
 import io.baton.disk.v1.SetReadinessCommand;
 import io.baton.disk.v1.StartedCommand;
 import io.baton.disk.v1.StoppedCommand;
@@ -79,6 +81,18 @@ record AgentCommandCodec(LogRequest.Builder request)
   }
 
   @Override
+  public LogRequest.Builder setObstacle(AgentCommand.SetObstacle command) {
+    SetObstacleCommand.Builder stored =
+        SetObstacleCommand.newBuilder()
+            .setSession(command.session())
+            .setGroup(command.group())
+            .setJoinRevision(command.joinRevision());
+    Obstacle obstacle = command.obstacle();
+    return request.setSetObstacle(
+        obstacle == null ? stored : stored.setObstacle(TakeoverCodec.encode(obstacle)));
+  }
+
+  @Override
   public LogRequest.Builder returns(AgentCommand.Returns command) {
     return request.setReturns(
         ReturnsCommand.newBuilder()
@@ -91,6 +105,7 @@ record AgentCommandCodec(LogRequest.Builder request)
   public LogRequest.Builder started(AgentCommand.Started command) {
     return request.setStarted(
         StartedCommand.newBuilder()
+            .setUnconfirmed(command.unconfirmed())
             .setSession(command.session())
             .setGroup(command.group())
             .setSlot(command.slot())
@@ -205,13 +220,22 @@ record AgentCommandCodec(LogRequest.Builder request)
             SharedTypeCodec.READINESS.decode(c.getReadiness()),
             c.getDetail());
       }
+      case SET_OBSTACLE -> {
+        var c = request.getSetObstacle();
+        yield new AgentCommand.SetObstacle(
+            c.getSession(),
+            c.getGroup(),
+            c.getJoinRevision(),
+            c.hasObstacle() ? TakeoverCodec.decode(c.getObstacle()) : null);
+      }
       case RETURNS -> {
         var c = request.getReturns();
         yield new AgentCommand.Returns(c.getSession(), c.getGroup(), c.getJoinRevision());
       }
       case STARTED -> {
         var c = request.getStarted();
-        yield new AgentCommand.Started(c.getSession(), c.getGroup(), c.getSlot(), c.getEpoch());
+        yield new AgentCommand.Started(
+            c.getSession(), c.getGroup(), c.getSlot(), c.getEpoch(), c.getUnconfirmed());
       }
       case LAPSED -> lapsed(request.getLapsed());
       case STOPPED -> {

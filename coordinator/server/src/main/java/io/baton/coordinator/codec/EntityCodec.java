@@ -15,6 +15,7 @@ import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.model.HostDrain;
 import io.baton.coordinator.state.model.Lifetime;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.OperatingState.WithheldFailovers;
 import io.baton.coordinator.state.model.PauseRecord;
@@ -299,9 +300,10 @@ public final class EntityCodec {
         .forEach(
             (member, times) ->
                 image.addFailed(GroupImage.Failed.newBuilder().setMember(member).setTimes(times)));
+    operating.rollouts().forEach(rollout -> image.addRollouts(TakeoverCodec.encode(rollout)));
   }
 
-  private static OperatingState operating(GroupImage image) {
+  private static OperatingState operating(GroupImage image) throws CorruptDataException {
     TreeMap<String, DrainRecord> drained = new TreeMap<>();
     image.getDrainedList().forEach(d -> drained.put(d.getMember(), drain(d.getDrain())));
     TreeMap<Long, Long> counted = new TreeMap<>();
@@ -315,7 +317,8 @@ public final class EntityCodec {
         counted,
         drained,
         new WithheldFailovers(image.getWithheld(), image.getLastWithheldMillis()),
-        failures);
+        failures,
+        TakeoverCodec.decode(image.getRolloutsList()));
   }
 
   private static GroupInfo decode(GroupImage image) throws CorruptDataException {
@@ -352,6 +355,10 @@ public final class EntityCodec {
             .setReadinessMillis(member.readinessMillis())
             .setStartFailed(member.startFailed())
             .setHandlesReleaseRequests(member.handlesReleaseRequests());
+    Obstacle obstacle = member.obstacle();
+    if (obstacle != null) {
+      image.setObstacle(TakeoverCodec.encode(obstacle));
+    }
     Member.Gone gone = member.gone();
     if (gone != null) {
       image.setGone(
@@ -380,7 +387,8 @@ public final class EntityCodec {
         image.getYieldedRevision(),
         image.getStartFailed(),
         image.hasGone() ? decode(image.getGone()) : null,
-        image.getHandlesReleaseRequests());
+        image.getHandlesReleaseRequests(),
+        image.hasObstacle() ? TakeoverCodec.decode(image.getObstacle()) : null);
   }
 
   private static Member.Gone decode(MemberImage.Gone gone) throws CorruptDataException {

@@ -6,6 +6,7 @@ import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HomeZone;
 import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.PlannedMove;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.disk.v1.Noted;
 import io.baton.disk.v1.SlotImage;
@@ -40,6 +41,10 @@ final class SlotCodec {
               .setMember(home.member())
               .setUnverified(home.unverified()));
     }
+    PlannedMove move = slot.move();
+    if (move != null) {
+      image.setMove(TakeoverCodec.encode(move));
+    }
     return image.setWithheldRevision(slot.withheldRevision()).build();
   }
 
@@ -68,6 +73,7 @@ final class SlotCodec {
             .setGrantedAtMillis(lease.grantedAtMillis())
             .setOrdered(lease.ordered())
             .setStarted(lease.started())
+            .setUnconfirmed(lease.unconfirmed())
             .setWithdrawn(lease.withdrawn())
             .setAbortedRevision(lease.abortedRevision());
     GracefulRelease release = lease.release();
@@ -122,7 +128,8 @@ final class SlotCodec {
         image.hasHandover() ? decode(image.getHandover()) : null,
         image.hasPlanned() ? decode(image.getPlanned()) : null,
         image.getWithheldRevision(),
-        image.hasHome() ? decode(image.getHome()) : null);
+        image.hasHome() ? decode(image.getHome()) : null,
+        image.hasMove() ? TakeoverCodec.decode(image.getMove()) : null);
   }
 
   private static HomeZone decode(SlotImage.HomeZone home) {
@@ -165,7 +172,8 @@ final class SlotCodec {
         lease.hasRevocation() ? decode(lease.getRevocation()) : null,
         lease.hasRelease() ? decode(lease.getRelease()) : null,
         lease.getWithdrawn(),
-        lease.getAbortedRevision());
+        lease.getAbortedRevision(),
+        lease.getUnconfirmed());
   }
 
   private static Lease.Revocation decode(SlotImage.Revocation revocation)

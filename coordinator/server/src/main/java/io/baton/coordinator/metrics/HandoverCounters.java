@@ -36,6 +36,8 @@ public final class HandoverCounters {
           ChangeCause.DRAINED,
           ChangeCause.REVOKED,
           ChangeCause.FAILBACK,
+          ChangeCause.ROLLOUT,
+          ChangeCause.ROLE_UNUSED,
           ChangeCause.REBALANCED,
           ChangeCause.SPEC_CHANGED,
           ChangeCause.HANDOVER_ABORTED,

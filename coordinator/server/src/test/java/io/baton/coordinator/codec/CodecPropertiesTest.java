@@ -187,7 +187,8 @@ class CodecPropertiesTest {
             records.of(Slot.Handover.class),
             records.of(Slot.Planned.class),
             7,
-            records.of(HomeZone.class));
+            records.of(HomeZone.class),
+            null);
 
     assertThat(EntityCodec.decode(EntityCodec.encode(slot))).isEqualTo(slot);
   }

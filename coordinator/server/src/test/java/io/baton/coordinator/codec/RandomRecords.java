@@ -160,7 +160,8 @@ final class RandomRecords {
                 of(Lease.Revocation.class),
                 null,
                 false,
-                0)
+                0,
+                false)
             .pin(5);
     FinalPosition last =
         random.nextBoolean() ? null : new FinalPosition(lease, of(OptionalLong.class));

@@ -37,7 +37,7 @@ final class GroupWatchWireTest extends WireTest {
     await().until(() -> api.groupWatches.size() == 1);
     GroupSpec spec = GroupSpec.of(GroupMode.SHARDED, 7);
     GroupInfo info = new GroupInfo("g", spec, 3, 2, false, List.of(), OperatingState.NORMAL, false);
-    Lease lease = new Lease("g", 5, "a", 9, 11, 12, 0, false, true, null, null, false, 0);
+    Lease lease = new Lease("g", 5, "a", 9, 11, 12, 0, false, true, null, null, false, 0, false);
     GroupViewUpdate.MemberEntry a =
         new GroupViewUpdate.MemberEntry(member("a", Map.of("zone", "x")), true);
     core.execute(
@@ -123,7 +123,8 @@ final class GroupWatchWireTest extends WireTest {
         0,
         false,
         null,
-        false);
+        false,
+        null);
   }
 
   @Test

@@ -35,6 +35,7 @@ import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.SimulationTrace;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -165,6 +166,8 @@ final class WireRoundTripTest {
             false,
             new FromAgent.Releases(true, List.of(), Map.of()),
             null,
+            null,
+            Set.of(),
             null));
     assertRoundTrip(new OutboundMessage.Leave("g", 1), new FromAgent.Leave("g", 1));
     assertRoundTrip(new OutboundMessage.CloseSession(), new FromAgent.Close());
@@ -198,7 +201,9 @@ final class WireRoundTripTest {
             null,
             null,
             List.of(),
-            1),
+            1,
+            null,
+            null),
         new InboundMessage.Assignment(
             1,
             2,
@@ -242,7 +247,9 @@ final class WireRoundTripTest {
             null,
             null,
             List.of(),
-            1);
+            1,
+            null,
+            null);
 
     assertThat(WireRoundTrip.decodeToAgent(wire.encodeToAgent(FeatureLevel.LATEST, sent)))
         .isInstanceOfSatisfying(

@@ -12,11 +12,13 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PeerList;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.FloatingIpRules;
 import io.baton.coordinator.state.policy.PlacementExplanation;
+import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
@@ -115,6 +117,8 @@ final class AssignmentBuilder {
       }
     }
     GroupSpec spec = group == null ? GroupSpec.DEFAULT : group.info().spec();
+    TakeoverRules takeover = group == null ? null : new TakeoverRules(state, group);
+    Obstacle obstacle = takeover == null || member == null ? null : takeover.obstacle(member);
     return new ToAgent.Assignment(
         sessionId,
         state.revision(),
@@ -131,7 +135,9 @@ final class AssignmentBuilder {
         group == null ? null : ReplicationAssignments.of(state, group, member),
         member != null && FloatingIpRules.appliesTo(member) ? FloatingIpRules.obstacle(spec) : null,
         member == null ? List.of() : state.jobs().toAnnounce(groupName),
-        spec.mode().hasSlotPerMember() ? Integer.MAX_VALUE : spec.slots());
+        spec.mode().hasSlotPerMember() ? Integer.MAX_VALUE : spec.slots(),
+        obstacle == null ? null : obstacle.kind(),
+        takeover == null || member == null ? null : takeover.rollouts().stateOf(member));
   }
 
   private static ToAgent.PeerLists peers(
@@ -178,9 +184,16 @@ final class AssignmentBuilder {
         lease.slot(),
         lease.epoch(),
         revocation == null ? 0 : revocation.revision(),
-        revocation == null ? null : revocation.cause(),
+        revocation == null ? null : causeForAgents(revocation.cause()),
         ordered == null ? 0 : ordered.revision(),
-        ordered == null ? null : ordered.cause());
+        ordered == null ? null : causeForAgents(ordered.cause()));
+  }
+
+  /** Listeners know a fixed set of causes, in which these moves are switchovers. */
+  private static ChangeCause causeForAgents(ChangeCause cause) {
+    return cause == ChangeCause.ROLLOUT || cause == ChangeCause.ROLE_UNUSED
+        ? ChangeCause.SWITCHOVER
+        : cause;
   }
 
   /**

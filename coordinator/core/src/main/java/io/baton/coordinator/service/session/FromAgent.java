@@ -9,12 +9,14 @@ import io.baton.coordinator.state.lock.LockCommand;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.replica.InSyncSet;
 import io.baton.coordinator.state.replica.ReplicaReport;
 import io.baton.coordinator.state.spec.Feature;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +95,8 @@ public sealed interface FromAgent {
    * @param releases the state of its graceful releases
    * @param replica the state of the member's copy of the data, or null if not reported
    * @param inSync the proposed in-sync set, or null if there is no proposal
+   * @param unconfirmed the started leases whose work has not yet run for long enough
+   * @param obstacle why the member cannot take over, or null
    */
   record Report(
       String group,
@@ -107,7 +111,9 @@ public sealed interface FromAgent {
       boolean returns,
       Releases releases,
       @Nullable ReplicaReport replica,
-      @Nullable InSyncSet inSync)
+      @Nullable InSyncSet inSync,
+      Set<SlotEpoch> unconfirmed,
+      @Nullable Obstacle obstacle)
       implements FromAgent {}
 
   /**

@@ -70,10 +70,18 @@ final class ReportedCommands {
     if (releases.handlesRequests() && member != null && !member.handlesReleaseRequests()) {
       commands.add(new AgentCommand.EnableReleaseRequests(session, name, report.joinRevision()));
     }
+    boolean judgesStarts = state.cluster().has(Feature.WORKING_SUCCESSORS);
+    if (judgesStarts && member != null) {
+      // Like the readiness, this is always proposed, because an opposite change may be in flight.
+      commands.add(
+          new AgentCommand.SetObstacle(session, name, report.joinRevision(), report.obstacle()));
+    }
     for (FromAgent.SlotEpoch started : report.started()) {
       Lease lease = heldLease(started.slot(), started.epoch());
-      if (lease != null && !lease.started() && lease.release() == null) {
-        commands.add(new AgentCommand.Started(session, name, started.slot(), started.epoch()));
+      boolean unconfirmed = judgesStarts && report.unconfirmed().contains(started);
+      if (lease != null && lease.acceptsStart(unconfirmed) && lease.release() == null) {
+        commands.add(
+            new AgentCommand.Started(session, name, started.slot(), started.epoch(), unconfirmed));
       }
     }
     if (agreement != null && isAcknowledgedBy(report)) {

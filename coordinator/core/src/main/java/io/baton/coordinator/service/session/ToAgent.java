@@ -7,7 +7,9 @@ import io.baton.coordinator.state.job.JobState;
 import io.baton.coordinator.state.lock.ClaimRef;
 import io.baton.coordinator.state.lock.LockClaimState;
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.PeerList;
+import io.baton.coordinator.state.model.Rollout;
 import io.baton.coordinator.state.replica.InSyncSet;
 import io.baton.coordinator.state.replica.ReplicaTask;
 import io.baton.coordinator.state.spec.FailoverPolicy;
@@ -71,6 +73,9 @@ public sealed interface ToAgent {
    *     if it is safe, or null if that was not checked
    * @param requestedJobs the jobs with a run that waits to be claimed outside the schedule
    * @param maxActive how many members may be active at once
+   * @param obstacle why no planned move would go to the member, or null
+   * @param rollout the state of the member's rollout ID, or null if it has none that can get a
+   *     trial
    */
   record Assignment(
       long session,
@@ -87,7 +92,9 @@ public sealed interface ToAgent {
       @Nullable Replication replication,
       @Nullable String floatingIpObstacle,
       List<String> requestedJobs,
-      int maxActive)
+      int maxActive,
+      Obstacle.@Nullable Kind obstacle,
+      Rollout.@Nullable State rollout)
       implements ToAgent {}
 
   /**

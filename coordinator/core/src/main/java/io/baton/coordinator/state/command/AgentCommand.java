@@ -4,6 +4,7 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.replica.InSyncSet;
 import io.baton.coordinator.state.replica.ReplicaReport;
@@ -189,9 +190,43 @@ public sealed interface AgentCommand extends Command {
     }
   }
 
-  /** Reports that the holder's {@code onActive} has returned. */
-  record Started(long session, String group, int slot, long epoch)
+  /** Reports why the member cannot take over, or with null that it knows no such reason. */
+  record SetObstacle(long session, String group, long joinRevision, @Nullable Obstacle obstacle)
+      implements AgentCommand {
+    @Override
+    public int neededLevel() {
+      return Feature.WORKING_SUCCESSORS.level();
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.setObstacle(this);
+    }
+
+    @Override
+    public int textLength() {
+      return obstacle == null ? 0 : obstacle.detail().length();
+    }
+  }
+
+  /**
+   * Reports that the holder's {@code onActive} has returned.
+   *
+   * @param unconfirmed whether the work has yet to run for long enough; the agent then reports the
+   *     start again without this flag
+   */
+  record Started(long session, String group, int slot, long epoch, boolean unconfirmed)
       implements AgentCommand, LeaseReport {
+    /** Creates the report of a confirmed start. */
+    public Started(long session, String group, int slot, long epoch) {
+      this(session, group, slot, epoch, false);
+    }
+
+    @Override
+    public int neededLevel() {
+      return unconfirmed ? Feature.WORKING_SUCCESSORS.level() : Feature.BASELINE.level();
+    }
+
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.started(this);
@@ -404,6 +439,8 @@ public sealed interface AgentCommand extends Command {
     R leave(Leave command);
 
     R setReadiness(SetReadiness command);
+
+    R setObstacle(SetObstacle command);
 
     R returns(Returns command);
 

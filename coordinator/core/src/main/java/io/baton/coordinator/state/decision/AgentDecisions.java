@@ -17,8 +17,10 @@ import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.OneCommandIds;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.replica.InSyncDecisions;
 import io.baton.coordinator.state.replica.ReplicaDecisions;
 import io.baton.coordinator.state.spec.GroupSetting;
@@ -275,6 +277,17 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   }
 
   @Override
+  public Decision setObstacle(AgentCommand.SetObstacle command) {
+    Member member = state.member(command.session(), command.group(), command.joinRevision());
+    if (member == null) {
+      return noMembership(command.group());
+    }
+    return member.isForOneCommand() || Obstacle.haveSameKind(member.obstacle(), command.obstacle())
+        ? Decision.noChange()
+        : Decision.accept(new MemberEvent.ObstacleChanged(member.withObstacle(command.obstacle())));
+  }
+
+  @Override
   public Decision returns(AgentCommand.Returns command) {
     Member member = state.member(command.session(), command.group(), command.joinRevision());
     if (member == null) {
@@ -320,11 +333,18 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     if (lease == null) {
       return noLease(command.epoch());
     }
-    return lease.started() || lease.isLeaving()
-        ? Decision.noChange()
-        : Decision.accept(
-            new LeaseEvent.LeaseStarted(
-                lease.group(), lease.slot(), lease.member(), lease.epoch()));
+    if (lease.isLeaving() || !lease.acceptsStart(command.unconfirmed())) {
+      return Decision.noChange();
+    }
+    if (lease.started()) {
+      return Decision.accept(new LeaseEvent.LeaseConfirmed(lease));
+    }
+    boolean unconfirmed =
+        command.unconfirmed()
+            && new TakeoverRules(state, state.requireGroup(lease.group())).needsConfirmation(lease);
+    return Decision.accept(
+        new LeaseEvent.LeaseStarted(
+            lease.group(), lease.slot(), lease.member(), lease.epoch(), unconfirmed));
   }
 
   /**

@@ -12,6 +12,8 @@ import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.DrainScope;
 import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.policy.LeaseMoves;
+import io.baton.coordinator.state.policy.MoveReturns;
+import io.baton.coordinator.state.policy.RolloutTrials;
 import io.baton.coordinator.state.policy.ShardRebalancer;
 import io.baton.coordinator.state.policy.SlotGrant;
 import io.baton.coordinator.state.replica.RestartedReplicas;
@@ -62,9 +64,14 @@ public final class FollowUpDecisions {
     if (!withdrawals.isEmpty()) {
       return withdrawals;
     }
-    if (rules.spec().mode().isSharded()) {
-      return ShardRebalancer.next(rules);
+    List<Event> events = MoveReturns.revokeFailedSuccessors(rules);
+    if (events.isEmpty()) {
+      events = rules.spec().mode().isSharded() ? ShardRebalancer.next(rules) : grantOrMove(rules);
     }
+    return events.isEmpty() ? RolloutTrials.next(rules) : events;
+  }
+
+  private static List<Event> grantOrMove(GroupRules rules) {
     Event grant = fillFreeSlot(rules);
     if (grant != null) {
       return List.of(grant);

@@ -224,6 +224,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
           RESTORE,
           OLD_COPY,
           RECOVERY,
+          FAILED_START,
           POSITIONS ->
           List.of(passed);
       case CATCH_UP -> List.of(catchUpEnded(delay));

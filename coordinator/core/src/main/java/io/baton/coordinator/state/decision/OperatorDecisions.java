@@ -19,6 +19,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Lifetime.Name;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.GroupRules;
@@ -100,8 +101,19 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     if (wrongTarget != null) {
       return wrongTarget;
     }
-    Member best = new Placement(rules).bestSpareCandidate(command.slot());
-    Member target = command.to().isEmpty() ? best : group.member(command.to());
+    Placement placement = new Placement(rules);
+    Member best = placement.bestSpareCandidate(command.slot());
+    Member target =
+        command.to().isEmpty()
+            ? placement.switchoverTarget(lease, command.force())
+            : group.member(command.to());
+    Obstacle obstacle = best == null ? null : rules.members().takeover().obstacle(best);
+    if (target == null && best != null && obstacle != null && command.waitMillis() == 0) {
+      return precondition(
+          "to",
+          "%s cannot take over: %s; name it as the target to try anyway"
+              .formatted(best.id(), obstacle.detail()));
+    }
     if (best == null || target == null || !rules.members().isCandidate(target)) {
       if (release != null) {
         return precondition(

@@ -61,7 +61,11 @@ public enum ChangeCause {
   /** A handover was aborted after the holder had begun to stop. Since feature level 3. */
   HANDOVER_ABORTED,
   /** A crash witness reported that the member's process has exited. Since feature level 3. */
-  CRASHED(true);
+  CRASHED(true),
+  /** A member with a new rollout ID gets its trial. Since feature level 5. */
+  ROLLOUT,
+  /** The holder's program does not ask for the role, and another's does. Since feature level 5. */
+  ROLE_UNUSED;
 
   private final boolean failure;
 
@@ -87,6 +91,8 @@ public enum ChangeCause {
           REBALANCED,
           SPEC_CHANGED,
           UNHEALTHY,
+          ROLLOUT,
+          ROLE_UNUSED,
           HANDOVER_ABORTED ->
           true;
       default -> false;

@@ -37,6 +37,11 @@ public enum FailoverRule {
       Kind.EXCLUDES,
       "a longer copy may have more of the data, but may be below the floor, so an operator must"
           + " choose"),
+  ROLLOUT_FAILED(Kind.EXCLUDES, "its rollout ID has failed its trial, so it is a last resort"),
+  CANNOT_START(
+      Kind.EXCLUDES, "its standby check or its last start has failed, so it is a last resort"),
+  ROLE_NOT_REQUESTED(
+      Kind.EXCLUDES, "its program does not ask for the role, so it is a last resort"),
 
   // ------------------------------------------------------------------ rules that block a grant
   OLD_COPY(Kind.HOLDS_BACK, "the coordinators' data was rolled back, so epochs could repeat"),
@@ -79,7 +84,8 @@ public enum FailoverRule {
   TARGET(
       Kind.CHOOSES, "an operator named it, or it was the best candidate when the handover began"),
   FORMER_HOLDER(
-      Kind.CHOOSES, "it was the previous holder, and only an operator may choose another member"),
+      Kind.CHOOSES,
+      "it was the previous holder, and no successor works or only an operator may choose one"),
   LEAST_BAD(
       Kind.CHOOSES,
       "no member is READY or about to be, and this one has not been tried since it started"),
@@ -93,6 +99,10 @@ public enum FailoverRule {
   FEWEST_FAILURES(
       Kind.CHOOSES, "the other candidates have failed in this group, repeatedly or recently"),
   FEWEST_LEASES(Kind.CHOOSES, "it is active in fewer other groups"),
+  NEWER_MEMBER(
+      Kind.CHOOSES,
+      "the previous holder left or was drained, and this member joined during its lease"),
+  SAME_ROLLOUT(Kind.CHOOSES, "it has the rollout ID that served last"),
   LEAST_RECENT_YIELD(Kind.CHOOSES, "it gave up a lease less recently than the others, or never"),
   SMALLEST_ID(Kind.CHOOSES, "it has the smallest id among equal candidates"),
   NOT_FIRST(Kind.EXCLUDES, "another candidate ranks higher"),

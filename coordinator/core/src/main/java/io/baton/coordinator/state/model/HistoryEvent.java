@@ -180,6 +180,12 @@ public record HistoryEvent(
     RELEASE_REQUESTS_ENABLED(
         ViewPart.MEMBER,
         "Planned handovers now wait for member {member} of group {group} to finish its work."),
+    /** A holder's work has run for long enough to complete a planned move or a trial. */
+    LEASE_CONFIRMED("Member {member} of group {group} has confirmed its start."),
+    /** A member reported why it cannot take over, or that it can again. */
+    OBSTACLE_CHANGED,
+    /** A new rollout ID gets one planned move as its trial. */
+    ROLLOUT_TRIAL_BEGAN("Rollout {rollout} of group {group} gets its trial on member {member}."),
     /** A due time of a job was not claimed in time, or was passed over. */
     JOB_MISSED,
     /** A member reported that its run of a job failed. */

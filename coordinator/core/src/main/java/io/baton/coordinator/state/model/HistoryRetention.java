@@ -30,6 +30,8 @@ public record HistoryRetention(String group, List<Page> pages, long day, List<Lo
           HistoryEvent.Type.SESSION_SUPERSEDED,
           HistoryEvent.Type.SESSION_ENDED,
           HistoryEvent.Type.READINESS_CHANGED,
+          HistoryEvent.Type.OBSTACLE_CHANGED,
+          HistoryEvent.Type.LEASE_CONFIRMED,
           HistoryEvent.Type.TTL_SETTLED,
           HistoryEvent.Type.WAIT_PASSED,
           HistoryEvent.Type.PEERS_OFFERED,

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  *     that the coordinator no longer wants
  * @param abortedRevision the revision of the abort that {@linkplain #isPinned pins} the lease, or 0
  *     if there is none
+ * @param unconfirmed whether the holder has started in a planned move or a trial, but its work has
+ *     not yet run for long enough
  */
 public record Lease(
     String group,
@@ -31,7 +33,8 @@ public record Lease(
     @Nullable Revocation revocation,
     @Nullable GracefulRelease release,
     boolean withdrawn,
-    long abortedRevision) {
+    long abortedRevision,
+    boolean unconfirmed) {
   /**
    * The instruction to give up a lease. A revocation is never withdrawn: the slot moves once the
    * holder has stopped or the lease must have expired (protocol rule 16).
@@ -104,23 +107,47 @@ public record Lease(
     return session == holderSession && epoch == holderEpoch;
   }
 
-  public Lease start() {
-    return copy(true, revocation, release, withdrawn, abortedRevision);
+  /** Returns whether the holder has started, and its start is not awaiting confirmation. */
+  public boolean works() {
+    return started && !unconfirmed;
+  }
+
+  /** Returns whether a report of a start, confirmed or not, has news. */
+  public boolean acceptsStart(boolean reportedUnconfirmed) {
+    return !started || (unconfirmed && !reportedUnconfirmed);
+  }
+
+  public Lease start(boolean nextUnconfirmed) {
+    return new Lease(
+        group,
+        slot,
+        member,
+        session,
+        joinRevision,
+        epoch,
+        grantedAtMillis,
+        ordered,
+        true,
+        revocation,
+        release,
+        withdrawn,
+        abortedRevision,
+        nextUnconfirmed);
   }
 
   public Lease revoke(Revocation nextRevocation) {
-    return copy(started, nextRevocation, release, withdrawn, abortedRevision);
+    return copy(nextRevocation, release, withdrawn, abortedRevision);
   }
 
   /**
    * Returns a copy with the given release. A new request is a new attempt, so it unpins the lease.
    */
   public Lease beginRelease(GracefulRelease next) {
-    return copy(started, revocation, next, withdrawn, next.isRequest() ? 0 : abortedRevision);
+    return copy(revocation, next, withdrawn, next.isRequest() ? 0 : abortedRevision);
   }
 
   public Lease withdrawRelease() {
-    return copy(started, revocation, null, true, abortedRevision);
+    return copy(revocation, null, true, abortedRevision);
   }
 
   /**
@@ -128,11 +155,10 @@ public record Lease(
    * is 0.
    */
   public Lease pin(long revision) {
-    return copy(started, revocation, release, withdrawn, revision);
+    return copy(revocation, release, withdrawn, revision);
   }
 
   private Lease copy(
-      boolean nextStarted,
       @Nullable Revocation nextRevocation,
       @Nullable GracefulRelease nextRelease,
       boolean nextWithdrawn,
@@ -146,10 +172,11 @@ public record Lease(
         epoch,
         grantedAtMillis,
         ordered,
-        nextStarted,
+        started,
         nextRevocation,
         nextRelease,
         nextWithdrawn,
-        nextAborted);
+        nextAborted,
+        unconfirmed);
   }
 }

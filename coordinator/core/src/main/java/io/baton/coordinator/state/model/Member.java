@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param gone how the membership ended, or null for a current member
  * @param handlesReleaseRequests whether the member's agent handles release requests; false below
  *     feature level 3
+ * @param obstacle what the member itself reports against its taking over, or null
  */
 public record Member(
     String group,
@@ -35,7 +36,8 @@ public record Member(
     long yieldedRevision,
     boolean startFailed,
     @Nullable Gone gone,
-    boolean handlesReleaseRequests)
+    boolean handlesReleaseRequests,
+    @Nullable Obstacle obstacle)
     implements Entity {
   public Member {
     metadata = java.util.Collections.unmodifiableMap(new TreeMap<>(metadata));
@@ -86,6 +88,19 @@ public record Member(
   }
 
   public Member enableReleaseRequests() {
+    return withReported(true, obstacle);
+  }
+
+  public Member withObstacle(@Nullable Obstacle next) {
+    return withReported(handlesReleaseRequests, next);
+  }
+
+  /** Returns whether the member's program would use the role. */
+  public boolean wantsRole() {
+    return obstacle == null || obstacle.kind() != Obstacle.Kind.ROLE_NOT_REQUESTED;
+  }
+
+  private Member withReported(boolean nextHandlesRequests, @Nullable Obstacle nextObstacle) {
     return new Member(
         group,
         id,
@@ -102,7 +117,8 @@ public record Member(
         yieldedRevision,
         startFailed,
         gone,
-        true);
+        nextHandlesRequests,
+        nextObstacle);
   }
 
   /** Returns whether the member has held and given up a lease since it joined. */
@@ -133,6 +149,7 @@ public record Member(
         nextYielded,
         nextFailed,
         nextGone,
-        handlesReleaseRequests);
+        handlesReleaseRequests,
+        obstacle);
   }
 }

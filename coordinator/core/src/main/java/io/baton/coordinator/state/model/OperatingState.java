@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param withheld the failovers that were withheld in observe mode; none in other modes
  * @param failures the number of failures of each member since the group last had a flap window
  *     without any; a failure counts twice if the process kept running
+ * @param rollouts the rollout IDs that have been tried, in the order of their last change or
+ *     confirmed start
  */
 public record OperatingState(
     @Nullable PauseRecord pause,
@@ -33,13 +35,16 @@ public record OperatingState(
     Map<Long, Long> counted,
     Map<String, DrainRecord> drained,
     WithheldFailovers withheld,
-    Map<String, Integer> failures) {
+    Map<String, Integer> failures,
+    List<Rollout> rollouts) {
   /** The initial state of a group. */
   public static final OperatingState NORMAL =
-      new OperatingState(null, 0, List.of(), Map.of(), Map.of(), WithheldFailovers.NONE, Map.of());
+      new OperatingState(
+          null, 0, List.of(), Map.of(), Map.of(), WithheldFailovers.NONE, Map.of(), List.of());
 
   public OperatingState {
     failovers = List.copyOf(failovers);
+    rollouts = List.copyOf(rollouts);
     counted = Collections.unmodifiableSortedMap(new TreeMap<>(counted));
     drained = Collections.unmodifiableSortedMap(new TreeMap<>(drained));
     failures = Collections.unmodifiableSortedMap(new TreeMap<>(failures));
@@ -63,11 +68,13 @@ public record OperatingState(
   }
 
   public OperatingState pause(@Nullable PauseRecord next) {
-    return new OperatingState(next, flappingSince, failovers, counted, drained, withheld, failures);
+    return new OperatingState(
+        next, flappingSince, failovers, counted, drained, withheld, failures, rollouts);
   }
 
   public OperatingState withFlappingSince(long revision) {
-    return new OperatingState(pause, revision, failovers, counted, drained, withheld, failures);
+    return new OperatingState(
+        pause, revision, failovers, counted, drained, withheld, failures, rollouts);
   }
 
   /** Returns a copy in which the session's failover is marked as counted. */
@@ -75,7 +82,7 @@ public record OperatingState(
     Map<Long, Long> updated = new TreeMap<>(counted);
     updated.put(session, revision);
     return new OperatingState(
-        pause, flappingSince, failovers, updated, drained, withheld, failures);
+        pause, flappingSince, failovers, updated, drained, withheld, failures, rollouts);
   }
 
   /**
@@ -86,23 +93,24 @@ public record OperatingState(
     Map<Long, Long> remaining = new TreeMap<>(counted);
     remaining.remove(session);
     return new OperatingState(
-        pause, flappingSince, failovers, remaining, drained, withheld, failures);
+        pause, flappingSince, failovers, remaining, drained, withheld, failures, rollouts);
   }
 
   public OperatingState withBudgetEntry(long revision) {
     List<Long> updated = new ArrayList<>(failovers);
     updated.add(revision);
-    return new OperatingState(pause, flappingSince, updated, counted, drained, withheld, failures);
+    return new OperatingState(
+        pause, flappingSince, updated, counted, drained, withheld, failures, rollouts);
   }
 
   public OperatingState withoutBudgetEntry(long revision) {
     List<Long> remaining = failovers.stream().filter(f -> f != revision).toList();
     return new OperatingState(
-        pause, flappingSince, remaining, counted, drained, withheld, failures);
+        pause, flappingSince, remaining, counted, drained, withheld, failures, rollouts);
   }
 
   public OperatingState acknowledge() {
-    return new OperatingState(pause, 0, List.of(), counted, drained, withheld, failures);
+    return new OperatingState(pause, 0, List.of(), counted, drained, withheld, failures, rollouts);
   }
 
   public OperatingState drain(String member, @Nullable DrainRecord drain) {
@@ -112,11 +120,18 @@ public record OperatingState(
     } else {
       next.put(member, drain);
     }
-    return new OperatingState(pause, flappingSince, failovers, counted, next, withheld, failures);
+    return new OperatingState(
+        pause, flappingSince, failovers, counted, next, withheld, failures, rollouts);
+  }
+
+  public OperatingState withRollouts(List<Rollout> next) {
+    return new OperatingState(
+        pause, flappingSince, failovers, counted, drained, withheld, failures, next);
   }
 
   public OperatingState withhold(WithheldFailovers next) {
-    return new OperatingState(pause, flappingSince, failovers, counted, drained, next, failures);
+    return new OperatingState(
+        pause, flappingSince, failovers, counted, drained, next, failures, rollouts);
   }
 
   /**
@@ -126,7 +141,8 @@ public record OperatingState(
   public OperatingState withMemberFailures(String member, int times) {
     Map<String, Integer> updated = new TreeMap<>(failures);
     updated.merge(member, times, Integer::sum);
-    return new OperatingState(pause, flappingSince, failovers, counted, drained, withheld, updated);
+    return new OperatingState(
+        pause, flappingSince, failovers, counted, drained, withheld, updated, rollouts);
   }
 
   /** Returns a copy without the failure count of one member. */
@@ -134,7 +150,7 @@ public record OperatingState(
     Map<String, Integer> remaining = new TreeMap<>(failures);
     remaining.remove(member);
     return new OperatingState(
-        pause, flappingSince, failovers, counted, drained, withheld, remaining);
+        pause, flappingSince, failovers, counted, drained, withheld, remaining, rollouts);
   }
 
   /**
@@ -142,7 +158,7 @@ public record OperatingState(
    */
   public OperatingState withoutMemberFailures() {
     return new OperatingState(
-        pause, flappingSince, failovers, counted, drained, withheld, Map.of());
+        pause, flappingSince, failovers, counted, drained, withheld, Map.of(), rollouts);
   }
 
   /**

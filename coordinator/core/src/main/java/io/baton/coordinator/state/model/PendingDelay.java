@@ -67,7 +67,9 @@ public record PendingDelay(
     /** The primary stops retaining its log for an absent member. */
     ABSENCE,
     /** The drain ends. */
-    DRAIN
+    DRAIN,
+    /** A session's failed start no longer keeps planned moves away from it. */
+    FAILED_START
   }
 
   /** Creates a delay that has just begun. */

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *     if none was
  * @param home the zone of the current or last holder, or null if the slot has never been held or
  *     the group's cross-zone failover is automatic
+ * @param move the planned move that is waiting for a working holder, or null if there is none
  */
 public record Slot(
     String group,
@@ -21,7 +22,8 @@ public record Slot(
     @Nullable Handover handover,
     @Nullable Planned planned,
     long withheldRevision,
-    @Nullable HomeZone home)
+    @Nullable HomeZone home,
+    @Nullable PlannedMove move)
     implements Entity {
 
   /**
@@ -90,7 +92,7 @@ public record Slot(
 
   /** Creates a slot that has never been held. */
   public static Slot fresh(String group, int index) {
-    return new Slot(group, index, null, null, null, 0, null);
+    return new Slot(group, index, null, null, null, 0, null, null);
   }
 
   /** Returns the intended next holder, or an empty string if there is none. */
@@ -128,12 +130,18 @@ public record Slot(
   }
 
   /**
-   * Returns the member from which a drain is moving this slot, until the next holder is active.
-   * Returns null otherwise.
+   * Returns the member from which a drain is moving this slot, until the next holder works. Returns
+   * null otherwise.
    */
   public @Nullable String drainedFrom() {
     if (lease != null && lease.leavingCause() == ChangeCause.DRAINED) {
       return lease.member();
+    }
+    if (lease != null
+        && lease.unconfirmed()
+        && move != null
+        && move.cause() == ChangeCause.DRAINED) {
+      return move.from();
     }
     boolean ongoing = lease == null || !lease.started();
     return ongoing && handover != null && handover.cause() == ChangeCause.DRAINED
@@ -163,11 +171,11 @@ public record Slot(
   }
 
   public Slot grant(Lease next) {
-    return new Slot(group, index, next, handover, null, 0, home);
+    return new Slot(group, index, next, handover, null, 0, home, move);
   }
 
   public Slot start(Lease started) {
-    return new Slot(group, index, started, null, planned, withheldRevision, home);
+    return new Slot(group, index, started, null, planned, withheldRevision, home, move);
   }
 
   /**
@@ -175,27 +183,31 @@ public record Slot(
    * switchover.
    */
   public Slot leave(Lease leaving) {
-    return new Slot(group, index, leaving, handover, null, 0, home);
+    return new Slot(group, index, leaving, handover, null, 0, home, move);
   }
 
   public Slot with(Lease changed) {
-    return new Slot(group, index, changed, handover, planned, withheldRevision, home);
+    return new Slot(group, index, changed, handover, planned, withheldRevision, home, move);
   }
 
   public Slot free(Handover nextHandover) {
-    return new Slot(group, index, null, nextHandover, null, 0, home);
+    return new Slot(group, index, null, nextHandover, null, 0, home, move);
   }
 
   public Slot plan(@Nullable Planned next) {
-    return new Slot(group, index, lease, handover, next, withheldRevision, home);
+    return new Slot(group, index, lease, handover, next, withheldRevision, home, move);
   }
 
   public Slot withhold(long revision) {
-    return new Slot(group, index, lease, handover, planned, revision, home);
+    return new Slot(group, index, lease, handover, planned, revision, home, move);
+  }
+
+  public Slot withMove(@Nullable PlannedMove next) {
+    return new Slot(group, index, lease, handover, planned, withheldRevision, home, next);
   }
 
   public Slot withHome(@Nullable HomeZone next) {
-    return new Slot(group, index, lease, handover, planned, withheldRevision, next);
+    return new Slot(group, index, lease, handover, planned, withheldRevision, next, move);
   }
 
   @Override

@@ -27,7 +27,7 @@ public final class CooperativeMembers {
       if (reports.isEmpty()) {
         group
             .leases()
-            .filter(lease -> lease.isLeaving() || !lease.started())
+            .filter(lease -> lease.isLeaving() || !lease.works())
             .map(CooperativeMembers::stopOrStart)
             .forEach(commands::add);
       }

@@ -515,6 +515,12 @@ public final class GroupRules {
         && slot.index() < spec.slots();
   }
 
+  /** Returns whether the group needs a holder for this free slot, or has a member for it. */
+  public boolean expectsSuccessor(Slot free) {
+    return countActive() < spec.minActive()
+        || group.nonSyncingMembers().stream().anyMatch(forSlot(free).members::canTakeOver);
+  }
+
   /** Returns the number of leases whose holders are active and not stopping. */
   int countActive() {
     int count = 0;

@@ -12,6 +12,7 @@ import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +78,7 @@ public final class LeaseMoves {
   }
 
   private boolean lacksCandidate(Lease lease) {
-    return !rules.forSlot(rules.slotOf(lease)).members().hasCandidate();
+    return rules.forSlot(rules.slotOf(lease)).members().countCandidates(successorsOf(lease)) == 0;
   }
 
   /**
@@ -100,19 +101,42 @@ public final class LeaseMoves {
 
   private @Nullable Event moveIfRequired(Slot slot, Lease lease) {
     Member holder = rules.group().holder(lease);
-    if (holder == null || lease.isPinned() || awaitsFollower()) {
+    Event unused = holder == null || holder.wantsRole() ? null : moveUnused(lease);
+    if (unused != null) {
+      return unused;
+    }
+    if (holder == null || lease.isPinned() || lease.unconfirmed() || awaitsFollower()) {
       return moveIfUnhealthy(slot, lease);
     }
     if (rules.members().mayBeTakenByDrain(holder)) {
-      return mayGiveUp(slot) ? evict(lease, holder, ChangeCause.DRAINED) : null;
+      return mayGiveUp(slot, lease) ? evict(lease, holder, ChangeCause.DRAINED) : null;
     }
     if (rules.preference().priority(holder) < 0) {
-      return mayGiveUp(slot) ? evict(lease, holder, ChangeCause.SPEC_CHANGED) : null;
+      return mayGiveUp(slot, lease) ? evict(lease, holder, ChangeCause.SPEC_CHANGED) : null;
     }
     if (holder.readiness() == MemberReadiness.UNHEALTHY) {
       return moveUnhealthy(slot, lease, holder);
     }
     return failback(slot, lease, holder);
+  }
+
+  /** Moves a role that its holder does not use to any member that asks for it. */
+  private @Nullable Event moveUnused(Lease lease) {
+    Member target =
+        !lease.isPinned() && rules.mayMoveAutomatically() && hasSuccessor(rules.slotOf(lease))
+            ? placement.bestSpareCandidate(lease.slot(), Member::wantsRole)
+            : null;
+    return target == null
+        ? null
+        : LeaseTerminations.move(rules.group(), lease, ChangeCause.ROLE_UNUSED, target.id());
+  }
+
+  /** Returns the members to which a drain may move the lease. Any will do in a failover. */
+  private Predicate<Member> successorsOf(Lease lease) {
+    Member holder = rules.group().holder(lease);
+    return holder != null && holder.readiness() == MemberReadiness.UNHEALTHY
+        ? member -> true
+        : rules.members().takeover().worthStopping(lease);
   }
 
   /**
@@ -165,14 +189,17 @@ public final class LeaseMoves {
       return null;
     }
     Member best = placement.bestSpareCandidate(slot.index());
-    Member target = switchover.to().isEmpty() ? best : rules.group().member(switchover.to());
+    Member target =
+        switchover.to().isEmpty()
+            ? placement.switchoverTarget(lease, switchover.force())
+            : rules.group().member(switchover.to());
     return best != null && target != null && rules.members().isCandidate(target)
         ? LeaseTerminations.switchover(rules.group(), lease, target, switchover.force())
         : null;
   }
 
-  private boolean mayGiveUp(Slot slot) {
-    return hasSuccessor(slot) || areEnoughOthersActive();
+  private boolean mayGiveUp(Slot slot, Lease lease) {
+    return hasSuccessor(slot, successorsOf(lease)) || areEnoughOthersActive();
   }
 
   private boolean areEnoughOthersActive() {
@@ -184,11 +211,15 @@ public final class LeaseMoves {
    * members. If too few members are active, each blocked free slot also needs a candidate.
    */
   private boolean hasSuccessor(Slot slot) {
+    return hasSuccessor(slot, member -> true);
+  }
+
+  private boolean hasSuccessor(Slot slot, Predicate<Member> selected) {
     GroupSpec spec = rules.spec();
     if (spec.mode().hasSlotPerMember() || isSurplus(slot)) {
       return false;
     }
-    int candidates = rules.members().countCandidates();
+    int candidates = rules.members().countCandidates(selected);
     boolean enough = rules.countActive() + candidates > spec.minActive();
     long reserved =
         rules.releasingLeases().stream()

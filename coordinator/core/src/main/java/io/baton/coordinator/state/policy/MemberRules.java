@@ -16,6 +16,7 @@ import io.baton.coordinator.state.spec.SpreadPolicy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,7 @@ public final class MemberRules {
   private final GroupSpec spec;
   private final @Nullable PeerAgreement agreement;
   private final @Nullable ReplicaRules replicas;
+  private final TakeoverRules takeover;
   private final long highestPosition;
   private final ZoneLimit zoneLimit;
   private final MemberRules allZones;
@@ -50,6 +52,7 @@ public final class MemberRules {
     this.highestPosition = spec.preference().maxLag() == Preference.ANY_LAG ? 0 : highestPosition();
     this.zoneLimit = ZoneLimit.NONE;
     this.allZones = this;
+    this.takeover = new TakeoverRules(state, group);
   }
 
   /** Creates a copy that also excludes the members outside the limit. */
@@ -63,6 +66,7 @@ public final class MemberRules {
     this.highestPosition = all.highestPosition;
     this.zoneLimit = zoneLimit;
     this.allZones = all.allZones;
+    this.takeover = all.takeover;
   }
 
   /**
@@ -225,6 +229,26 @@ public final class MemberRules {
     return exclusionRule(member) == null;
   }
 
+  public TakeoverRules takeover() {
+    return takeover;
+  }
+
+  /** Returns whether the member is a candidate that is expected to do the work. */
+  boolean canTakeOver(Member member) {
+    return isCandidate(member) && !takeover.hasObstacle(member);
+  }
+
+  /**
+   * Returns whether at most a drain, its priority or its zone keep a former holder from serving.
+   */
+  boolean canResume(Member member) {
+    return member.readiness() == MemberReadiness.READY
+        && (spec.mode().isSharded() || !holdsLease(member))
+        && isAllowedByAgreement(member)
+        && replicas == null
+        && !lags(member);
+  }
+
   /**
    * Returns whether any member that is allowed to be active is {@code READY} or {@code SYNCING}.
    */
@@ -371,6 +395,11 @@ public final class MemberRules {
 
   /** Returns the number of members that could be granted a slot now. */
   public int countCandidates() {
-    return (int) group.nonSyncingMembers().stream().filter(this::isCandidate).count();
+    return countCandidates(member -> true);
+  }
+
+  int countCandidates(Predicate<Member> selected) {
+    return (int)
+        group.nonSyncingMembers().stream().filter(this::isCandidate).filter(selected).count();
   }
 }

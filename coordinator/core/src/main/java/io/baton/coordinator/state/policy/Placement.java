@@ -3,7 +3,10 @@ package io.baton.coordinator.state.policy;
 import io.baton.coordinator.state.model.Candidate;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.Obstacle;
+import io.baton.coordinator.state.model.PlannedMove;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.replica.SuccessionRules;
 import io.baton.coordinator.state.spec.Feature;
@@ -74,6 +77,11 @@ public final class Placement {
             new Criterion(
                 FailoverRule.FEWEST_LEASES,
                 Comparator.comparingInt(rules.members()::countOtherActiveGroups)),
+            new Criterion(
+                FailoverRule.NEWER_MEMBER, Comparator.comparing(m -> !isReplacement(m, handover))),
+            new Criterion(
+                FailoverRule.SAME_ROLLOUT,
+                Comparator.comparing(m -> !takeover().rollouts().servedLast(m))),
             yield,
             id)
         : List.of(position, priority, zone, weight, yield, id);
@@ -85,6 +93,21 @@ public final class Placement {
    */
   private static boolean wasLastHolder(Member member, Slot.@Nullable Handover handover) {
     return handover != null && member.id().equals(handover.from()) && member.hasYieldedSinceJoin();
+  }
+
+  /**
+   * Returns whether the member joined during the lease of a holder that then left or was drained.
+   * If all members are being replaced, the others are about to be stopped, and this one is not.
+   */
+  private boolean isReplacement(Member member, Slot.@Nullable Handover handover) {
+    return handover != null
+        && rules.members().clusterHas(Feature.PLACEMENT_BY_AGE)
+        && (handover.cause() == ChangeCause.LEFT || handover.cause() == ChangeCause.DRAINED)
+        && member.joinRevision() > handover.epoch();
+  }
+
+  private TakeoverRules takeover() {
+    return rules.members().takeover();
   }
 
   /** An ordering of candidates, and the rule that is reported if this ordering decides. */
@@ -130,7 +153,10 @@ public final class Placement {
       return choice(target, FailoverRule.TARGET);
     }
     SuccessionRules succession = rules.succession();
-    Member returning = succession == null ? null : succession.returningHolder();
+    Member returning =
+        succession == null
+            ? MoveReturns.returningHolder(rules, free)
+            : succession.returningHolder();
     if (returning != null) {
       return choice(returning, FailoverRule.FORMER_HOLDER);
     }
@@ -163,6 +189,11 @@ public final class Placement {
     SuccessionRules succession = rules.succession();
     if (succession != null) {
       all = excludeUnlessAll(all, m -> succession.leaseTakenFrom(m) != null);
+    } else {
+      PlannedMove move = free.move();
+      all = excludeUnlessAll(all, m -> !m.wantsRole());
+      all = excludeUnlessAll(all, takeover()::hasObstacle);
+      all = excludeUnlessAll(all, m -> move != null && move.tried().contains(m.id()));
     }
     List<Member> remaining =
         handover == null || hasBestCopyAfterCrash(all, handover)
@@ -303,7 +334,9 @@ public final class Placement {
       }
       if (chosen == null || !member.id().equals(chosen.id())) {
         FailoverRule exclusion = rules.members().exclusionRule(member);
-        candidates.add(candidate(member, exclusion != null ? exclusion : ruleForOthers));
+        Obstacle obstacle = takeover().obstacle(member);
+        FailoverRule otherwise = obstacle == null ? ruleForOthers : obstacle.kind().rule();
+        candidates.add(candidate(member, exclusion != null ? exclusion : otherwise));
       }
     }
     return List.copyOf(candidates);
@@ -332,6 +365,19 @@ public final class Placement {
    * spared for it. Candidates in the slot's home zone come first.
    */
   public @Nullable Member bestSpareCandidate(int slot) {
+    return bestSpareCandidate(slot, member -> true);
+  }
+
+  /**
+   * Returns the target of a switchover that names none. Unless it is forced, the target must be
+   * expected to work.
+   */
+  public @Nullable Member switchoverTarget(Lease lease, boolean force) {
+    Member best = bestSpareCandidate(lease.slot(), takeover().worthStopping(lease));
+    return best == null && force ? bestSpareCandidate(lease.slot()) : best;
+  }
+
+  @Nullable Member bestSpareCandidate(int slot, Predicate<Member> selected) {
     if (rules.countSpareCandidates(slot) <= 0) {
       return null;
     }
@@ -341,8 +387,10 @@ public final class Placement {
     return members()
         .filter(rules.members()::isCandidate)
         .filter(m -> !otherTargets.contains(m.id()))
+        .filter(selected)
         .min(
             Comparator.comparing((Member m) -> !home.isInAllowedZone(m))
+                .thenComparing(takeover()::hasObstacle)
                 .thenComparing(Criterion.orderOf(criteria(slot, null))))
         .orElse(null);
   }
@@ -354,7 +402,7 @@ public final class Placement {
   @Nullable Member mostPreferred(int slot) {
     Comparator<Member> byPreference = this::comparePreference;
     return members()
-        .filter(m -> rules.members().isCandidate(m) && !m.startFailed())
+        .filter(m -> rules.members().canTakeOver(m) && !m.startFailed())
         .min(byPreference.thenComparing(Criterion.orderOf(criteria(slot, null))))
         .orElse(null);
   }

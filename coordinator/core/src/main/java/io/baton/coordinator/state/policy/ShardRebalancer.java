@@ -6,6 +6,7 @@ import io.baton.coordinator.state.decision.ObsoleteReleases;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PlannedMove;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.Feature;
 import java.util.ArrayList;
@@ -61,6 +62,12 @@ public final class ShardRebalancer {
       all.sort(Comparator.comparingInt(rules.members()::countOtherActiveGroups));
     }
     List<Member> candidates = all.stream().filter(rules.members()::isCandidate).toList();
+    RolloutRules rollouts = rules.members().takeover().rollouts();
+    List<Member> proven =
+        candidates.stream().filter(m -> m.obstacle() == null && !rollouts.isUnproven(m)).toList();
+    if (!proven.isEmpty()) {
+      return proven;
+    }
     return !candidates.isEmpty() || rules.members().hasPotentialCandidate()
         ? candidates
         : all.stream().filter(rules.members()::isLastResort).toList();
@@ -88,11 +95,11 @@ public final class ShardRebalancer {
   private List<Event> planAndGrant() {
     List<Event> events = new ArrayList<>();
     for (Slot slot : rules.group().slots().values()) {
-      Event blockedEvent = eventForBlockedSlot(slot);
-      if (blockedEvent instanceof GroupEvent.GroupFlapping) {
-        return List.of(blockedEvent);
-      } else if (blockedEvent != null) {
-        events.add(blockedEvent);
+      Event event = eventOutsidePlan(slot);
+      if (event instanceof GroupEvent.GroupFlapping) {
+        return List.of(event);
+      } else if (event != null) {
+        events.add(event);
       } else if (isInPool(slot)) {
         pool.add(slot);
       }
@@ -206,7 +213,11 @@ public final class ShardRebalancer {
               && !lease.isLeaving()
               && (moves > 0
                   || (moves + rules.releasingLeases().size() > 0 && releases.isUrgent(lease)));
-      if (lease != null && mayMove && isOwn(slot) && !lease.member().equals(owner.id())) {
+      if (lease != null
+          && mayMove
+          && isOwn(slot)
+          && !lease.member().equals(owner.id())
+          && isWorthMoving(lease)) {
         Event release = releases.release(lease, owner.id());
         if (release != null) {
           events.add(release);
@@ -218,14 +229,26 @@ public final class ShardRebalancer {
   }
 
   /**
-   * Returns the event for a free slot whose grant is blocked: a grant to its former holder, or a
-   * withheld failover for the history. Returns null if there is none.
+   * Returns the event for a free slot that does not follow the plan: a grant for a trial or to its
+   * former holder, or a withheld failover for the history. Returns null if there is none.
    */
-  private @Nullable Event eventForBlockedSlot(Slot slot) {
-    if (slot.lease() != null || !isOwn(slot) || rules.blockingRuleFor(slot) == null) {
+  private @Nullable Event eventOutsidePlan(Slot slot) {
+    if (slot.lease() != null || !isOwn(slot)) {
       return null;
     }
-    return SlotGrant.of(rules, slot);
+    PlannedMove move = slot.move();
+    boolean bypassesPlan =
+        rules.blockingRuleFor(slot) != null
+            || (move != null && move.cause() == ChangeCause.ROLLOUT)
+            || (!memberIndexes.containsKey(slot.target())
+                && MoveReturns.returningHolder(rules, slot) != null);
+    return bypassesPlan ? SlotGrant.of(rules, slot) : null;
+  }
+
+  /** Returns whether some member is expected to serve the slot, even if its next owner fails. */
+  private boolean isWorthMoving(Lease lease) {
+    return releases.isUrgent(lease)
+        || members.stream().anyMatch(rules.members().takeover().worthStopping(lease));
   }
 
   private boolean shouldRecordWithheld(Slot slot) {

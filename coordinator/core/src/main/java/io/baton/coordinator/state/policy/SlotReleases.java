@@ -83,13 +83,20 @@ final class SlotReleases {
     if (holder.readiness() == MemberReadiness.UNHEALTHY) {
       return leaves && rules.mayMoveUnhealthy(lease) ? ChangeCause.UNHEALTHY : null;
     }
-    return !lease.isPinned() && mayBeMoved(holder) && (leaves || !hasNegativePriority(holder))
+    return !lease.isPinned()
+            && !isOnTrial(lease)
+            && mayBeMoved(holder)
+            && (leaves || !hasNegativePriority(holder))
         ? ChangeCause.REBALANCED
         : null;
   }
 
   private boolean isTakenByDrain(Member holder, Lease lease) {
-    return !lease.isPinned() && waitsForDrain(holder);
+    return !lease.isPinned() && !lease.unconfirmed() && waitsForDrain(holder);
+  }
+
+  private boolean isOnTrial(Lease lease) {
+    return !lease.works() && rules.members().takeover().needsConfirmation(lease);
   }
 
   /**

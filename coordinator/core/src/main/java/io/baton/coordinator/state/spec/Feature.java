@@ -112,7 +112,12 @@ public enum Feature {
   LEASE_EXTENSIONS(
       5,
       "[Extensions](../concepts/leases.md#coordinator-failures), which keep leases and locks "
-          + "through elections and stalled disks.");
+          + "through elections and stalled disks."),
+  WORKING_SUCCESSORS(
+      5,
+      "Planned moves that avoid members that cannot work, and return the role if the "
+          + "successor fails. [Rollouts](../guides/rollouts.md)."),
+  PLACEMENT_BY_AGE(5, "At most two handovers when all members are replaced one by one.");
 
   private final int level;
   private final String description;

@@ -16,6 +16,7 @@ import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.MemberReadiness;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -201,6 +202,8 @@ final class AgentMessagesTest {
             false,
             FromAgent.Releases.NONE,
             null,
+            null,
+            Set.of(),
             null));
     cluster.commit();
     assertThat(cluster.holder()).isEmpty();

@@ -456,6 +456,8 @@ final class AgentStreamRegistryTest {
             false,
             FromAgent.Releases.NONE,
             null,
+            null,
+            Set.of(),
             null));
     cluster.run(100);
     assertThat(other.stream.last(ToAgent.GroupView.class).active())

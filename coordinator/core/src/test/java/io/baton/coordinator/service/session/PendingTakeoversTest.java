@@ -13,6 +13,7 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -235,6 +236,8 @@ final class PendingTakeoversTest {
             false,
             FromAgent.Releases.NONE,
             null,
+            null,
+            Set.of(),
             null));
     old.connection.received(new FromAgent.Leave(Cluster.GROUP, old.joinRevision()));
     old.connection.received(new FromAgent.Close());

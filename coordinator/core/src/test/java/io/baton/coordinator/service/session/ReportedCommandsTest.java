@@ -21,6 +21,7 @@ import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +73,8 @@ final class ReportedCommandsTest {
             false,
             FromAgent.Releases.NONE,
             null,
+            null,
+            Set.of(),
             null);
     return ReportedCommands.of(state, session, report).stream()
         .filter(AgentCommand.Stopped.class::isInstance)

@@ -5,6 +5,7 @@ import io.baton.coordinator.service.session.OpenRequest;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.replica.ReplicaReport;
 import io.baton.coordinator.state.spec.StateLimits;
@@ -21,8 +22,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes the messages that agents send. A malformed message throws {@link
@@ -173,9 +176,22 @@ public final class AgentMessageCodec {
         message.hasReplica()
             ? ReplicationCodec.decode("report.replica", message.getReplica())
             : null,
-        message.hasInSync()
-            ? ReplicationCodec.decode("report.in_sync", message.getInSync())
-            : null);
+        message.hasInSync() ? ReplicationCodec.decode("report.in_sync", message.getInSync()) : null,
+        Set.copyOf(slots("report.unconfirmed", message.getUnconfirmedList())),
+        obstacle(message));
+  }
+
+  /** A kind that only a later version knows still keeps planned moves away. */
+  private static @Nullable Obstacle obstacle(Report message) {
+    String detail =
+        message.getObstacleDetail().isEmpty()
+            ? "it gives no reason"
+            : truncate(message.getObstacleDetail());
+    return switch (message.getObstacle()) {
+      case OBSTACLE_UNSPECIFIED -> null;
+      case OBSTACLE_ROLE_NOT_REQUESTED -> new Obstacle(Obstacle.Kind.ROLE_NOT_REQUESTED, detail);
+      default -> new Obstacle(Obstacle.Kind.CANNOT_START, detail);
+    };
   }
 
   private static FromAgent.Releases releases(Report message) {

@@ -140,7 +140,9 @@ public final class CoordinatorMessageCodec {
             .setMembershipEnded(assignment.endedCause() != null)
             .setEndedCause(WireEnums.cause(assignment.endedCause()));
     assignment.leases().forEach(o -> wire.addLeases(encodeInstruction(o)));
-    wire.setMaxActive(assignment.maxActive());
+    wire.setMaxActive(assignment.maxActive())
+        .setObstacle(WireEnums.obstacle(assignment.obstacle()))
+        .setRollout(WireEnums.rollout(assignment.rollout()));
     if (assignment.floatingIpObstacle() != null) {
       wire.setFloatingIpObstacle(assignment.floatingIpObstacle());
     }

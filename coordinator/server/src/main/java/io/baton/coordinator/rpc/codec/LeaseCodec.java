@@ -33,6 +33,7 @@ public final class LeaseCodec {
             .setEpoch(lease.epoch())
             .setSession(lease.session())
             .setStarted(lease.started())
+            .setUnconfirmed(lease.unconfirmed())
             .setOrdered(lease.ordered())
             .setHandoverAbortedAtRevision(lease.abortedRevision())
             .setGrantedAtMillis(lease.grantedAtMillis())

@@ -12,12 +12,15 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Lifetime.Name;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.PlannedMove;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.CrossZoneWait;
 import io.baton.coordinator.state.policy.PlacementExplanation;
+import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.proto.v1.HeldBack;
 import io.baton.proto.v1.Noted;
 import io.baton.proto.v1.Presence;
@@ -62,6 +65,12 @@ public final class StateCodec {
     wire.addAllWarnings(specWarnings.of(view.state(), info.name(), info.spec()));
     encode(info.operating(), wire);
     heldBack(group).forEach(wire::addHeldBack);
+    group.slots().values().stream()
+        .map(Slot::move)
+        .filter(Objects::nonNull)
+        .map(PlannedMove::from)
+        .distinct()
+        .forEach(wire::addMovingFrom);
     wire.addAllVacancies(VacancyCodec.encode(group));
     wire.addAllAbsentDrained(DrainCodec.absent(view.state(), Name.Type.MEMBER, info.name()));
     wire.addAllCrossZoneWaits(crossZoneWaits(view.state(), group));
@@ -179,6 +188,13 @@ public final class StateCodec {
     Member.Gone gone = member.gone();
     if (gone != null) {
       wire.setGoneCause(WireEnums.cause(gone.cause())).setGoneAtMillis(gone.atMillis());
+    } else {
+      TakeoverRules takeover = new TakeoverRules(view.state(), group);
+      wire.setRollout(WireEnums.rollout(takeover.rollouts().stateOf(member)));
+      Obstacle obstacle = takeover.obstacle(member);
+      if (obstacle != null) {
+        wire.setObstacle(WireEnums.obstacle(obstacle.kind())).setObstacleDetail(obstacle.detail());
+      }
     }
     return wire.build();
   }

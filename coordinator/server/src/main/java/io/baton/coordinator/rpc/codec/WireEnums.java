@@ -2,6 +2,8 @@ package io.baton.coordinator.rpc.codec;
 
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.Obstacle;
+import io.baton.coordinator.state.model.Rollout;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.OnDemoteDeadline;
@@ -45,6 +47,8 @@ final class WireEnums {
       case DRAINED -> io.baton.proto.v1.Cause.CAUSE_DRAINED;
       case REVOKED -> io.baton.proto.v1.Cause.CAUSE_REVOKED;
       case FAILOVER -> io.baton.proto.v1.Cause.CAUSE_FAILOVER;
+      case ROLLOUT -> io.baton.proto.v1.Cause.CAUSE_ROLLOUT;
+      case ROLE_UNUSED -> io.baton.proto.v1.Cause.CAUSE_ROLE_UNUSED;
       case FAILBACK -> io.baton.proto.v1.Cause.CAUSE_FAILBACK;
       case REBALANCED -> io.baton.proto.v1.Cause.CAUSE_REBALANCED;
       case SPEC_CHANGED -> io.baton.proto.v1.Cause.CAUSE_SPEC_CHANGED;
@@ -178,5 +182,15 @@ final class WireEnums {
   private static InvalidRequestException unknown(String field) {
     return InvalidRequestException.field(
         field, "has a value that this coordinator version does not support");
+  }
+
+  static io.baton.proto.v1.Obstacle obstacle(Obstacle.@Nullable Kind kind) {
+    return io.baton.proto.v1.Obstacle.valueOf(
+        "OBSTACLE_" + (kind == null ? "UNSPECIFIED" : kind.name()));
+  }
+
+  static io.baton.proto.v1.RolloutState rollout(Rollout.@Nullable State state) {
+    return io.baton.proto.v1.RolloutState.valueOf(
+        "ROLLOUT_STATE_" + (state == null ? "UNSPECIFIED" : state.name()));
   }
 }

@@ -77,6 +77,15 @@ public final class EventText {
               + detail(event, "readiness")
               + (event.details().containsKey("detail") ? " (" + detail(event, "detail") + ")" : "")
               + ".";
+      case OBSTACLE_CHANGED ->
+          "Member "
+              + member
+              + " of group "
+              + group
+              + (event.details().containsKey("obstacle")
+                  ? " is not expected to do the work: " + detail(event, "detail")
+                  : " no longer reports an obstacle")
+              + ".";
       default -> aboutLeases(event, member, group);
     };
   }
@@ -334,6 +343,8 @@ public final class EventText {
       case REVOKED -> " because an operator revoked the lease";
       case FAILOVER -> " because an operator requested a failover";
       case FAILBACK -> " because of a failback to a preferred member";
+      case ROLLOUT -> " because a new rollout ID gets its trial";
+      case ROLE_UNUSED -> " because the holder's program does not ask for the role";
       case REBALANCED -> " because the slots were rebalanced";
       case SPEC_CHANGED -> " because the group's spec changed";
       case FLAPPING -> " because the group is flapping";

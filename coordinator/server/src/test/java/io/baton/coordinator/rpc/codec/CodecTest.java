@@ -191,7 +191,9 @@ class CodecTest {
             null,
             null,
             List.of(),
-            1);
+            1,
+            null,
+            null);
     Outcome.Rejected rejected = new Outcome.Rejected(Outcome.Code.INVALID, "member", "no");
     List<ToAgent> messages =
         List.of(

@@ -1,0 +1,108 @@
+package io.baton.coordinator.state;
+
+import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.HomeZone;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.PlannedMove;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.GroupRules;
+import io.baton.coordinator.state.policy.MemberRules;
+import io.baton.coordinator.state.policy.TakeoverRules;
+import io.baton.coordinator.state.spec.Feature;
+import java.util.List;
+
+/** Keeps each slot's {@link PlannedMove}, and the members' failed starts, up to date. */
+final class MoveChanges {
+  /** How long a failed start keeps planned moves away, so that it cannot block drains for good. */
+  private static final long FAILED_START_MILLIS = 10 * 60 * 1000;
+
+  private final ClusterState state;
+  private final RoundChanges changes;
+
+  MoveChanges(ClusterState state, RoundChanges changes) {
+    this.state = state;
+    this.changes = changes;
+  }
+
+  /** Pins a lease that returns to a member from which the policy would take it again. */
+  void onLeaseGranted(Group group, Lease lease, Member holder) {
+    Slot slot = changes.slot(lease.group(), lease.slot());
+    PlannedMove move = slot.move();
+    if (move != null) {
+      boolean mustLeave =
+          MemberRules.isDrained(state, group, holder)
+              || group.info().spec().preference().priority(holder) < 0;
+      changes.put(
+          group,
+          slot.withMove(move.withAttemptBy(holder.id()))
+              .with(mustLeave ? lease.pin(state.revision()) : lease));
+    }
+  }
+
+  void onStartSucceeded(Group group, Lease lease) {
+    Slot slot = changes.slot(lease.group(), lease.slot());
+    if (slot.move() != null) {
+      changes.put(group, slot.withMove(null));
+    }
+    Member holder = group.member(lease.member());
+    if (holder != null && holder.startFailed()) {
+      changes.put(group, holder.withStartSucceeded());
+      if (state.pendingDelay(TakeoverRules.failedStartKey(holder)) != null) {
+        changes.endDelay(TakeoverRules.failedStartKey(holder));
+        changes.markAssignmentChanged(holder.session(), holder.group());
+      }
+    }
+  }
+
+  void onStartFailed(Member member) {
+    if (state.cluster().has(Feature.WORKING_SUCCESSORS)) {
+      changes.startDelay(
+          member.group(), PendingDelay.Kind.FAILED_START, member.session(), FAILED_START_MILLIS);
+    }
+  }
+
+  /**
+   * Begins, continues or abandons the move of a slot that has just been freed. In a group with
+   * replication, {@code SuccessionRules} returns the slot instead, because the data decides there.
+   *
+   * @param stopReported whether the holder is known to have stopped
+   */
+  void onLeaseEnded(Group group, Lease lease, ChangeCause cause, boolean stopReported) {
+    if (!state.cluster().has(Feature.WORKING_SUCCESSORS) || group.replication() != null) {
+      return;
+    }
+    Slot slot = changes.slot(lease.group(), lease.slot());
+    Member holder = group.holder(lease);
+    if (holder != null
+        && holder.wantsRole()
+        && lease.started()
+        && expectsSuccessor(group, slot, cause)) {
+      changes.put(
+          group, slot.withMove(new PlannedMove(holder.id(), holder.session(), cause, List.of())));
+    } else if (cause == ChangeCause.REVOKED
+        || cause == ChangeCause.FAILOVER
+        || (!stopReported && wouldCrossZones(group, slot))) {
+      changes.put(group, slot.withMove(null));
+    }
+  }
+
+  /** Returns whether the move is planned, and is not meant to leave the slot free. */
+  private boolean expectsSuccessor(Group group, Slot slot, ChangeCause cause) {
+    return switch (cause) {
+      case SWITCHOVER, FAILBACK, REBALANCED, ROLLOUT -> true;
+      case DRAINED, SPEC_CHANGED ->
+          !slot.target().isEmpty() || new GroupRules(state, group).expectsSuccessor(slot);
+      default -> false;
+    };
+  }
+
+  /** A silent successor may mean a lost site, which only an operator may fail over from. */
+  private static boolean wouldCrossZones(Group group, Slot slot) {
+    PlannedMove move = slot.move();
+    HomeZone home = slot.home();
+    Member former = move == null ? null : group.member(move.from());
+    return home != null && former != null && !home.contains(former);
+  }
+}

@@ -1,0 +1,75 @@
+package io.baton.coordinator.state.policy;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.Obstacle;
+import io.baton.coordinator.state.model.PendingDelay;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one answer to whether a member is expected to do the work. Readiness cannot tell, because a
+ * standby has not tried. A member with an {@link Obstacle} stays a candidate, since a doubtful
+ * holder is better than none, but no working holder is stopped for it.
+ */
+public final class TakeoverRules {
+  private final ClusterState state;
+  private final Group group;
+  private final RolloutRules rollouts;
+
+  public TakeoverRules(ClusterState state, Group group) {
+    this.state = state;
+    this.group = group;
+    this.rollouts = new RolloutRules(state, group);
+  }
+
+  public RolloutRules rollouts() {
+    return rollouts;
+  }
+
+  /** Returns the key of the delay during which the member's failed start is an obstacle. */
+  public static Entity.Key failedStartKey(Member member) {
+    return PendingDelay.keyOf(member.group(), PendingDelay.Kind.FAILED_START, member.session());
+  }
+
+  /** Returns the member's obstacle, or null. It is always null below feature level 5. */
+  public @Nullable Obstacle obstacle(Member member) {
+    if (rollouts.hasFailed(member)) {
+      return new Obstacle(
+          Obstacle.Kind.ROLLOUT_FAILED,
+          "its rollout " + rollouts.idOf(member) + " has not passed its trial");
+    }
+    Obstacle reported = member.obstacle();
+    return (reported == null || !member.wantsRole()) && hasFailedToStart(member)
+        ? new Obstacle(Obstacle.Kind.CANNOT_START, "it failed to start when it last got the role")
+        : reported;
+  }
+
+  boolean hasObstacle(Member member) {
+    return obstacle(member) != null;
+  }
+
+  /** A member of a sharded group that serves other slots can evidently start. */
+  private boolean hasFailedToStart(Member member) {
+    return member.startFailed()
+        && state.pendingDelay(failedStartKey(member)) != null
+        && group.leases().noneMatch(lease -> lease.session() == member.session() && lease.works());
+  }
+
+  /** Returns the members for which a planned move may stop the holder of this lease. */
+  public Predicate<Member> worthStopping(Lease lease) {
+    Member holder = group.holder(lease);
+    return holder != null && !holder.wantsRole() ? member -> true : member -> !hasObstacle(member);
+  }
+
+  /** Returns whether anything depends on the confirmation of this lease's start. */
+  public boolean needsConfirmation(Lease lease) {
+    Member holder = group.holder(lease);
+    return Objects.requireNonNull(group.slots().get(lease.slot())).move() != null
+        || (holder != null && rollouts.isUnproven(holder));
+  }
+}
