@@ -55,6 +55,7 @@ final class DrainTest {
 
   @Test
   void aMemberIsDrainedOnceItsLeaseHasMoved() {
+    coordinator.members = List.of();
     coordinator
         .replies(ACCEPTED)
         .replies(leases(lease("scheduler", "sched-a"), lease("scheduler", "sched-b")))
@@ -74,6 +75,7 @@ final class DrainTest {
 
   @Test
   void aTimeoutListsTheRemainingHoldersWithReasons() {
+    coordinator.members = List.of();
     coordinator.replies(ACCEPTED).replies(leases(lease("scheduler", "sched-a")));
 
     CommandRun run = run("drain scheduler sched-a --timeout 1s");

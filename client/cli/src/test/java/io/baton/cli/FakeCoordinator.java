@@ -51,6 +51,7 @@ import io.baton.proto.v1.ListLocksRequest;
 import io.baton.proto.v1.ListLocksResponse;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.ListMembersResponse;
+import io.baton.proto.v1.Member;
 import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.PauseResponse;
 import io.baton.proto.v1.RejoinCoordinatorRequest;
@@ -137,6 +138,9 @@ final class FakeCoordinator implements AutoCloseable {
 
   /** If set, history is served from this list instead of from the queued replies. */
   volatile @Nullable List<Event> history;
+
+  /** If set, members are served from this list instead of from the queued replies. */
+  volatile @Nullable List<Member> members;
 
   /** If set, {@code GetGroup} is served from here instead of from the queued replies. */
   volatile @Nullable Supplier<Group> group;
@@ -390,7 +394,13 @@ final class FakeCoordinator implements AutoCloseable {
     @Override
     public void listMembers(
         ListMembersRequest request, StreamObserver<ListMembersResponse> observer) {
-      answer(request, ListMembersResponse.class, observer);
+      List<Member> all = members;
+      if (all == null) {
+        answer(request, ListMembersResponse.class, observer);
+        return;
+      }
+      observer.onNext(ListMembersResponse.newBuilder().addAllMembers(all).build());
+      observer.onCompleted();
     }
 
     @Override

@@ -3,9 +3,11 @@ package io.baton.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import io.baton.cli.output.Terminal;
 import io.baton.proto.v1.AcknowledgeRequest;
 import io.baton.proto.v1.AcknowledgeResponse;
 import io.baton.proto.v1.Candidate;
+import io.baton.proto.v1.CreateGroupResponse;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ExplainRequest;
@@ -20,6 +22,7 @@ import io.baton.proto.v1.PauseResponse;
 import io.baton.proto.v1.RevokeRequest;
 import io.baton.proto.v1.RevokeResponse;
 import io.grpc.Status;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -259,6 +262,22 @@ final class OperatorCommandsTest {
     assertThat(run.err()).isEmpty();
     assertThat(run.code()).isZero();
     return run.out();
+  }
+
+  @Test
+  void onATerminalANewGroupIsConfirmedBrieflyWithEachWarningOnce() {
+    coordinator.replies(CreateGroupResponse.newBuilder().setGroup(Samples.group()).build());
+    Terminal terminal = new Terminal(true, StandardCharsets.UTF_8, () -> Terminal.Size.DEFAULT);
+
+    CommandRun run =
+        CommandRun.on(terminal, "group", "create", "scheduler", "-e", coordinator.address());
+
+    assertThat(run.out())
+        .startsWith("Created group scheduler (active-passive, TTL 2s).")
+        .hasLineCount(2);
+    assertThat(run.out() + run.err()).containsOnlyOnce("a TTL of 2s");
+    assertThat(run("group create scheduler").out())
+        .contains("Spec revision:", "with the settings above");
   }
 
   private CommandRun run(String line) {

@@ -24,14 +24,14 @@ public interface Drain {
   DrainResponse begun();
 
   /**
-   * Blocks until the drained members hold no lease. It does not wait for locks. In a group with
-   * replication it also waits until a successor has started, and a return of the role counts as an
-   * aborted handover.
+   * Blocks until the drained members hold no lease, and every successor has started and is not
+   * {@code unconfirmed}. It does not wait for locks.
    *
    * @param timeout the maximum time to wait, measured from when the drain request was sent
-   * @throws OperatorException with {@link ExitCode#FAILED} if one of the handovers was aborted, or
-   *     with {@link ExitCode#OUTCOME_OPEN} if the timeout expired, in which case the drain
-   *     continues
+   * @throws OperatorException with {@link ExitCode#FAILED} if one of the handovers was aborted, a
+   *     role returned to a drained member, or all successors are known to fail (see {@code
+   *     Member.obstacle}); or with {@link ExitCode#OUTCOME_OPEN} if the timeout expired, in which
+   *     case the drain continues
    */
   default void await(Duration timeout) {
     await(timeout, line -> {});

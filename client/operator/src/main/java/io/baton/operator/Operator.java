@@ -193,7 +193,8 @@ public interface Operator extends AutoCloseable {
   /**
    * Drains a member, a host or a zone without waiting for holders to finish their work. Handovers
    * that are pending now are forced at once. Later ones are forced only while the caller awaits the
-   * result.
+   * result. Unless its group is sharded, a role also moves to a member that has an obstacle. It
+   * still returns if that member fails to start.
    */
   default Drain forceDrain(DrainRequest request) {
     throw notImplemented("forceDrain");

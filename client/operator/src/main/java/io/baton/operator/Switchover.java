@@ -54,12 +54,13 @@ public interface Switchover {
   SwitchoverResponse begun();
 
   /**
-   * Blocks until the new member is active.
+   * Blocks until the new member is active, and its lease is not {@code unconfirmed}.
    *
    * @param timeout the maximum time to wait, measured from when the switchover request was sent
    * @throws OperatorException with {@link ExitCode#FAILED} if the handover was aborted or dropped,
-   *     or if a member other than the requested one became active; with {@link
-   *     ExitCode#OUTCOME_OPEN} if the timeout expired, in which case the handover continues
+   *     if the role returned to the former holder, or if a member other than the requested one
+   *     became active; with {@link ExitCode#OUTCOME_OPEN} if the timeout expired, in which case the
+   *     handover continues
    */
   default Result await(Duration timeout) {
     return await(timeout, step -> {});

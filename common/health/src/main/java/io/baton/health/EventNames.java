@@ -14,8 +14,10 @@ public final class EventNames {
   public static final String MEMBER_JOINED = "MEMBER_JOINED";
   public static final String MEMBER_GONE = "MEMBER_GONE";
   public static final String READINESS_CHANGED = "READINESS_CHANGED";
+  public static final String OBSTACLE_CHANGED = "OBSTACLE_CHANGED";
   public static final String LEASE_GRANTED = "LEASE_GRANTED";
   public static final String LEASE_STARTED = "LEASE_STARTED";
+  public static final String LEASE_CONFIRMED = "LEASE_CONFIRMED";
   public static final String LEASE_REVOKED = "LEASE_REVOKED";
   public static final String LEASE_ENDED = "LEASE_ENDED";
   public static final String MEMBER_DRAINED = "MEMBER_DRAINED";

@@ -70,6 +70,11 @@ public final class GroupHealth {
     return group.getLeasesList().stream().filter(Lease::getStarted).toList();
   }
 
+  /** Returns whether the holder's start has succeeded, and the lease is not revoked. */
+  public static boolean isWorking(Lease lease) {
+    return lease.getStarted() && !lease.getUnconfirmed() && lease.getRevokedAtRevision() == 0;
+  }
+
   /** Returns the unrevoked leases whose holder has not started yet. */
   public static List<Lease> startingLeases(Group group) {
     return group.getLeasesList().stream()

@@ -6,6 +6,10 @@ package io.baton.health;
  * FailoverRule}.
  */
 public final class RuleNames {
+  public static final String SYNCING = "SYNCING";
+  public static final String UNHEALTHY = "UNHEALTHY";
+  public static final String DRAINED = "DRAINED";
+  public static final String NEVER = "NEVER";
   public static final String NO_POSITION = "NO_POSITION";
   public static final String OLD_AGENT = "OLD_AGENT";
   public static final String STALE_POSITION = "STALE_POSITION";

@@ -64,6 +64,7 @@ import io.baton.cli.command.inspect.MembersCommand;
 import io.baton.cli.command.inspect.StatusCommand;
 import io.baton.cli.command.inspect.TimelineCommand;
 import io.baton.cli.command.inspect.TopCommand;
+import io.baton.cli.command.inspect.WaitCommand;
 import io.baton.cli.command.inspect.WatchCommand;
 import io.baton.cli.command.replica.ForgetCommand;
 import io.baton.cli.command.replica.RecloneCommand;
@@ -228,6 +229,7 @@ public final class BatonCommand implements Runnable {
       case "forget" -> new ForgetCommand(context);
       case "pause" -> new PauseCommand(context);
       case "resume" -> new ResumeCommand(context);
+      case "wait" -> new WaitCommand(context);
       case "ack" -> new AckCommand(context);
       case "explain" -> new ExplainCommand(context);
       case "coordinator" -> coordinator(context);

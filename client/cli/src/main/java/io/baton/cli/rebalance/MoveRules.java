@@ -1,5 +1,6 @@
 package io.baton.cli.rebalance;
 
+import io.baton.health.GroupHealth;
 import io.baton.proto.v1.CrossZoneFailover;
 import io.baton.proto.v1.Failback;
 import io.baton.proto.v1.FailoverKind;
@@ -9,6 +10,7 @@ import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.MemberPreference;
 import io.baton.proto.v1.Mode;
+import io.baton.proto.v1.Obstacle;
 import io.baton.proto.v1.Preference;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Readiness;
@@ -100,10 +102,7 @@ final class MoveRules {
   }
 
   private @Nullable String skipReason(Lease lease) {
-    if (!lease.getStarted()
-        || lease.hasRelease()
-        || lease.getRevokedAtRevision() != 0
-        || lease.getSlot() >= slots()) {
+    if (!GroupHealth.isWorking(lease) || lease.hasRelease() || lease.getSlot() >= slots()) {
       return "a handover is in progress";
     }
     if (lease.getHandoverAbortedAtRevision() != 0) {
@@ -130,6 +129,7 @@ final class MoveRules {
         && holders.contains(from)
         && !holders.contains(to)
         && isEligible(target)
+        && target.getObstacle() == Obstacle.OBSTACLE_UNSPECIFIED
         && hasData(target)
         && !needsZoneApproval(source, target)
         && !ranksBelow(target, source)

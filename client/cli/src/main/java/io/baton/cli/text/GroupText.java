@@ -3,9 +3,12 @@ package io.baton.cli.text;
 import io.baton.cli.spec.FailoverTime;
 import io.baton.cli.spec.SpecText;
 import io.baton.operator.internal.EnumNames;
+import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Agreement;
 import io.baton.proto.v1.Group;
+import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Lease;
+import java.util.Locale;
 
 /** Formats the full description of one group. */
 public final class GroupText {
@@ -52,6 +55,19 @@ public final class GroupText {
     FailoverTime.lines(group.getSpec(), electionMaxMillis)
         .forEach(each -> text.append(each).append('\n'));
     return text.toString();
+  }
+
+  /** Returns a short confirmation for a new group, without its warnings. */
+  public static String created(Group group) {
+    GroupSpec spec = group.getSpec();
+    return "Created group %s (%s%s, TTL %s)."
+            .formatted(
+                group.getName(),
+                EnumNames.of(spec.getMode()).toLowerCase(Locale.ROOT).replace('_', '-'),
+                spec.getSlots() > 1 ? ", " + spec.getSlots() + " slots" : "",
+                TimeFormats.setting(spec.getTtlMillis()))
+        + "\nTo see all settings: baton group describe "
+        + group.getName();
   }
 
   private static String describeAgreement(Agreement agreement) {

@@ -35,6 +35,9 @@ final class LeaseText {
           + "); "
           + ReleaseDescriptions.deadline(release);
     }
+    if (lease.getUnconfirmed()) {
+      return "its start is not confirmed yet";
+    }
     return lease.getHandoverAbortedAtRevision() == 0
         ? ""
         : "a handover was aborted at revision " + lease.getHandoverAbortedAtRevision();

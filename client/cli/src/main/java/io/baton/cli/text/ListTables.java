@@ -80,6 +80,8 @@ public final class ListTables {
         .text("PRESENCE", m -> EnumNames.of(m.getPresence()))
         .optional()
         .number("EPOCH", m -> EnumNames.orEmpty(m.getEpoch()))
+        .text("ROLLOUT", MemberText::rollout)
+        .omitIfEmpty()
         .text("DATA", m -> ReplicationText.state(m))
         .omitIfEmpty()
         .number("LAG", m -> m.hasReplica() ? ReplicationText.lag(m.getReplica()) : "")

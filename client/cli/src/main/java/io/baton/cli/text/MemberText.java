@@ -1,7 +1,9 @@
 package io.baton.cli.text;
 
+import io.baton.files.internal.MetadataKeys;
 import io.baton.health.DrainedNames;
 import io.baton.health.ReadinessCode;
+import io.baton.health.TakeoverText;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Member;
@@ -51,7 +53,10 @@ final class MemberText {
         && !member.getExcludedBy().isEmpty()) {
       notes.add("not a candidate: " + member.getExcludedBy());
     }
-    if (member.getStartFailed()
+    String obstacle = TakeoverText.obstacle(member);
+    if (!obstacle.isEmpty()) {
+      notes.add(obstacle);
+    } else if (member.getStartFailed()
         && member.getRole() == Role.ROLE_PASSIVE
         && !member.getStarting()
         && !ReadinessCode.START_FAILED.isCodeOf(member.getReadinessDetail())) {
@@ -61,10 +66,21 @@ final class MemberText {
     if (member.getSlotsHeld() > 1) {
       notes.add(member.getSlotsHeld() + " slots");
     }
-    if (!member.getReadinessDetail().isEmpty()) {
+    if (!member.getReadinessDetail().isEmpty() && !obstacle.endsWith(member.getReadinessDetail())) {
       notes.add(member.getReadinessDetail());
     }
     return String.join(", ", notes);
+  }
+
+  /** Returns the member's rollout ID with its state, or an empty string if it has none. */
+  static String rollout(Member member) {
+    return member.getMetadataOrDefault(MetadataKeys.ROLLOUT, "")
+        + switch (member.getRollout()) {
+          case ROLLOUT_STATE_PENDING -> " (pending)";
+          case ROLLOUT_STATE_FAILED -> " (failed)";
+          case ROLLOUT_STATE_PASSED -> " (passed)";
+          default -> "";
+        };
   }
 
   /** Returns a progress bar such as {@code [##### ] 52 %}. The bar is full only at 100%. */

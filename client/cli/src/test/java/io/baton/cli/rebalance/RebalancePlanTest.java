@@ -7,6 +7,7 @@ import io.baton.proto.v1.Failback;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Mode;
+import io.baton.proto.v1.Obstacle;
 import io.baton.proto.v1.Presence;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -77,6 +78,8 @@ final class RebalancePlanTest {
   void avoidsCandidatesThatAreDoubtfulOrLessPreferred() {
     String reason = "b no longer qualifies";
     assertBlocked(reason, status -> status.getMembersBuilder(1).setStartFailed(true));
+    assertBlocked(
+        reason, status -> status.getMembersBuilder(1).setObstacle(Obstacle.OBSTACLE_CANNOT_START));
     assertBlocked(reason, status -> status.getMembersBuilder(1).setRenewedMillisAgo(4_000));
     assertBlocked(
         reason, status -> status.getMembersBuilder(1).setPresence(Presence.PRESENCE_GONE));

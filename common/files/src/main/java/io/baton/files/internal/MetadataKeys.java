@@ -20,5 +20,8 @@ public final class MetadataKeys {
    */
   public static final String MIN_TTL_MILLIS = "baton.min-ttl-millis";
 
+  /** The rollout ID of the member's release. */
+  public static final String ROLLOUT = "baton.rollout";
+
   private MetadataKeys() {}
 }

@@ -1,6 +1,7 @@
 package io.baton.health.problem;
 
 import io.baton.health.GroupHealth;
+import io.baton.health.TakeoverText;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Readiness;
 import java.util.List;
@@ -91,7 +92,7 @@ final class SlotRules {
     return group.members().stream()
         .filter(member -> member.getEpoch() == 0 && !member.getExcludedBy().isEmpty())
         .findFirst()
-        .map(member -> " (" + member.getId() + " is excluded by " + member.getExcludedBy() + ")")
+        .map(member -> " (" + member.getId() + " " + TakeoverText.exclusion(member) + ")")
         .orElse("");
   }
 

@@ -14,10 +14,12 @@ import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Deadline;
 import io.baton.operator.internal.TimeFormats;
+import io.baton.operator.internal.handover.BlockedHolder;
 import io.baton.operator.internal.handover.DrainProgress;
 import io.baton.operator.internal.handover.GrantEvents;
 import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.DrainRequest;
+import io.baton.proto.v1.DryRunResult;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import java.time.Duration;
@@ -43,7 +45,7 @@ import picocli.CommandLine.Option;
           + "progress. After a timeout (exit code 7) or Ctrl-C the drain continues. An aborted "
           + "handover exits with 1, a host or zone that cannot be verified with 5, a forced stop with 0.",
       "",
-      "In a group with replication, the command also waits until a successor has caught up and started, and exits with 1 if the role returns to the drained member."
+      "The command also waits until every successor works. It exits with 1 if a role returns to the drained member, because no successor started or caught up. If all successors are known to fail, the holder keeps working, and the command exits with 1, also with --dry-run."
     })
 public final class DrainCommand extends ClusterSubcommand {
   private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(1);
@@ -70,7 +72,8 @@ public final class DrainCommand extends ClusterSubcommand {
 
   @Option(
       names = "--force",
-      description = "Revoke each lease without waiting for its holder to finish its work.")
+      description =
+          "Revoke each lease without waiting for its holder to finish its work. Except in a sharded group, move it even to a member that is known to fail.")
   boolean force;
 
   @Option(
@@ -132,7 +135,7 @@ public final class DrainCommand extends ClusterSubcommand {
     }
     DrainRequest drainRequest = request.build();
     if (dryRun.isEnabled()) {
-      return DryRunOption.print(context, operator.previewDrain(drainRequest));
+      return preview(cluster, drainRequest);
     }
     Drain drain = force ? operator.forceDrain(drainRequest) : operator.drain(drainRequest);
     if (!wait) {
@@ -154,6 +157,17 @@ public final class DrainCommand extends ClusterSubcommand {
     }
     report(drain, stops);
     return ExitCode.OK;
+  }
+
+  private ExitCode preview(ClusterClient cluster, DrainRequest request) {
+    DryRunResult result = context.operator(cluster).previewDrain(request);
+    List<BlockedHolder> blocked = BlockedHolder.in(result, request, cluster);
+    ExitCode code = DryRunOption.print(context, result);
+    if (blocked.stream().anyMatch(holder -> !force || holder.sharded())) {
+      throw new CommandFailure(ExitCode.FAILED, DrainProgress.explain(request, blocked));
+    }
+    blocked.forEach(holder -> context.notice("--force would override this: " + holder.describe()));
+    return code;
   }
 
   /** An account that is limited to groups sees too few members to verify a host or a zone. */

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Even out the active roles of groups over their members.",
       "Members with the same ID in different groups count as one. Leases move in planned handovers,"
-          + " one at a time, and never to a less preferred member."
+          + " one at a time, and never to a member that is less preferred or known to fail."
     },
     footer = {
       "",

@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
           + "the time that the group allows the holder to stop. After a timeout (exit code 7) or "
           + "Ctrl-C the handover continues. An aborted handover exits with 1, a forced one with 0.",
       "",
-      "In a group with replication, the target must catch up within catch-up-deadline. The command exits with 1 if the role returns to the holder, or goes to another member than --to."
+      "The command succeeds only when the successor works. A member that is known to fail is skipped, unless --to names it or --force is given. In a group with replication, the target must catch up within catch-up-deadline. The command exits with 1 if the role returns to the holder, or goes to another member than --to."
     })
 public final class SwitchoverCommand extends ClusterSubcommand {
   private static final Duration HANDOVER_TIMEOUT = Duration.ofMinutes(1);

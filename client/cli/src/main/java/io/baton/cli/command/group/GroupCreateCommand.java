@@ -47,8 +47,11 @@ public final class GroupCreateCommand extends ClusterSubcommand {
     context.print(
         response,
         () ->
-            GroupText.describe(response.getGroup(), cluster.electionMaxMillis()).stripTrailing()
-                + "\n\nCreated group %s with the settings above.".formatted(name));
+            context.streams().terminal().stdoutIsTerminal()
+                ? GroupText.created(response.getGroup())
+                : GroupText.describe(response.getGroup(), cluster.electionMaxMillis())
+                        .stripTrailing()
+                    + "\n\nCreated group %s with the settings above.".formatted(name));
     context.printWarnings(response.getGroup());
     return ExitCode.OK;
   }

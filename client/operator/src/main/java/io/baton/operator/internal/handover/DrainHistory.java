@@ -55,9 +55,8 @@ final class DrainHistory {
       page = cluster.read(false, stub -> stub.listEvents(request));
       for (Event event : page.getEventsList()) {
         String holder = RemainingLeases.holder(event.getGroup(), event.getMember());
-        if (event.getType().equals(EventNames.CATCH_UP_TIMED_OUT)) {
-          successors.onCatchUpTimedOut(event.getGroup());
-        } else if (drained.contains(holder)) {
+        successors.onEvent(event);
+        if (drained.contains(holder)) {
           apply(holder, event);
         }
         if (vacatedGroups.contains(event.getGroup())) {
@@ -77,7 +76,7 @@ final class DrainHistory {
       }
       case EventNames.LEASE_REVOKED -> revocations.put(event.getEpoch(), event);
       case EventNames.LEASE_ENDED -> {
-        successors.onLeaseEnded(event);
+        successors.onVacated(event.getGroup(), event.getSlot(), event.getMember());
         vacatedGroups.add(event.getGroup());
         StopEvents.forcedStop(event, revocations.remove(event.getEpoch()))
             .ifPresent(forcedStops::add);

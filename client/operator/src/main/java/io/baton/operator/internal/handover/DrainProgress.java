@@ -9,6 +9,7 @@ import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.Event;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ public final class DrainProgress {
   private ReportSchedule schedule = new ReportSchedule();
   private ReportSchedule successorSchedule = new ReportSchedule();
   private Set<String> awaitedGroups = Set.of();
+  private final Set<String> obstaclesShown = new HashSet<>();
   private boolean optionsShown;
 
   DrainProgress(DrainRequest request, Consumer<String> progress) {
@@ -76,6 +78,36 @@ public final class DrainProgress {
     if (changed || successorSchedule.takeIfDue()) {
       successors.lines().forEach(progress);
     }
+  }
+
+  void update(List<BlockedHolder> blocked) {
+    for (BlockedHolder holder : blocked) {
+      if (obstaclesShown.add(holder.describe())) {
+        progress.accept(holder.describe());
+      }
+    }
+  }
+
+  CommandFailure blocked(List<BlockedHolder> blocked) {
+    List<String> lines = new ArrayList<>(explain(request, blocked));
+    lines.add(
+        name()
+            + " stays drained, and hands over as soon as a successor can work; to cancel that: "
+            + command(request)
+            + " --abort");
+    return new CommandFailure(ExitCode.FAILED, lines);
+  }
+
+  /** Returns lines that say why the holders keep their roles, and what to do. */
+  public static List<String> explain(DrainRequest request, List<BlockedHolder> blocked) {
+    List<String> lines = new ArrayList<>();
+    blocked.forEach(holder -> lines.add(holder.describe()));
+    lines.add(
+        "repair and restart a standby, or add one"
+            + (blocked.stream().allMatch(BlockedHolder::sharded)
+                ? ""
+                : "; to move the role anyway: " + repeatCommand(request) + " --force"));
+    return lines;
   }
 
   CommandFailure returned(String description) {

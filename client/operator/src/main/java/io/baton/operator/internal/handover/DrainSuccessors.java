@@ -1,6 +1,5 @@
 package io.baton.operator.internal.handover;
 
-import io.baton.health.GroupHealth;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
@@ -10,7 +9,6 @@ import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Lease;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,62 +16,77 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Follows a drain's handovers from the end of the old lease until a successor has started. In a
- * group with replication, the role can still return to the drained member during that time. Other
- * groups are dropped at the first read. One thread uses it at a time.
+ * Follows a drain's handovers from the end of the old lease until a successor works. The role can
+ * still return to the drained member during that time. One thread uses it at a time.
  */
 final class DrainSuccessors {
-  private final Map<String, Event> endedLeases = new TreeMap<>();
-  private final Map<String, Group> pending = new TreeMap<>();
-  private final Set<String> timedOut = new HashSet<>();
+  private final Map<String, GroupMove> moves = new TreeMap<>();
 
   /** Returns how long a group's settings allow a successor to catch up and start. */
   static Duration allowance(GroupSpec spec) {
     return Duration.ofMillis(
-        spec.getPositionWaitMillis() + spec.getCatchUpDeadlineMillis() + spec.getPromoteMillis());
+        spec.getPositionWaitMillis()
+            + spec.getCatchUpDeadlineMillis()
+            + spec.getPromoteMillis()
+            + spec.getFailover().getLockDelayMillis());
   }
 
   /** Returns the longest allowance of the pending handovers. */
   Duration allowance() {
-    return pending.values().stream()
-        .map(group -> allowance(group.getSpec()))
+    return moves.values().stream()
+        .map(move -> allowance(move.group().getSpec()))
         .max(Duration::compareTo)
         .orElse(Duration.ZERO);
   }
 
-  void onLeaseEnded(Event ended) {
-    endedLeases.put(ended.getGroup(), ended);
+  /** Records that a drained member has given up a slot. */
+  void onVacated(String group, int slot, String member) {
+    moves.computeIfAbsent(group, name -> new GroupMove()).onVacated(slot, member);
   }
 
-  void onCatchUpTimedOut(String group) {
-    timedOut.add(group);
+  void onEvent(Event event) {
+    GroupMove move = moves.get(event.getGroup());
+    if (move != null) {
+      move.onEvent(event);
+    }
   }
 
   /**
-   * Reads the groups, and forgets those whose handover is complete.
+   * Adds the moves that began before the drain request, as when an operator repeats the command.
    *
-   * @return whether a group with replication was among those
+   * @param drained the drained members, as {@link RemainingLeases#holder} names them
    */
-  boolean refresh(ClusterClient cluster) {
-    boolean promoted = false;
-    pending.clear();
-    for (Event ended : List.copyOf(endedLeases.values())) {
-      Group group = read(cluster, ended.getGroup());
-      boolean succeeded =
-          GroupHealth.activeLeases(group).stream()
-              .anyMatch(lease -> !lease.getMember().equals(ended.getMember()));
-      boolean canReturn = group.hasReplication() && group.getSpec().getMinActive() > 0;
-      if (succeeded || !canReturn || group.getDeleting()) {
-        endedLeases.remove(ended.getGroup());
-        promoted |= group.hasReplication();
-      } else {
-        pending.put(ended.getGroup(), group);
+  void addEarlierMoves(ClusterClient cluster, List<Lease> leases, Set<String> drained) {
+    Map<String, Group> groups = new TreeMap<>();
+    for (Lease lease : leases) {
+      if (!lease.getStarted() || lease.getUnconfirmed()) {
+        groups
+            .computeIfAbsent(lease.getGroup(), name -> read(cluster, name))
+            .getMovingFromList()
+            .stream()
+            .filter(member -> drained.contains(RemainingLeases.holder(lease.getGroup(), member)))
+            .forEach(member -> onVacated(lease.getGroup(), lease.getSlot(), member));
       }
     }
-    return promoted;
   }
 
-  private static Group read(ClusterClient cluster, String name) {
+  /**
+   * Reads the groups, and forgets those whose handovers are complete.
+   *
+   * @return whether that shows a return or a replica's promotion, whose details are in the history
+   */
+  boolean refresh(ClusterClient cluster) {
+    boolean hadReturned = returned().isPresent();
+    moves.forEach((name, move) -> move.update(read(cluster, name)));
+    boolean promoted =
+        moves.values().stream()
+            .anyMatch(move -> move.isComplete() && move.group().hasReplication());
+    moves.values().removeIf(GroupMove::isComplete);
+    return promoted || (!hadReturned && returned().isPresent());
+  }
+
+  /** Returns the group, or an empty message if it was deleted. */
+  static Group read(ClusterClient cluster, String name) {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(name).build();
     try {
       return cluster.read(false, stub -> stub.getGroup(request)).getGroup();
@@ -85,44 +98,18 @@ final class DrainSuccessors {
     }
   }
 
-  /** Returns the names of the groups in which no successor has started yet. */
+  /** Returns the names of the groups in which a successor does not work yet. */
   Set<String> groups() {
-    return Set.copyOf(pending.keySet());
+    return Set.copyOf(moves.keySet());
   }
 
   /** Describes a handover that has given the role back to the drained member, if there is one. */
   Optional<String> returned() {
-    for (Event ended : endedLeases.values()) {
-      String name = ended.getGroup();
-      if (pending.getOrDefault(name, Group.getDefaultInstance()).getLeasesList().stream()
-          .map(Lease::getMember)
-          .anyMatch(ended.getMember()::equals)) {
-        return Optional.of(
-            "the role in "
-                + name
-                + " returned to "
-                + ended.getMember()
-                + ", because no standby "
-                + (timedOut.contains(name)
-                    ? "caught up within catch-up-deadline"
-                    : "could take over without losing writes")
-                + "; for details, run: baton explain "
-                + name);
-      }
-    }
-    return Optional.empty();
+    return moves.values().stream().flatMap(move -> move.returned().stream()).findFirst();
   }
 
-  /** Returns one line for each pending handover. */
+  /** Returns one line for each group with a pending handover. */
   List<String> lines() {
-    return pending.values().stream()
-        .map(
-            group ->
-                group.getName()
-                    + ": "
-                    + (group.getLeasesCount() == 0
-                        ? GroupHealth.downReason(group)
-                        : "waiting for " + group.getLeases(0).getMember() + " to start"))
-        .toList();
+    return moves.values().stream().map(GroupMove::describeWait).toList();
   }
 }

@@ -68,6 +68,27 @@ public final class HandoverControl {
     return cluster.command((stub, id) -> stub.forceHandover(request.toBuilder().setId(id).build()));
   }
 
+  /** Forces a lease over to the target, and returns false if the group's state forbids that now. */
+  boolean tryForcedSwitchover(Lease lease, String target, Actor actor) {
+    SwitchoverRequest.Builder request =
+        SwitchoverRequest.newBuilder()
+            .setGroup(lease.getGroup())
+            .setSlot(lease.getSlot())
+            .setFrom(lease.getMember())
+            .setTo(target)
+            .setForce(true)
+            .setActor(actor);
+    try {
+      var unused = cluster.command((stub, id) -> stub.switchover(request.setId(id).build()));
+      return true;
+    } catch (CommandFailure failure) {
+      if (failure.code() == ExitCode.PRECONDITION || failure.code() == ExitCode.NOT_FOUND) {
+        return false;
+      }
+      throw failure;
+    }
+  }
+
   public AbortHandoverResponse abort(HandoverSelector selector, Actor actor) {
     AbortHandoverRequest request =
         AbortHandoverRequest.newBuilder().setSelector(selector).setActor(actor).build();

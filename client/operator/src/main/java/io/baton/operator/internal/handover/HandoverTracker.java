@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks one switchover through its history events, and formats a progress line for each. Tracking
  * starts when the switchover is planned or, if it needs no waiting, when the holder is asked to
- * step down. It ends when the first new lease has started. Times come from the coordinators' wall
- * clock, and are for display only. This class does no I/O and is not thread-safe.
+ * step down. It ends when the start of a new lease has succeeded. Times come from the coordinators'
+ * wall clock, and are for display only. This class does no I/O and is not thread-safe.
  */
 public final class HandoverTracker {
   /** The phase of the switchover. */
@@ -28,9 +28,9 @@ public final class HandoverTracker {
     WAITING,
     /** The holder is finishing its work, and its lease is still valid. */
     RELEASING,
-    /** The old lease is revoked or has ended, and no new lease has started yet. */
+    /** The old lease is revoked or has ended, and no start has succeeded yet. */
     RUNNING,
-    /** A new lease has started. */
+    /** A new lease has started, and is not unconfirmed. */
     DONE,
     /** The switchover never began; {@link #reason} returns the reason. */
     NOT_BEGUN,
@@ -42,6 +42,7 @@ public final class HandoverTracker {
 
   private final SwitchoverRequest request;
   private final long oldEpoch;
+  private final FailedStarts failedStarts = new FailedStarts();
   private long plannedAtMillis;
   private long begunAtMillis;
   private long endedAtMillis;
@@ -49,6 +50,7 @@ public final class HandoverTracker {
   private long startedAtMillis;
   private String holder = "";
   private long epoch;
+  private long startedEpoch;
   private String reason = "";
   private Optional<ForcedStop> forcedStop = Optional.empty();
   private @Nullable Event revocation;
@@ -82,6 +84,10 @@ public final class HandoverTracker {
    */
   Optional<ForcedStop> forcedStop() {
     return forcedStop;
+  }
+
+  FailedStarts failedStarts() {
+    return failedStarts;
   }
 
   /** Returns what the promotion under the latest grant discards. */
@@ -134,6 +140,9 @@ public final class HandoverTracker {
     if (state == State.WAITING && isLossOfTarget(event)) {
       return notBegun(event, describeLostTarget(event));
     }
+    if (event.getEpoch() == 0 || event.getSlot() == request.getSlot()) {
+      failedStarts.onEvent(event);
+    }
     if (event.getSlot() != request.getSlot()) {
       return null;
     }
@@ -158,6 +167,7 @@ public final class HandoverTracker {
       case EventNames.LEASE_ENDED -> ended(event);
       case EventNames.LEASE_GRANTED -> onGranted(event);
       case EventNames.LEASE_STARTED -> onStarted(event);
+      case EventNames.LEASE_CONFIRMED -> event.getEpoch() == oldEpoch ? null : onConfirmed(event);
       default -> null;
     };
   }
@@ -246,7 +256,9 @@ public final class HandoverTracker {
 
   private @Nullable String onRevoked(Event event) {
     if (event.getEpoch() != oldEpoch) {
-      return line(event, "did not become active: " + EnumNames.of(event.getCause()));
+      String outcome =
+          event.getEpoch() == startedEpoch ? "did not keep running: " : "did not become active: ";
+      return line(event, outcome + EnumNames.of(event.getCause()));
     }
     revocation = event;
     String trigger = StopEvents.trigger(event);
@@ -340,9 +352,18 @@ public final class HandoverTracker {
       return null;
     }
     startedAtMillis = event.getAtMillis();
+    startedEpoch = event.getEpoch();
     holder = event.getMember();
+    if (!FailedStarts.confirmsStart(event)) {
+      return line(event, "reported ACTIVE, not confirmed yet", startedAtMillis - grantedAtMillis);
+    }
     state = State.DONE;
     return line(event, "reported ACTIVE", startedAtMillis - grantedAtMillis);
+  }
+
+  private String onConfirmed(Event event) {
+    state = State.DONE;
+    return line(event, "kept running, start confirmed", event.getAtMillis() - startedAtMillis);
   }
 
   /** Returns the epoch of the new lease, or 0 if none has been granted yet. */

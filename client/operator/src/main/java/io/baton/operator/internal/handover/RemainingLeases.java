@@ -5,6 +5,7 @@ import io.baton.health.ReleaseDescriptions;
 import io.baton.proto.v1.Lease;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -57,6 +58,20 @@ public final class RemainingLeases {
   /** Returns the holders, in the format of {@link #holder}. */
   Set<String> holders() {
     return byHolder.keySet();
+  }
+
+  /** Returns the holders that are neither giving up a lease nor waiting for another group. */
+  Set<String> idleHolders() {
+    return byHolder.entrySet().stream()
+        .filter(entry -> entry.getValue().stream().allMatch(RemainingLeases::isIdle))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean isIdle(Lease lease) {
+    return !lease.hasRelease()
+        && lease.getRevokedAtRevision() == 0
+        && lease.getDrainWaitsFor().isEmpty();
   }
 
   /** Returns a group for which a lease is waiting in the drain of a host or a zone. */

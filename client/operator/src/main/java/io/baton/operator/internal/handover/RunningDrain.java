@@ -12,7 +12,7 @@ import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.DrainResponse;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Lease;
-import io.baton.proto.v1.Site;
+import io.baton.proto.v1.Member;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -20,12 +20,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Follows a drain until the drained members hold no lease, and no role can return to them. One
- * thread waits at a time.
+ * Follows a drain until the drained members hold no lease, and their successors work. One thread
+ * waits at a time.
  */
 public final class RunningDrain implements Drain {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -39,6 +40,8 @@ public final class RunningDrain implements Drain {
   private final DrainSuccessors successors = new DrainSuccessors();
   private final DrainHistory history;
   private volatile boolean forced;
+  private boolean polled;
+  private List<BlockedHolder> blocked = List.of();
 
   public RunningDrain(
       Supplier<ClusterClient> clients, DrainRequest request, Deadline sentAt, DrainResponse begun) {
@@ -97,7 +100,13 @@ public final class RunningDrain implements Drain {
       if (returned.isPresent()) {
         throw report.returned(returned.get());
       }
+      if (onlyBlockedRemain(remaining)
+          && blocked.stream()
+              .noneMatch(holder -> holder.mayResolve() || (forced && !holder.sharded()))) {
+        throw report.blocked(blocked);
+      }
       report.update(before, remaining);
+      report.update(blocked);
       report.update(successors);
       if (extend && awaited.addAll(successors.groups())) {
         deadline = deadline.orLater(Deadline.in(timeout.plus(successors.allowance())));
@@ -114,6 +123,13 @@ public final class RunningDrain implements Drain {
       before = remaining;
       remaining = readRemainingWithRetry(deadline);
     }
+  }
+
+  /** Blocked holders come last, so that the other groups of a host or a zone move first. */
+  private boolean onlyBlockedRemain(RemainingLeases remaining) {
+    return !blocked.isEmpty()
+        && blocked.size() == remaining.holders().size()
+        && successors.groups().isEmpty();
   }
 
   /**
@@ -146,14 +162,19 @@ public final class RunningDrain implements Drain {
   }
 
   private RemainingLeases remaining(PagedLister lister) {
+    List<Member> members = request.hasMember() ? List.of() : lister.members("");
     Set<String> drained =
         request.hasMember()
             ? Set.of(member())
-            : lister.members("").stream()
-                .filter(member -> covers(member.getSite()))
+            : members.stream()
+                .filter(member -> covers(request, member))
                 .map(member -> RemainingLeases.holder(member.getGroup(), member.getId()))
                 .collect(Collectors.toSet());
-    List<Lease> leases = drained.isEmpty() ? List.of() : leases(lister);
+    List<Lease> leases = drained.isEmpty() ? List.of() : inGroup(lister::leases);
+    if (!polled) {
+      successors.addEarlierMoves(clients.get(), leases, drained);
+      polled = true;
+    }
     RemainingLeases remaining =
         RemainingLeases.of(
             leases.stream()
@@ -168,18 +189,45 @@ public final class RunningDrain implements Drain {
           new HandoverControl(clients.get())
               .force(HandoverControl.selector(request), request.getActor());
     }
+    Set<String> idle = remaining.idleHolders();
+    if (request.hasMember() && !idle.isEmpty()) {
+      members = inGroup(lister::members);
+    }
+    blocked = BlockedHolder.among(idle, members, request, clients.get());
+    if (forced && onlyBlockedRemain(remaining) && history.abortAmong(remaining).isEmpty()) {
+      forceOneBlocked();
+    }
     return remaining;
   }
 
-  private boolean covers(Site site) {
-    return request.hasZone()
-        ? site.getZone().equals(request.getZone())
-        : site.getHost().equals(request.getHost());
+  /** Moves one lease at a time, because each of these successors is likely to fail. */
+  private void forceOneBlocked() {
+    HandoverControl control = new HandoverControl(clients.get());
+    for (BlockedHolder holder : blocked) {
+      Optional<String> target = holder.forcedTarget();
+      if (target.isPresent()
+          && control.tryForcedSwitchover(holder.lease(), target.get(), request.getActor())) {
+        blocked = List.of();
+        return;
+      }
+    }
   }
 
-  private List<Lease> leases(PagedLister lister) {
+  /** Returns whether the drain selects the member. */
+  static boolean covers(DrainRequest request, Member member) {
+    if (request.hasMember()) {
+      return member.getGroup().equals(request.getMember().getGroup())
+          && member.getId().equals(request.getMember().getMember());
+    }
+    return request.hasZone()
+        ? member.getSite().getZone().equals(request.getZone())
+        : member.getSite().getHost().equals(request.getHost());
+  }
+
+  /** Lists the items of the drained member's group, or of all groups for a host or a zone. */
+  private <T> List<T> inGroup(Function<String, List<T>> list) {
     try {
-      return lister.leases(request.getMember().getGroup());
+      return list.apply(request.getMember().getGroup());
     } catch (CommandFailure failure) {
       if (failure.code() == ExitCode.NOT_FOUND) {
         return List.of(); // The group was deleted in the meantime.

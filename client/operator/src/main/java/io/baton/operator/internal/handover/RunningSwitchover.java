@@ -78,7 +78,9 @@ public record RunningSwitchover(
     observedLoss.set(handover.discarded());
     if (!ended) {
       Duration waited = extend ? sentAt.elapsed().truncatedTo(ChronoUnit.SECONDS) : timeout;
-      throw timeoutFailure(handover.state(), waited);
+      CommandFailure failure = timeoutFailure(handover.state(), waited);
+      FailedStarts failed = handover.failedStarts();
+      throw failed.isEmpty() ? failure : failure.withSuffix(failed.describeWithRemedy());
     }
     requireSuccess(handover);
     return new Result(
@@ -174,6 +176,9 @@ public record RunningSwitchover(
   private String detour(HandoverTracker handover) {
     boolean returned = handover.active().equals(begun.getFrom());
     String outcome = returned ? ": the role returned to the former holder" : "";
+    if (!handover.failedStarts().isEmpty()) {
+      return outcome + ", because " + handover.failedStarts().describeWithRemedy();
+    }
     if (handover.catchUpTimedOut()) {
       return outcome
           + ", because "
