@@ -95,11 +95,22 @@ public interface Agent extends AutoCloseable {
   boolean isConnected();
 
   /**
-   * Returns whether an {@link Error} has damaged the agent for good, so that the process needs a
-   * restart. Use it in a liveness probe; {@link #problem} has the cause. The agent recovers from a
-   * full heap by itself, unless a class failed to initialize meanwhile.
+   * Returns whether the process needs a restart, which is when {@code /live} fails: an {@link
+   * Error} has damaged the agent for good, another cluster has replaced the one that it joined, or
+   * a callback is still running after its interrupt and the end of its lease. Use it in a liveness
+   * probe; the log has the cause. The agent recovers from a full heap by itself, unless a class
+   * failed to initialize meanwhile.
    */
   default boolean isBroken() {
+    return false;
+  }
+
+  /**
+   * Returns whether the {@linkplain AgentBuilder#rollout(String) rollout ID} makes {@code /ready}
+   * fail in any group. A service that has a readiness probe of its own must fail that probe too,
+   * but must still call {@link GroupHandle#ready}, or it gets no trial. Always false without an ID.
+   */
+  default boolean isRolloutBlocked() {
     return false;
   }
 

@@ -141,9 +141,9 @@ public final class AgentBuilder {
    *
    * <p>An explicit {@code mode} of {@code active-passive} also protects work that is bound to the
    * role. A member has such work if it has a listener, or from its first call that asks for the
-   * role, such as {@link GroupHandle#runIfActive(LeaseTask)} or {@link GroupHandle#role}. While the
-   * group allows several active members, this member is UNHEALTHY and passive, and reports {@link
-   * ProblemCode#PRECONDITION}. Locks and jobs work in any group.
+   * role or a slot, such as {@link GroupHandle#runIfActive(LeaseTask)} or {@link GroupHandle#role}.
+   * While the group allows several active members, this member is UNHEALTHY and passive, and
+   * reports {@link ProblemCode#PRECONDITION}. Locks and jobs work in any group.
    *
    * <p>With access control, the account needs {@code --create-groups}. If the coordinators reject
    * the settings, the agent logs the reason, reports it in {@link Agent#problem}, and retries. The
@@ -396,6 +396,8 @@ public final class AgentBuilder {
    * keeps the old release. There is no trial in local mode, below feature level 5, or {@linkplain
    * #forOneCommand for one command}.
    *
+   * <p>A READY member that uses only locks and jobs has no work to fail, so its ID passes.
+   *
    * @param id up to 128 characters, not blank. It is published as the metadata {@code
    *     baton.rollout}
    */
@@ -457,9 +459,10 @@ public final class AgentBuilder {
    * <ul>
    *   <li>{@code /active}: the member is active, and can take the requests that only the active
    *       member serves.
-   *   <li>{@code /passive}: the member is on standby.
-   *   <li>{@code /ready}: the member is active or on standby. Use this for rollouts.
-   *   <li>{@code /live}: the process does not need a restart.
+   *   <li>{@code /passive}: the member is on standby, and nothing is known against its taking over.
+   *   <li>{@code /ready}: the member is active or on standby. Use this for {@linkplain
+   *       #rollout(String) rollouts}.
+   *   <li>{@code /live}: the process does not {@linkplain Agent#isBroken need a restart}.
    *   <li>{@code /healthy}: the service is neither unhealthy nor failing at each start, or no
    *       coordinator is connected.
    *   <li>{@code /role}: all of this as JSON, always with status 200.
@@ -467,9 +470,10 @@ public final class AgentBuilder {
    *       registry.
    * </ul>
    *
-   * <p>An agent with several groups serves paths such as {@code /groups/NAME/active}. The responses
-   * contain no secrets, and anyone who can connect receives the status code. If the process uses
-   * TLS, only authorized clients receive the body.
+   * <p>An agent with several groups serves paths such as {@code /groups/NAME/active}. Its {@code
+   * /live} and {@code /ready} cover all groups. The responses contain no secrets, and anyone who
+   * can connect receives the status code. If the process uses TLS, only authorized clients receive
+   * the body.
    *
    * @param bind the {@code host:port} to listen on
    */

@@ -12,6 +12,7 @@ import io.baton.agent.Role;
 import io.baton.agent.ShardListener;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LocksUnavailableException;
+import io.baton.agent.watch.GroupWatch;
 import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.machine.ChildProcess;
 import io.baton.testing.Area;
@@ -19,13 +20,16 @@ import io.baton.testing.FreePorts;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,6 +111,35 @@ final class DevServerIT {
         awaitProblem(devAgent, "check the endpoints");
         assertThat(List.of(realAgent, devAgent)).noneMatch(Agent::isConnected);
       }
+    }
+  }
+
+  @Test
+  void aReinstalledClusterFailsTheLivenessOfMembersAndWatches() throws Exception {
+    ChildProcess first = realServer("first");
+    String http = "127.0.0.1:" + FreePorts.one();
+    try (Agent agent = member("jobs", "a").createGroup(Map.of()).http(http).start();
+        GroupWatch watch = GroupWatch.builder().endpoints(endpoint).group("jobs").open()) {
+      assertThat(agent.group().awaitActive(TIMEOUT)).isPresent();
+      assertThat(watch.await(TIMEOUT)).isPresent();
+      first.kill9();
+      Await.until("the lease to end", TIMEOUT, () -> passes(http, "/passive"));
+      assertThat(passes(http, "/live")).isTrue();
+
+      realServer("second");
+      Await.until("/live to fail", TIMEOUT, () -> !passes(http, "/live"));
+      assertThat(List.of("/passive", "/healthy")).noneMatch(path -> passes(http, path));
+      assertThat(agent.isBroken()).isTrue();
+      Await.until("a broken watch", TIMEOUT, watch::isBroken);
+    }
+  }
+
+  private static boolean passes(String address, String path) {
+    try {
+      URI uri = URI.create("http://" + address + path);
+      return ((HttpURLConnection) uri.toURL().openConnection()).getResponseCode() == 200;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -59,9 +59,10 @@ public interface GroupWatch extends AutoCloseable {
   boolean isConnected();
 
   /**
-   * Returns whether an {@link Error} has damaged the watch for good, so that the process needs a
-   * restart. Use it in a liveness probe; {@link #problem} has the cause. The watch recovers from a
-   * full heap by itself, unless a class failed to initialize meanwhile.
+   * Returns whether an {@link Error} has damaged the watch for good, or another cluster has
+   * replaced the one that it follows, so that the process needs a restart. Use it in a liveness
+   * probe; {@link #problem} has the cause. The watch recovers from a full heap by itself, unless a
+   * class failed to initialize meanwhile.
    */
   default boolean isBroken() {
     return false;

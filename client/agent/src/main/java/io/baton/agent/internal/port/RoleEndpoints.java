@@ -1,6 +1,7 @@
 package io.baton.agent.internal.port;
 
 import io.baton.agent.ActiveMember;
+import io.baton.agent.internal.port.ProbeProblem.Probe;
 import io.baton.http.HttpServerPort.JsonResponse;
 import java.net.URI;
 import java.util.List;
@@ -24,6 +25,9 @@ public final class RoleEndpoints {
   private static final int NOT_ALLOWED = 405;
   private static final int UNAVAILABLE = 503;
   private static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS");
+
+  /** The probes of which a container has only one, however many groups its agent belongs to. */
+  private static final Set<String> PROCESS_PAGES = Set.of("/live", "/livez", "/ready", "/readyz");
 
   /** The path prefix that selects one of several groups. */
   private static final String GROUPS = "/groups/";
@@ -58,6 +62,8 @@ public final class RoleEndpoints {
       path = end < 0 ? "/role" : path.substring(end);
     } else if (groups.size() == 1) {
       group = groups.stream().findFirst();
+    } else if (PROCESS_PAGES.contains(path)) {
+      return respondForAllGroups(path);
     }
     boolean draining = List.of(String.valueOf(uri.getQuery()).split("&", -1)).contains(DRAINING);
     String page = path;
@@ -65,6 +71,14 @@ public final class RoleEndpoints {
         .filter(groups::contains)
         .map(name -> respond(page, draining, snapshots.apply(name)))
         .orElseGet(this::groupRequired);
+  }
+
+  /** Returns the response of the first group that fails the probe, or else of the first group. */
+  private JsonResponse respondForAllGroups(String page) {
+    return groups.stream()
+        .map(name -> respond(page, false, snapshots.apply(name)))
+        .reduce((first, next) -> first.status() == OK && next.status() != OK ? next : first)
+        .orElseThrow();
   }
 
   /** Returns the groups whose state the given page reveals. */
@@ -91,12 +105,11 @@ public final class RoleEndpoints {
       case "/active", "/primary", "/leader" ->
           snapshot.stopping() && draining
               ? response(NOT_FOUND, snapshot)
-              : response(snapshot.isActive(), snapshot);
-      case "/passive", "/replica" ->
-          response(snapshot.isReady() && !snapshot.isActive() && !snapshot.stopping(), snapshot);
-      case "/ready", "/readyz" -> response(snapshot.isReady(), snapshot);
-      case "/live", "/livez" -> response(!snapshot.stuck() && !snapshot.broken(), snapshot);
-      case "/healthy" -> health(snapshot.defect());
+              : response(snapshot.isActive() ? OK : UNAVAILABLE, snapshot);
+      case "/passive", "/replica" -> probe(Probe.PASSIVE, snapshot);
+      case "/ready", "/readyz" -> probe(Probe.READY, snapshot);
+      case "/live", "/livez" -> probe(Probe.LIVE, snapshot);
+      case "/healthy" -> health(snapshot.failure(Probe.HEALTHY));
       case "/role" -> response(OK, snapshot);
       default -> new JsonResponse(NOT_FOUND, "{\"error\":\"no such page\"}\n");
     };
@@ -109,11 +122,17 @@ public final class RoleEndpoints {
             .formatted(defect.isEmpty(), JsonStrings.string(defect.orElse(""))));
   }
 
-  private static JsonResponse response(boolean passed, RoleSnapshot snapshot) {
-    return response(passed ? OK : UNAVAILABLE, snapshot);
+  private static JsonResponse probe(Probe probe, RoleSnapshot snapshot) {
+    Optional<String> failure = snapshot.failure(probe);
+    return response(
+        failure.isEmpty() ? OK : UNAVAILABLE, snapshot, failure.orElse(snapshot.reason()));
   }
 
   private static JsonResponse response(int status, RoleSnapshot snapshot) {
+    return response(status, snapshot, snapshot.reason());
+  }
+
+  private static JsonResponse response(int status, RoleSnapshot snapshot, String why) {
     String active =
         snapshot.activeMembers().stream()
             .filter(ActiveMember::started)
@@ -132,11 +151,11 @@ public final class RoleEndpoints {
             + ",\"remaining_millis\":"
             + snapshot.remainingMillis()
             + ",\"ready\":"
-            + snapshot.isReady()
+            + snapshot.failure(Probe.READY).isEmpty()
             + ",\"why\":"
-            + JsonStrings.string(snapshot.reason())
+            + JsonStrings.string(why)
             + ",\"connected\":"
-            + snapshot.connected()
+            + snapshot.contact().connected()
             + ",\"active\":"
             + active
             + "}\n");

@@ -2,7 +2,14 @@ package io.baton.agent.internal.port;
 
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.port.ProbeProblem.Kind;
+import io.baton.agent.internal.port.ProbeProblem.Probe;
+import io.baton.agent.internal.protocol.takeover.Candidacy;
+import io.baton.agent.internal.protocol.takeover.Obstacle;
+import io.baton.agent.internal.protocol.takeover.Standing;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -11,8 +18,6 @@ import java.util.Optional;
  * @param epoch the lease's epoch, or 0 if the member is not active
  * @param remainingMillis how long the lease is guaranteed to stay valid
  * @param stopping whether the member was active, and its {@code onPassive} has not returned yet
- * @param joined whether the member has joined since the agent started, even if it is disconnected
- *     now
  * @param stuck whether a callback is still running after it was interrupted, so that only a restart
  *     helps
  * @param broken whether the agent cannot recover from an error
@@ -26,37 +31,90 @@ public record RoleSnapshot(
     long epoch,
     long remainingMillis,
     boolean stopping,
-    boolean joined,
-    boolean connected,
+    Contact contact,
     boolean stuck,
     boolean broken,
     boolean crashLooping,
     Readiness readiness,
     String reason,
+    boolean hasRolloutId,
+    Candidacy candidacy,
     List<ActiveMember> activeMembers) {
+  /**
+   * The member's contact with the coordinators.
+   *
+   * @param joined whether the member has joined since the agent started, even if it is disconnected
+   *     now
+   * @param rejected whether the coordinators refuse the agent's session or the member's join
+   */
+  public record Contact(
+      boolean joined, boolean connected, boolean rejected, boolean clusterReplaced) {}
+
   public boolean isActive() {
     return epoch != 0;
   }
 
-  /** Returns whether the member is active, or could become active. */
-  boolean isReady() {
-    return joined && (isActive() || readiness == Readiness.READY);
+  /** Returns whether {@code /live} fails. */
+  public boolean needsRestart() {
+    return failure(Probe.LIVE).isPresent();
+  }
+
+  /** Returns whether {@code /ready} fails because of the member's rollout ID. */
+  public boolean isRolloutBlocked() {
+    return !rolloutProblem().isEmpty();
+  }
+
+  /** Returns why the probe fails, if it does. */
+  Optional<String> failure(Probe probe) {
+    return problems().stream()
+        .filter(each -> each.fails(probe))
+        .map(ProbeProblem::text)
+        .findFirst();
+  }
+
+  /** Lists the problems from which all probes follow, with the most important one first. */
+  private List<ProbeProblem> problems() {
+    List<ProbeProblem> all = new ArrayList<>();
+    addIf(all, broken, Kind.NEEDS_RESTART, "the agent cannot recover from an error");
+    addIf(
+        all, stuck, Kind.NEEDS_RESTART, "a callback has not returned although it was interrupted");
+    addIf(all, contact.clusterReplaced(), Kind.NEEDS_RESTART, "the cluster has been replaced");
+    // Without coordinators, services fail for reasons that no replacement cures, and all at once.
+    if (contact.connected()) {
+      addIf(all, crashLooping, Kind.DEFECTIVE, "the service fails soon after each start");
+      addIf(all, readiness == Readiness.UNHEALTHY, Kind.DEFECTIVE, reason);
+    }
+    addIf(all, !isActive() && readiness != Readiness.READY, Kind.NOT_READY, reason);
+    addIf(all, !contact.joined(), Kind.NOT_READY, "the member has not joined its group yet");
+    addIf(all, isRolloutBlocked(), Kind.ROLLOUT_BLOCKED, rolloutProblem());
+    addIf(all, isActive() || stopping, Kind.CANNOT_TAKE_OVER, reason);
+    addIf(all, contact.rejected(), Kind.CANNOT_TAKE_OVER, "the coordinators reject the member");
+    addIf(all, !candidacy.objection().isEmpty(), Kind.CANNOT_TAKE_OVER, candidacy.objection());
+    Obstacle obstacle = Objects.requireNonNullElse(candidacy.standing(), Standing.CLEAR).obstacle();
+    addIf(all, obstacle != Obstacle.NONE, Kind.CANNOT_TAKE_OVER, obstacle.name());
+    return all;
+  }
+
+  private static void addIf(List<ProbeProblem> all, boolean present, Kind kind, String text) {
+    if (present) {
+      all.add(new ProbeProblem(kind, text));
+    }
   }
 
   /**
-   * Returns why the member should be replaced, if it should. Without coordinators, services fail
-   * for reasons that no replacement cures, and all at once, so only a stuck callback counts then.
+   * The member on trial is ready, so that it gets traffic. After a setback it is not, because the
+   * trial could then outlast the orchestrator's wait.
    */
-  Optional<String> defect() {
-    if (broken) {
-      return Optional.of("the agent cannot recover from an error");
-    } else if (stuck) {
-      return Optional.of("a callback has not returned although it was interrupted");
-    } else if (!connected) {
-      return Optional.empty();
-    } else if (crashLooping) {
-      return Optional.of("the service fails soon after each start");
+  private String rolloutProblem() {
+    Standing standing = candidacy.standing();
+    if (standing == null) {
+      return hasRolloutId ? "the state of the rollout is not known yet" : "";
     }
-    return readiness == Readiness.UNHEALTHY ? Optional.of(reason) : Optional.empty();
+    if (!standing.needsTrial() || (isActive() && !candidacy.setBack())) {
+      return "";
+    }
+    return standing.rollout() == Standing.Rollout.FAILED
+        ? "the rollout has failed its trial"
+        : "the rollout has not passed its trial yet";
   }
 }

@@ -14,6 +14,7 @@ import io.baton.agent.internal.protocol.stream.ReconnectPolicy;
 import io.baton.agent.internal.protocol.stream.RevisionGate;
 import io.baton.agent.internal.protocol.stream.SessionTiming;
 import io.baton.agent.internal.protocol.stream.StreamState;
+import io.baton.agent.internal.protocol.takeover.Candidacy;
 import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -472,6 +473,16 @@ public final class AgentCore {
   /** Returns what prevents the member from becoming active in the group. */
   public ReadinessBlocker readinessBlocker(String group) {
     return member(group).readinessBlocker();
+  }
+
+  /** Returns what is known about the member's ability to take over in the group. */
+  public Candidacy candidacy(String group) {
+    return member(group).candidacy();
+  }
+
+  /** Returns whether the endpoints now belong to another cluster, which the agent never joins. */
+  public boolean isClusterReplaced(long nanos) {
+    return stream.isClusterReplaced(nanos);
   }
 
   /** Returns the latest assignment of the current membership in the group, if there is one. */

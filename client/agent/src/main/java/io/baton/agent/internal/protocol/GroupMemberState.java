@@ -13,6 +13,7 @@ import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.OutageTracker;
 import io.baton.agent.internal.protocol.mode.SingleActiveRule;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
+import io.baton.agent.internal.protocol.takeover.Candidacy;
 import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import io.baton.agent.internal.protocol.takeover.Standing;
 import io.baton.agent.internal.protocol.takeover.StartConfirmation;
@@ -661,6 +662,10 @@ final class GroupMemberState {
   boolean isRoleRefused() {
     GroupMembership current = memberships.current();
     return current != null && singleActive.isViolatedBy(current.joinRevision());
+  }
+
+  Candidacy candidacy() {
+    return new Candidacy(standing, reportedState.objection(), confirmation.isSetBack());
   }
 
   StartConfirmation confirmation() {

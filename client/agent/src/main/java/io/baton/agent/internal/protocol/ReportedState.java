@@ -190,6 +190,17 @@ final class ReportedState {
         || obstacle.isPresent();
   }
 
+  /** Returns why the member would not be given a role, or an empty string. */
+  String objection() {
+    if (reportedReadiness != Readiness.READY) {
+      return reason().isEmpty() ? "the member has withdrawn as a candidate" : reason();
+    }
+    if (obstacle.isPresent()) {
+      return obstacle.kind() + ": " + obstacle.detail();
+    }
+    return drained ? "drained" : "";
+  }
+
   ReadinessBlocker readinessBlocker() {
     if (reportedReadiness != Readiness.READY) {
       return new ReadinessBlocker(reason(), reportedReadiness == Readiness.UNHEALTHY);

@@ -190,23 +190,13 @@ public final class AgentEngine {
 
   /** Returns the member's current state in the group, for the role endpoints and the metrics. */
   synchronized RoleSnapshot roleSnapshot(String group) {
-    GroupRuntime groupRuntime = groupRuntimes.get(group);
-    Optional<HeldLease> lease = groupRuntime.active().held();
-    ReadinessEvaluator.Result effective = groupRuntime.readinessEvaluator().evaluate();
-    return new RoleSnapshot(
-        group,
-        groupRuntime.settings().member(),
-        lease.map(HeldLease::epoch).orElse(0L),
-        lease.map(held -> held.remaining().toMillis()).orElse(0L),
-        groupRuntime.isStopping(),
-        !unjoined.contains(group),
-        core.isConnected(),
-        groupRuntime.isStuck(),
-        errors().isBroken(),
-        groupRuntime.crashLoop().isLooping(),
-        effective.readiness(),
-        effective.detail(),
-        groupRuntime.membersView().active());
+    RoleSnapshot.Contact contact =
+        new RoleSnapshot.Contact(
+            !unjoined.contains(group),
+            core.isConnected(),
+            effects.problems().isRejected(group),
+            core.isClusterReplaced(clock().nanos()));
+    return groupRuntimes.get(group).snapshot(contact, core.candidacy(group), errors().isBroken());
   }
 
   public synchronized Optional<InboundMessage.Assignment> assignment(String group) {

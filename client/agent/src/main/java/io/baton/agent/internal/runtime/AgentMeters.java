@@ -112,7 +112,7 @@ public final class AgentMeters implements MetricsPage.Source {
     meters.flag(
         "baton_agent_connected",
         "Whether the agent's session is connected to the coordinators.",
-        () -> snapshot.get().connected());
+        () -> snapshot.get().contact().connected());
     meters.flag(
         "baton_agent_stuck",
         "Whether a callback is still running after it was interrupted.",

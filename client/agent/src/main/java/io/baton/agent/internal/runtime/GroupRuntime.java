@@ -12,9 +12,11 @@ import io.baton.agent.internal.health.CrashLoop;
 import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.health.MemberHealth;
 import io.baton.agent.internal.health.ReadinessEvaluator;
+import io.baton.agent.internal.port.RoleSnapshot;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.MemberProgress;
+import io.baton.agent.internal.protocol.takeover.Candidacy;
 import io.baton.agent.internal.replication.ReplicaDriver;
 import io.baton.agent.internal.replication.ReplicaRoleListener;
 import java.util.HashMap;
@@ -117,6 +119,26 @@ final class GroupRuntime {
         settings.health().resync() != null,
         settings.createGroup(),
         settings.rolloutTrial().toNanos());
+  }
+
+  RoleSnapshot snapshot(RoleSnapshot.Contact contact, Candidacy candidacy, boolean broken) {
+    Optional<HeldLease> lease = active.held();
+    ReadinessEvaluator.Result effective = readinessEvaluator.evaluate();
+    return new RoleSnapshot(
+        settings.group(),
+        settings.member(),
+        lease.map(HeldLease::epoch).orElse(0L),
+        lease.map(held -> held.remaining().toMillis()).orElse(0L),
+        isStopping(),
+        contact,
+        isStuck(),
+        broken,
+        crashLoop.isLooping(),
+        effective.readiness(),
+        effective.detail(),
+        settings.metadata().containsKey(GroupSettings.ROLLOUT_KEY),
+        candidacy,
+        membersView.active());
   }
 
   ActiveLeases active() {

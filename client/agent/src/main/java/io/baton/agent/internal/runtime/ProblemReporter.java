@@ -171,6 +171,15 @@ final class ProblemReporter {
     return List.copyOf(all);
   }
 
+  /** Returns whether the coordinators refuse the member, as opposed to being unavailable. */
+  boolean isRejected(String group) {
+    return ofMembership(group)
+        .filter(
+            each ->
+                each.code() != ProblemCode.UNAVAILABLE && each.code() != ProblemCode.WRONG_CLUSTER)
+        .isPresent();
+  }
+
   /** Returns why the agent cannot reach the cluster or join the group, if that is known. */
   Optional<AgentProblem> ofMembership(String group) {
     return Optional.ofNullable(agentProblem != null ? agentProblem : rejections.get(group));

@@ -5,6 +5,7 @@ import io.baton.agent.Agent;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.internal.identity.StateDirectory;
+import io.baton.agent.internal.port.RoleSnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,8 @@ public final class RunningAgent extends AbstractAgent {
       if (settings.shutdownHook()) {
         shutdown.registerShutdownHook();
       }
+      // Initializes the probes' classes, which would fail for good if the heap were full later.
+      boolean unused = engine.roleSnapshot(settings.groups().get(0).group()).needsRestart();
       engine.start();
     } catch (RuntimeException | Error e) {
       engine.stop();
@@ -113,7 +116,13 @@ public final class RunningAgent extends AbstractAgent {
 
   @Override
   public boolean isBroken() {
-    return engine.errors().isBroken();
+    return engine.errors().isBroken()
+        || groups().stream().map(engine::roleSnapshot).anyMatch(RoleSnapshot::needsRestart);
+  }
+
+  @Override
+  public boolean isRolloutBlocked() {
+    return groups().stream().map(engine::roleSnapshot).anyMatch(RoleSnapshot::isRolloutBlocked);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.baton.agent.internal.watch;
 import io.baton.agent.internal.grpc.InboundCodec;
 import io.baton.agent.internal.protocol.Backoff;
 import io.baton.agent.internal.protocol.KnownLeader;
+import io.baton.agent.internal.protocol.stream.ClusterReplacement;
 import io.baton.agent.internal.runtime.LatestValueMailbox;
 import io.baton.agent.internal.runtime.SharedRuntime;
 import io.baton.agent.runtime.AgentRuntime;
@@ -49,6 +50,7 @@ public final class RunningGroupWatch implements GroupWatch {
   private final KnownCluster cluster;
   private final LatestValueMailbox<Runnable> mailbox;
   private final AddressSelector selector;
+  private final ClusterReplacement replacement;
   private final Consumer<KnownLeader> hintListener = this::onHint;
 
   /** The address to which the watch returns whenever it can, or an empty string. */
@@ -108,6 +110,7 @@ public final class RunningGroupWatch implements GroupWatch {
             settings.endpoints(),
             new SplittableRandom().nextInt(settings.endpoints().size()),
             this::hasConnection);
+    this.replacement = new ClusterReplacement(settings.endpoints());
     this.assembler = new GroupViewAssembler(settings.group());
     this.latest = GroupSnapshot.unknown(settings.group());
     this.stallCheckTask =
@@ -188,10 +191,12 @@ public final class RunningGroupWatch implements GroupWatch {
     }
     lastReceivedNanos = System.nanoTime();
     if (!cluster.admit(message.getSnapshot().getClusterId())) {
+      replacement.onForeignCluster(address, lastReceivedNanos);
       switchCoordinator(address + " belongs to another cluster");
       source.cancel("the coordinator belongs to another cluster", null);
       return;
     }
+    replacement.onOwnCluster();
     boolean fresh = !message.getMore() && message.getRevision() >= highestRevision;
     try {
       if (assembler.accept(message)) {
@@ -271,6 +276,7 @@ public final class RunningGroupWatch implements GroupWatch {
 
   private synchronized void onHint(KnownLeader hint) {
     if (hint.clusterId().equals(cluster.id())) {
+      replacement.onCoordinators(hint.coordinators());
       selector.discover(hint.coordinators(), hint.revision());
     }
   }
@@ -312,9 +318,14 @@ public final class RunningGroupWatch implements GroupWatch {
   }
 
   private synchronized void onStreamClosed(
-      ClientCall<?, ?> source, String reason, boolean compacted) {
+      ClientCall<?, ?> source, String reason, @Nullable ErrorCode code) {
     if (call == source) {
-      needsSnapshot |= compacted;
+      needsSnapshot |= code == ErrorCode.ERROR_CODE_COMPACTED;
+      if (code == ErrorCode.ERROR_CODE_WRONG_CLUSTER) {
+        replacement.onForeignCluster(address, System.nanoTime());
+      } else if (code == null) {
+        replacement.onUnreachable(address);
+      }
       switchCoordinator(address + ": " + reason);
     }
   }
@@ -351,12 +362,11 @@ public final class RunningGroupWatch implements GroupWatch {
     public void onClose(Status status, Metadata trailers) {
       runtime.errors().record(status.getCause());
       ErrorDetail detail = InboundCodec.detail(trailers);
-      boolean compacted = detail != null && detail.getCode() == ErrorCode.ERROR_CODE_COMPACTED;
       String description =
           detail == null
               ? status.getCode() + " " + status.getDescription()
               : InboundCodec.describe(detail);
-      onStreamClosed(watchCall, description, compacted);
+      onStreamClosed(watchCall, description, detail == null ? null : detail.getCode());
     }
   }
 
@@ -381,7 +391,11 @@ public final class RunningGroupWatch implements GroupWatch {
 
   @Override
   public boolean isBroken() {
-    return runtime.errors().isBroken();
+    return runtime.errors().isBroken() || isClusterReplaced();
+  }
+
+  private synchronized boolean isClusterReplaced() {
+    return replacement.isDetected(System.nanoTime());
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.takeover.Candidacy;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ final class RoleEndpointsTest {
   }
 
   @Test
-  void liveEndpointFailsOnlyIfACallbackIsStuck() {
+  void liveEndpointFailsForAStuckCallbackButNotForAnUnhealthyService() {
     assertThat(status(snapshot(0, true, true, true, Readiness.READY), "/live")).isEqualTo(503);
     assertThat(status(snapshot(0, false, false, false, Readiness.UNHEALTHY), "/live"))
         .isEqualTo(200);
@@ -102,6 +103,17 @@ final class RoleEndpointsTest {
         .isEqualTo(404);
   }
 
+  @Test
+  void liveAndReadyCoverAllGroups() {
+    RoleSnapshot stuck = snapshot(0, true, true, true, Readiness.READY);
+    RoleEndpoints endpoints =
+        new RoleEndpoints(
+            new TreeSet<>(Set.of("a", "b", "c")), group -> group.equals("b") ? stuck : ACTIVE);
+
+    assertThat(endpoints.respond("GET", URI.create("/live")).status()).isEqualTo(503);
+    assertThat(endpoints.respond("GET", URI.create("/ready")).status()).isEqualTo(200);
+  }
+
   private static int status(RoleSnapshot snapshot, String path) {
     return endpoints(snapshot, Set.of("jobs")).respond("GET", URI.create(path)).status();
   }
@@ -118,13 +130,14 @@ final class RoleEndpointsTest {
         epoch,
         epoch == 0 ? 0 : 900,
         stopping,
-        joined,
-        joined,
+        new RoleSnapshot.Contact(joined, joined, false, false),
         stuck,
         false,
         false,
         readiness,
         "it says \"hi\"",
+        false,
+        new Candidacy(null, "", false),
         epoch == 0 ? List.of() : List.of(new ActiveMember(0, 17, "a", "a:80", Map.of(), true)));
   }
 }

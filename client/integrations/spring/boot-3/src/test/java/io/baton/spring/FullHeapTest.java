@@ -108,6 +108,7 @@ final class FullHeapTest {
     eventually(a, "a health check", () -> !a.ask("checks").equals(checks));
     eventually(a, "a job", () -> !a.ask("runs").equals(runs));
     eventually(a, "/live", () -> ChildApplication.get(port, "/live").get().statusCode() == 200);
+    eventually(a, "the liveness", () -> a.ask("liveness").equals("CORRECT"));
   }
 
   private static boolean moveTo(TestCluster cluster, String member) {
@@ -126,7 +127,8 @@ final class FullHeapTest {
     await(what).atMost(ChildApplication.TIMEOUT).until(() -> condition.call() || isBroken(a));
   }
 
+  /** A callback that the full heap has delayed breaks the liveness too, but only for a while. */
   private static boolean isBroken(ChildApplication a) throws IOException {
-    return a.ask("liveness").equals("BROKEN");
+    return a.ask("liveness").equals("BROKEN") && a.ask("problems").contains("is broken");
   }
 }

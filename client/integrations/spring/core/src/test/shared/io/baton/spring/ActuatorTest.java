@@ -74,6 +74,30 @@ final class ActuatorTest {
   }
 
   @Test
+  @Tag(Tier.SLOW)
+  void theReadinessProbeWaitsForTheTrialOfARolloutButTheCandidacyDoesNot() {
+    instances.cluster.agent(GROUP, "a").rollout("v2", Duration.ofMinutes(2)).start();
+    instances.cluster.awaitActive(GROUP, "a");
+    ApplicationHealth health =
+        instances
+            .start(
+                "b",
+                beans -> {},
+                "baton.rollout=v2",
+                "baton.follow-health=readiness",
+                "management.endpoint.health.probes.enabled=true")
+            .getBean(ApplicationHealth.class);
+    instances.cluster.advanceTime(Duration.ofSeconds(30));
+    instances.cluster.awaitReady(GROUP, "b");
+    assertThat(health.status("readiness")).contains("OUT_OF_SERVICE");
+
+    instances.cluster.advanceTime(Duration.ofSeconds(90));
+    await()
+        .atMost(Diary.TIMEOUT)
+        .untilAsserted(() -> assertThat(health.status("readiness")).contains("UP"));
+  }
+
+  @Test
   void theRoleFollowsTheConfiguredHealthIndicator() {
     AtomicBoolean up = new AtomicBoolean(true);
     instances.start(

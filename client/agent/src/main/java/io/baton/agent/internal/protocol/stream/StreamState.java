@@ -61,6 +61,7 @@ public final class StreamState {
   private final ReconnectPolicy retries;
   private final ReconnectStagger stagger;
   private final StreamProblems problems;
+  private final ClusterReplacement replacement;
   private final KeepAliveSendTimes sendTimes = new KeepAliveSendTimes();
   private final CommitTimeout commitTimeout = new CommitTimeout();
   private Phase phase = Phase.CLOSED;
@@ -98,6 +99,7 @@ public final class StreamState {
             each -> connections().isConnected(each));
     this.stagger = new ReconnectStagger(context.random());
     this.retries = new ReconnectPolicy(context.random());
+    this.replacement = new ClusterReplacement(endpoints);
     this.problems = new StreamProblems(context.effects(), retries, leaders);
   }
 
@@ -262,6 +264,8 @@ public final class StreamState {
     leaders.discover(leader.coordinators(), leader.revision());
     leaders.setLeader(leader.term(), leader.address());
     commitTimeout.onResponse(now - lastReceivedAt);
+    replacement.onOwnCluster();
+    replacement.onCoordinators(leader.coordinators());
     welcomedAt = now;
     stagger.onWelcome(leader, now);
     refusals = 0;
@@ -287,6 +291,7 @@ public final class StreamState {
     if (closeReason instanceof StreamCloseReason.NotLeader foreign
         && session.isForeign(foreign.hint())) {
       scheduleReconnect(now, stake);
+      replacement.onForeignCluster(address, now);
       problems.onForeignCluster(address, foreign.hint().clusterId());
     } else if (closeReason instanceof StreamCloseReason.NotLeader elected
         && elected.isUnreadyLeader(address)) {
@@ -300,14 +305,22 @@ public final class StreamState {
       leaders.onFailure(address); // a new leader has begun a new round
       leaders.stopSkipping(notLeader.hint().address());
       scheduleReconnect(now, stake);
+      if (!notLeader.hint().clusterId().isEmpty()) {
+        replacement.onOwnCluster();
+      }
       problems.onRedirected(address, notLeader.hint().address());
     } else if (closeReason instanceof StreamCloseReason.Overloaded overloaded) {
       openAt = now + retries.delayAfterOverload(now, stake);
       problems.onOverloaded(address, overloaded.problem());
     } else if (closeReason instanceof StreamCloseReason.Broken broken) {
       scheduleReconnect(now, stake);
+      replacement.onUnreachable(address);
       problems.onBroken(address, broken);
     }
+  }
+
+  public boolean isClusterReplaced(long now) {
+    return replacement.isDetected(now);
   }
 
   private void recordWorking(long now) {
@@ -330,6 +343,9 @@ public final class StreamState {
     phase = Phase.CLOSED;
     leaders.onFailure(address);
     leaders.reset();
+    if (reason.code() == ProblemCode.WRONG_CLUSTER) {
+      replacement.onForeignCluster(address, now);
+    }
     boolean rejectedByAll = ++refusals >= leaders.known().size();
     refusals = rejectedByAll ? 0 : refusals;
     long delay = retries.delayAfterRejection();

@@ -20,6 +20,7 @@ public final class StartConfirmation {
   private long minimumNanos;
   private long requiredNanos;
   private boolean workDown;
+  private boolean setBack;
   private long workingSince = NEVER;
 
   public StartConfirmation(long trialNanos) {
@@ -57,8 +58,16 @@ public final class StartConfirmation {
     boolean failing = (workDown || unhealthy) && (trial || minimumNanos > 0);
     boolean idle = trial && obstacle == Obstacle.ROLE_NOT_REQUESTED;
     workingSince = failing || idle ? NEVER : Math.min(workingSince, now);
-    return !unconfirmed.isEmpty()
-        && unconfirmed.values().removeIf(startedAt -> now >= dueAt(startedAt));
+    boolean confirmed =
+        !unconfirmed.isEmpty()
+            && unconfirmed.values().removeIf(startedAt -> now >= dueAt(startedAt));
+    setBack = !unconfirmed.isEmpty() && (setBack || failing || idle);
+    return confirmed;
+  }
+
+  /** Returns whether a start is unconfirmed, and its work has not run throughout. */
+  public boolean isSetBack() {
+    return setBack;
   }
 
   public boolean isUnconfirmed(long epoch) {

@@ -27,6 +27,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     dead. Turn it off if child processes can outlive the application.
  * @param crashWitness Whether to start a small process that reports a crash of this instance, so
  *     that another one takes over without waiting for the TTL.
+ * @param rollout The ID of this release. With a new ID, passive instances are not ready until one
+ *     instance has passed a trial in the role.
+ * @param rolloutTrial How long an instance must be active without failure for its rollout ID to
+ *     pass.
  * @param checksWhileActive Whether health checks count only while this instance is active.
  * @param allowSpecCommands Whether commands in the group's spec may run here as health checks.
  * @param progress Loops that call GroupHandle.progress, each with the longest allowed pause between
@@ -49,6 +53,8 @@ public record ExtendedProperties(
     @DefaultValue("true") boolean locksFailFast,
     @DefaultValue("true") boolean detectDeadPredecessors,
     boolean crashWitness,
+    @DefaultValue("") String rollout,
+    @DefaultValue("10s") Duration rolloutTrial,
     boolean checksWhileActive,
     boolean allowSpecCommands,
     @DefaultValue Map<String, Duration> progress,

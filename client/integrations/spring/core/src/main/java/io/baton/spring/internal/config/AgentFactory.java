@@ -71,6 +71,9 @@ public final class AgentFactory {
         .locksFailFast(extended.locksFailFast())
         .activeDuringRelease(extended.activeDuringRelease())
         .expectRestart(extended.expectRestart());
+    if (!extended.rollout().isEmpty()) {
+      builder.rollout(extended.rollout(), extended.rolloutTrial());
+    }
     Optional.ofNullable(extended.margin()).ifPresent(builder::margin);
     // The agent computes these defaults itself, so they cannot be declared as constant defaults of
     // the properties.

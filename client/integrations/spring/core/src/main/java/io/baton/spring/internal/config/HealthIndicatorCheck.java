@@ -2,6 +2,7 @@ package io.baton.spring.internal.config;
 
 import io.baton.agent.health.Check;
 import io.baton.spring.ApplicationHealth;
+import io.baton.spring.internal.RolloutReadiness;
 import java.util.function.BooleanSupplier;
 import org.springframework.beans.factory.ObjectProvider;
 
@@ -33,7 +34,8 @@ final class HealthIndicatorCheck implements Check {
       throw new IllegalStateException("baton.follow-health requires Spring Boot Actuator");
     }
     String status =
-        actuator.status(path.split("/", -1)).orElse("not a known health indicator or group");
+        RolloutReadiness.ignoring(() -> actuator.status(path.split("/", -1)))
+            .orElse("not a known health indicator or group");
     if (!status.equals("UP")) {
       throw new IllegalStateException(path + " is " + status);
     }

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -13,7 +15,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Sets the application's liveness to BROKEN once an {@link Agent} or {@link GroupWatch} bean is
+ * Sets the application's liveness to BROKEN while an {@link Agent} or {@link GroupWatch} bean is
  * broken. It polls on a thread of its own, because the agent's threads may be what is broken.
  */
 public final class LivenessReporter
@@ -23,11 +25,14 @@ public final class LivenessReporter
   private final ApplicationContext context;
   private final Thread thread = new Thread(this::poll, "baton-liveness");
   private final List<BooleanSupplier> broken = new ArrayList<>();
+  private final @Nullable ApplicationAvailability availability;
+  private boolean reported;
   private volatile boolean closed;
 
   /** Creates a reporter, which starts after Spring Boot has set the liveness to CORRECT. */
   public LivenessReporter(ApplicationContext context) {
     this.context = context;
+    this.availability = context.getBeanProvider(ApplicationAvailability.class).getIfUnique();
   }
 
   @Override
@@ -50,14 +55,23 @@ public final class LivenessReporter
   private void poll() {
     while (!closed) {
       try {
-        if (broken.stream().anyMatch(BooleanSupplier::getAsBoolean)) {
-          AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
-          return;
-        }
+        report(broken.stream().anyMatch(BooleanSupplier::getAsBoolean));
       } catch (OutOfMemoryError e) {
         // The next round tries again.
       }
       LockSupport.parkNanos(POLL_NANOS);
+    }
+  }
+
+  /** A stuck callback may still return. Only this reporter's own verdict is then taken back. */
+  void report(boolean isBroken) {
+    AvailabilityChangeEvent<LivenessState> last =
+        availability == null ? null : availability.getLastChangeEvent(LivenessState.class);
+    boolean wasBroken = last == null ? reported : last.getState() == LivenessState.BROKEN;
+    if (isBroken != wasBroken && (isBroken || last == null || equals(last.getSource()))) {
+      AvailabilityChangeEvent.publish(
+          context, this, isBroken ? LivenessState.BROKEN : LivenessState.CORRECT);
+      reported = isBroken;
     }
   }
 
