@@ -35,6 +35,7 @@ import io.baton.simulation.invariant.OnlyLaterKeepalivesConfirm;
 import io.baton.simulation.invariant.OnlyOperatorsCrossZones;
 import io.baton.simulation.invariant.OnlyTheDeadAreReported;
 import io.baton.simulation.invariant.PeersKeepPromises;
+import io.baton.simulation.invariant.PlannedMovesKeepServing;
 import io.baton.simulation.invariant.PolicyIsRespected;
 import io.baton.simulation.invariant.ReleasesEndInTime;
 import io.baton.simulation.invariant.ReplacedDisksNeverCount;
@@ -158,6 +159,9 @@ public enum CoverageCase {
   OLD_STREAM_IGNORED(NewestStreamWins.class, "message on an older stream ignored"),
 
   PROMOTION_FAILED(CallbacksArePaired.class, "onActive failed"),
+  BROKEN_START(PlannedMovesKeepServing.class, "a broken member was promoted"),
+  RETURNED_TO_DRAINED(PlannedMovesKeepServing.class, "a slot returned to its drained holder"),
+  RETURNED_AFTER_TRIAL(PlannedMovesKeepServing.class, "a slot returned after a rollout's trial"),
   PROMOTION_TIMED_OUT(CallbacksArePaired.class, "onActive timed out"),
   ENDED_WHILE_STARTING(CallbacksArePaired.class, "lease ended while onActive was running"),
   RESIGNED(CallbacksArePaired.class, "holder resigned"),

@@ -70,7 +70,12 @@ public enum Feature {
    * connections are dropped silently. Without {@link #UPGRADES}, the cluster extends leases from
    * the start.
    */
-  GRAY_FAILURES(FeatureLevel.FIFTH);
+  GRAY_FAILURES(FeatureLevel.FIFTH),
+  /**
+   * In groups without replication, members fail when they are promoted or do not ask for the role,
+   * and restarts bring good and broken releases.
+   */
+  BROKEN_MEMBERS(FeatureLevel.FIFTH);
 
   private final int level;
 

@@ -35,6 +35,7 @@ import io.baton.simulation.invariant.NoEarlyExpiry;
 import io.baton.simulation.invariant.OneHolderPerSlot;
 import io.baton.simulation.invariant.OnlyLaterKeepalivesConfirm;
 import io.baton.simulation.invariant.PeersKeepPromises;
+import io.baton.simulation.invariant.PlannedMovesKeepServing;
 import io.baton.simulation.invariant.RestoredClustersWait;
 import io.baton.simulation.invariant.SiteFailsOverInTime;
 import io.baton.simulation.invariant.SlotIsFilledInTime;
@@ -97,6 +98,7 @@ public final class SimulationObserver {
   private final ReleaseTracker releases;
   private final OperatorCommands operatorCommands = new OperatorCommands();
   private final Roster roster;
+  private final PlannedMovesKeepServing moves;
   private final CausesAreTrue causes;
   private final ReplicaReports replicaReports;
   private final PeersKeepPromises peers = new PeersKeepPromises();
@@ -110,6 +112,7 @@ public final class SimulationObserver {
   SimulationObserver(SimulatedCluster cluster, boolean agentsHealthy) {
     this.cluster = cluster;
     this.roster = new Roster(cluster, operatorCommands);
+    this.moves = new PlannedMovesKeepServing(cluster, roster);
     this.causes = new CausesAreTrue(cluster, operatorCommands, roster);
     this.replicaReports = new ReplicaReports(roster);
     this.votes = new VotersKeepPromises(cluster);
@@ -151,6 +154,7 @@ public final class SimulationObserver {
         healthyMembers,
         uptime,
         siteFailovers,
+        moves,
         filled,
         expiries,
         isolatedLeader,
@@ -163,6 +167,10 @@ public final class SimulationObserver {
 
   public VotersKeepPromises votes() {
     return votes;
+  }
+
+  public PlannedMovesKeepServing moves() {
+    return moves;
   }
 
   public Roster roster() {
@@ -200,6 +208,7 @@ public final class SimulationObserver {
     leaseValidity.onRestored(restored, cluster.scheduler().now());
     roster.onRestored(restored);
     causes.onRestored();
+    moves.onRestored();
     policy.onRestored(restored, cluster);
     releases.onRestored(restored);
   }
@@ -341,6 +350,10 @@ public final class SimulationObserver {
     healthyMembers.onEvent(event, cluster.scheduler().now());
     policy.onEvent(event, by.state(), cluster);
     causes.onEvent(event, releases.held(event.epoch()));
+    moves.onEvent(event, by.state());
+    if (event.revision() == by.state().revision()) {
+      moves.check(by.state());
+    }
     trackRevocation(event, by);
     releases.onEvent(event, by.state());
     switch (event.type()) {

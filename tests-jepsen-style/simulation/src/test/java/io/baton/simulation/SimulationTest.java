@@ -70,6 +70,7 @@ final class SimulationTest {
           case UPGRADES -> CoverageCase.UPGRADED;
           case RESTORES -> HistoryEvent.Type.CLUSTER_RESTORED;
           case BUSY_COORDINATORS -> Fault.Kind.OVERLOAD;
+          case BROKEN_MEMBERS -> CoverageCase.BROKEN_START;
           case GRAY_FAILURES -> CoverageCase.EXTENDED;
         };
     return run.count(feature) > 0 && run.count(evidence) > 0;

@@ -191,6 +191,10 @@ final class ClusterChanges {
       replication.onDataPutFirst();
     }
     state.responses().sortAsRestored();
+    if (state.cluster().has(Feature.WORKING_SUCCESSORS)) {
+      // Members with rollout IDs may already be due their trials.
+      changes.unsettleAllGroups();
+    }
     if (state.cluster().has(Feature.GRACEFUL_RELEASES)) {
       // Agents learn from their assignments that the cluster now accepts graceful releases.
       for (Session session : state.sessions()) {

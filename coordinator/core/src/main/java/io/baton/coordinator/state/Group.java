@@ -4,10 +4,10 @@ import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
-import io.baton.coordinator.state.model.Rollout;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.replica.ReplicatedData;
 import io.baton.coordinator.state.spec.StateLimits;
+import io.baton.files.internal.MetadataKeys;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -123,7 +123,7 @@ public final class Group {
   }
 
   void put(Member member) {
-    if (member.isCurrent() && member.metadata().containsKey(Rollout.METADATA_KEY)) {
+    if (member.isCurrent() && member.metadata().containsKey(MetadataKeys.ROLLOUT)) {
       membersWithRolloutId.put(member.id(), member);
     } else {
       membersWithRolloutId.remove(member.id());

@@ -91,7 +91,7 @@ final class MoveChanges {
   /** Returns whether the move is planned, and is not meant to leave the slot free. */
   private boolean expectsSuccessor(Group group, Slot slot, ChangeCause cause) {
     return switch (cause) {
-      case SWITCHOVER, FAILBACK, REBALANCED, ROLLOUT -> true;
+      case SWITCHOVER, FAILBACK, REBALANCED, ROLLOUT, ROLE_UNUSED -> true;
       case DRAINED, SPEC_CHANGED ->
           !slot.target().isEmpty() || new GroupRules(state, group).expectsSuccessor(slot);
       default -> false;

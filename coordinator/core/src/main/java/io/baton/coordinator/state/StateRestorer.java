@@ -225,8 +225,8 @@ public final class StateRestorer {
             lease == null
                 ? 0
                 : old.requireSession(lease.session()).progress(slot.group()).position());
-    return slot.free(
-        new Slot.Handover("", 0, 0, ChangeCause.FREE_SLOT, "", position, false, false, null));
+    return slot.withMove(null)
+        .free(new Slot.Handover("", 0, 0, ChangeCause.FREE_SLOT, "", position, false, false, null));
   }
 
   /**

@@ -27,7 +27,6 @@ import io.baton.coordinator.state.model.OperatingState.WithheldFailovers;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.ReplicationProgress;
-import io.baton.coordinator.state.model.Rollout;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.policy.CrossZoneWait;
 import io.baton.coordinator.state.policy.PlacementExplanation;
@@ -36,6 +35,7 @@ import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.files.internal.MetadataKeys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -500,7 +500,7 @@ public final class Scenario {
     String dead = words.option("dead", "");
     String rollout = words.option("rollout", "");
     return JoinBuilder.of(session, group, member)
-        .with(rollout.isEmpty() ? Map.of() : Map.of(Rollout.METADATA_KEY, rollout))
+        .with(rollout.isEmpty() ? Map.of() : Map.of(MetadataKeys.ROLLOUT, rollout))
         .withReadiness(MemberReadiness.valueOf(words.word(4)))
         .as(words.option("incarnation", member + "-1"))
         .from(words.option("directory", ""))

@@ -89,6 +89,7 @@ public record FaultMix(List<Kind> kinds) {
       case RESTORES -> of(List.of(Kind.RESTORE, Kind.RESTORE));
       case BUSY_COORDINATORS -> of(Collections.nCopies(5, Kind.OVERLOAD));
       case GRAY_FAILURES -> of(GRAY, GRAY);
+      case BROKEN_MEMBERS -> of(List.of(Kind.SWITCHOVER, Kind.SWITCHOVER));
       case LOCKS, JOBS, WITNESSES, OLD_AGENTS, UPGRADES -> of();
     };
   }

@@ -96,7 +96,7 @@ public final class RollingUpgrades {
     this.lowest =
         scenario.features().stream()
             .filter(each -> each != Feature.HANDOVERS && each != Feature.WITNESSES)
-            .filter(each -> each != Feature.GRAY_FAILURES || !scenario.has(Feature.UPGRADES))
+            .filter(each -> each.level() < FeatureLevel.FIFTH || !scenario.has(Feature.UPGRADES))
             .mapToInt(Feature::level)
             .max()
             .orElse(FeatureLevel.FIRST);

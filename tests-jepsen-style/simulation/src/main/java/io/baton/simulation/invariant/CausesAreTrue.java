@@ -12,6 +12,7 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.LeaseWork;
 import io.baton.simulation.node.SimSlot;
@@ -216,6 +217,8 @@ public final class CausesAreTrue extends Invariant {
       case DRAINED -> roster.isDrained(group, event.member());
       case UNHEALTHY -> roster.is(MemberReadiness.UNHEALTHY, group, event.member());
       case FAILBACK -> spec.failover().failback() == FailoverPolicy.Failback.PREFERRED;
+      case ROLLOUT -> cluster.has(Feature.BROKEN_MEMBERS);
+      case ROLE_UNUSED -> !roster.wantsRole(group, event.member());
       case REBALANCED -> spec.mode() == GroupMode.SHARDED;
       case SPEC_CHANGED ->
           Roster.hasNegativePriority(spec, event.member()) || event.slot() >= spec.slots();

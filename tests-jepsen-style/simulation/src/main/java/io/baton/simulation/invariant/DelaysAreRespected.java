@@ -90,7 +90,8 @@ public final class DelaysAreRespected extends Invariant {
       case LEASE_GRANTED -> onLeaseGranted(event, slot, spec, cluster);
       case LEASE_STARTED -> losses.remove(slot);
       case LEASE_REVOKED, LEASE_RELEASE_REQUESTED -> {
-        if (LeaseMoveClassifier.startsMove(event)) {
+        if (LeaseMoveClassifier.startsMove(event)
+            && !cluster.observer().moves().rejectsSuccessor(event)) {
           onMoveStarted(event, cluster);
         }
       }
@@ -132,7 +133,9 @@ public final class DelaysAreRespected extends Invariant {
     }
     ChangeCause cause = event.cause();
     boolean begins = !unfinished.isApproved(slot) && canStartCoolDown(unfinished.pending(slot));
-    if (LeaseMoveClassifier.isFailure(cause) && begins) {
+    if (LeaseMoveClassifier.isFailure(cause)
+        && begins
+        && !cluster.observer().moves().isOpen(event)) {
       startCoolDown(event, slot, now + minimumNanos(spec.failover().coolDownMillis()));
     }
   }

@@ -68,6 +68,7 @@ public final class EnoughStayActive extends Invariant {
         LeaseState lease = group.leases.get(event.slot());
         if (lease != null
             && LeaseMoveClassifier.startsMove(event)
+            && !cluster.observer().moves().rejectsSuccessor(event)
             && isOptionalMove(event.cause(), isUnwanted(spec, event.member()))) {
           checkMove(event, group, spec, lease, cluster);
         }

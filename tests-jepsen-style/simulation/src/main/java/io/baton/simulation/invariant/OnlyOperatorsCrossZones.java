@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Checks, from the history, that with manual cross-zone failover a slot leaves the zone of its last
  * holder only by a failover or switchover to that member, a failover without a target, or a drain
  * of the zone. The first grant must be in the most preferred zone. In any group, a member of a
- * drained zone gets no lease, except when it regains its slot after an aborted handover.
+ * drained zone gets no lease, except when it regains its slot after an aborted handover. The return
+ * after a failed handover belongs to the operator's command.
  */
 public final class OnlyOperatorsCrossZones extends Invariant {
   private final Set<String> drainedZones = new HashSet<>();
@@ -81,6 +82,9 @@ public final class OnlyOperatorsCrossZones extends Invariant {
     String to = reported.isEmpty() ? "the unknown zone of " + member : reported;
     String last = lastZones.put(slot, to);
     String approved = approvals.remove(slot);
+    if (cluster.observer().moves().isReturn(event)) {
+      return;
+    }
     boolean regained =
         event.cause() == ChangeCause.HANDOVER_ABORTED
             && member.equals(event.details().get("previous"));

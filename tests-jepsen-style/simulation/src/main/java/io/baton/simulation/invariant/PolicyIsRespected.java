@@ -19,7 +19,8 @@ import java.util.Set;
  * Checks, from the history, that every grant respects the operators' commands and the group's spec:
  *
  * <ul>
- *   <li>A drained member gets no lease, except when it regains its slot after an aborted handover.
+ *   <li>A drained member gets no lease, except when it regains its slot after an aborted or failed
+ *       handover.
  *   <li>While a group is paused, flapping (it has had too many failovers within its flap window) or
  *       waiting for an operator, no member gets a slot that another member lost, unless an operator
  *       approves it.
@@ -59,7 +60,11 @@ public final class PolicyIsRespected extends Invariant {
       case GROUP_ACKNOWLEDGED -> flapping.remove(group);
       case GROUP_REMOVED -> onGroupRemoved(group);
       case LEASE_GRANTED -> checkGrant(event, slot, spec, host, cluster);
-      case LEASE_RELEASE_REQUESTED, LEASE_REVOKED -> checkMove(event, slot, spec);
+      case LEASE_RELEASE_REQUESTED, LEASE_REVOKED -> {
+        if (!cluster.observer().moves().rejectsSuccessor(event)) {
+          checkMove(event, slot, spec);
+        }
+      }
       case LEASE_ENDED -> holders.remove(slot);
       default -> {}
     }
@@ -96,7 +101,9 @@ public final class PolicyIsRespected extends Invariant {
     String to = event.member();
     boolean regained =
         event.cause() == ChangeCause.HANDOVER_ABORTED && to.equals(event.details().get("previous"));
-    if (!regained && (drained.contains(slot.group() + "/" + to) || drainedHosts.contains(host))) {
+    if (!regained
+        && !cluster.observer().moves().isReturn(event)
+        && (drained.contains(slot.group() + "/" + to) || drainedHosts.contains(host))) {
       recordViolation(slot + " was granted to " + to + ", which is drained");
     }
     boolean holdsAnother =
@@ -108,7 +115,9 @@ public final class PolicyIsRespected extends Invariant {
     }
     String reason = reasonToWait(event, slot, spec);
     boolean approved = unfinished.isApproved(slot);
-    boolean continuesHandover = unfinished.pending(slot) == PendingHandovers.Reason.UNDER_WAY;
+    boolean continuesHandover =
+        cluster.observer().moves().isOpen(event)
+            || unfinished.pending(slot) == PendingHandovers.Reason.UNDER_WAY;
     if (!approved && !continuesHandover && !reason.isEmpty()) {
       recordViolation(
           slot + " was granted to " + to + " automatically (" + event.cause() + "), " + reason);

@@ -36,7 +36,8 @@ public final class SharesAreFair {
     boolean guaranteed =
         spec.mode() == GroupMode.SHARDED
             && spec.failover().kind() == FailoverPolicy.Kind.AUTOMATIC
-            && preference.maxLag() == Preference.ANY_LAG;
+            && preference.maxLag() == Preference.ANY_LAG
+            && group.membersWithRolloutId().isEmpty();
     if (!guaranteed) {
       return null;
     }

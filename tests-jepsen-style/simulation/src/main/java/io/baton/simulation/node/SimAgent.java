@@ -26,6 +26,7 @@ import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.protocol.stream.Connections;
+import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.CoverageCase;
@@ -42,7 +43,6 @@ import io.baton.simulation.tracking.AcknowledgedRenewals;
 import io.baton.simulation.tracking.ConfirmationTracker;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -78,6 +78,7 @@ public final class SimAgent implements SimMachine {
   private long streamNumber;
   private MachineSuspension suspension;
   private SimWork work;
+  private SimProgram program;
   private SimCallbacks callbacks;
   private ConfirmationTracker confirmations = new ConfirmationTracker();
   private AcknowledgedRenewals renewals = new AcknowledgedRenewals();
@@ -121,6 +122,7 @@ public final class SimAgent implements SimMachine {
     this.suspension = new MachineSuspension(cluster);
     this.work = newWork();
     this.callbacks = newCallbacks();
+    this.program = new SimProgram(cluster, this);
     this.core = newCore();
     this.wakeAlarm = newWakeAlarm();
   }
@@ -189,7 +191,7 @@ public final class SimAgent implements SimMachine {
             setup.directory,
             setup.directory.isEmpty() ? List.of() : provenDead(),
             id + ":80",
-            Map.of(),
+            program.metadata(),
             setup.location,
             Readiness.READY,
             multiSlot,
@@ -231,6 +233,7 @@ public final class SimAgent implements SimMachine {
       callbacks.surroundWith(replica.callbackSteps());
     }
     runStep(process, () -> core.start(currentInstant()));
+    program.start();
     if (cluster.wantsLocks()) {
       locks.keepClaiming();
     }
@@ -506,6 +509,10 @@ public final class SimAgent implements SimMachine {
         process, () -> core.setReadiness(currentInstant(), setup.group, readiness, "simulated"));
   }
 
+  void report(ReportedObstacle obstacle) {
+    runStep(() -> core.setObstacle(currentInstant(), setup.group, obstacle));
+  }
+
   /** Reports the service's replication progress. */
   void report(MemberProgress progress) {
     runStep(process, () -> core.setProgress(currentInstant(), setup.group, progress));
@@ -517,6 +524,10 @@ public final class SimAgent implements SimMachine {
         () ->
             core.setReplica(
                 currentInstant(), setup.group, update, result.readiness(), result.detail()));
+  }
+
+  void confirmAfter(long nanos) {
+    runStep(() -> core.confirmAfter(currentInstant(), setup.group, nanos));
   }
 
   void claim(LockClaim.Terms terms, Runnable onChange, Consumer<LockClaim> onClaimed) {
@@ -656,6 +667,7 @@ public final class SimAgent implements SimMachine {
     renewals = new AcknowledgedRenewals();
     closingSince = Long.MAX_VALUE;
     restartsWhenClosed = false;
+    program = new SimProgram(cluster, this);
     core = newCore();
     wakeAlarm = newWakeAlarm();
     start();
@@ -666,8 +678,10 @@ public final class SimAgent implements SimMachine {
   private final class CallbackListener implements SimCallbacks.Listener {
     @Override
     public void returned(LeaseLifecycle first, CallbackType type, @Nullable String error) {
+      String outcome =
+          error == null && type == CallbackType.ON_ACTIVE ? program.finishStart(first) : error;
       core.onCallbackReturned(
-          currentInstant(), setup.group, first.slot(), first.epoch(), type, error);
+          currentInstant(), setup.group, first.slot(), first.epoch(), type, outcome);
     }
 
     @Override

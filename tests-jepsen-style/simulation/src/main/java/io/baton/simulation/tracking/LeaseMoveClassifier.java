@@ -60,6 +60,8 @@ public final class LeaseMoveClassifier {
   /** Returns whether the coordinators begin such a move without an operator's command. */
   public static boolean isAutomatic(@Nullable ChangeCause cause) {
     return cause == ChangeCause.FAILBACK
+        || cause == ChangeCause.ROLLOUT
+        || cause == ChangeCause.ROLE_UNUSED
         || cause == ChangeCause.REBALANCED
         || cause == ChangeCause.UNHEALTHY;
   }
@@ -67,6 +69,8 @@ public final class LeaseMoveClassifier {
   /** Returns whether a move with this cause waits for a holder that handles release requests. */
   public static boolean isPlanned(@Nullable ChangeCause cause) {
     return cause == ChangeCause.SWITCHOVER
+        || cause == ChangeCause.ROLLOUT
+        || cause == ChangeCause.ROLE_UNUSED
         || cause == ChangeCause.DRAINED
         || cause == ChangeCause.FAILBACK
         || cause == ChangeCause.REBALANCED

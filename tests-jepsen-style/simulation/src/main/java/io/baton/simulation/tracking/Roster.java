@@ -31,6 +31,7 @@ public final class Roster {
   private final OperatorCommands commands;
   private final Map<String, GroupSpec> specs = new HashMap<>();
   private final Map<String, Membership> members = new HashMap<>();
+  private final Map<Long, String> obstacles = new HashMap<>();
   private final Set<String> drainedMembers = new HashSet<>();
   private final Set<String> drainedHosts = new HashSet<>();
   private final Set<String> drainedZones = new HashSet<>();
@@ -61,6 +62,10 @@ public final class Roster {
       case READINESS_CHANGED ->
           members.computeIfPresent(
               member, (id, old) -> new Membership(old.joinRevision, readiness));
+      case OBSTACLE_CHANGED ->
+          obstacles.put(
+              joinRevision(event.group(), event.member()),
+              event.details().getOrDefault("obstacle", ""));
       case MEMBER_GONE -> members.remove(member);
       case MEMBER_DRAINED -> drainedMembers.add(member);
       case MEMBER_UNDRAINED -> drainedMembers.remove(member);
@@ -148,12 +153,21 @@ public final class Roster {
 
   /** Returns whether nothing but its data or its zone can keep the member from a free slot. */
   public boolean isEligible(String group, String member) {
-    Peers list = peers.get(group);
     return is(MemberReadiness.READY, group, member)
         && !isDrained(group, member)
         && !hasNegativePriority(spec(group), member)
-        && (list == null
-            || (list.members.contains(member) && joinRevision(group, member) < list.revision));
+        && isAllowedByPeers(group, member);
+  }
+
+  public boolean isAllowedByPeers(String group, String member) {
+    Peers list = peers.get(group);
+    return list == null
+        || (list.members.contains(member) && joinRevision(group, member) < list.revision);
+  }
+
+  /** Returns whether the member has not reported that its program ignores the role. */
+  public boolean wantsRole(String group, String member) {
+    return !"ROLE_NOT_REQUESTED".equals(obstacles.get(joinRevision(group, member)));
   }
 
   public static boolean hasNegativePriority(GroupSpec spec, String member) {

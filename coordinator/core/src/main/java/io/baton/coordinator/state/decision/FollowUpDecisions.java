@@ -64,7 +64,7 @@ public final class FollowUpDecisions {
     if (!withdrawals.isEmpty()) {
       return withdrawals;
     }
-    List<Event> events = MoveReturns.revokeFailedSuccessors(rules);
+    List<Event> events = MoveReturns.stopFailedSuccessors(rules);
     if (events.isEmpty()) {
       events = rules.spec().mode().isSharded() ? ShardRebalancer.next(rules) : grantOrMove(rules);
     }

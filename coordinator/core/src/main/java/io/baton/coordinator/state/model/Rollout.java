@@ -2,8 +2,6 @@ package io.baton.coordinator.state.model;
 
 /** What a group knows about a rollout ID that has had a trial, or is having one. */
 public record Rollout(String id, State state) {
-  /** The key of the member's metadata that holds its rollout ID. */
-  public static final String METADATA_KEY = "baton.rollout";
 
   /** The standing of a rollout ID. */
   public enum State {

@@ -105,7 +105,10 @@ public final class LeaseMoves {
     if (unused != null) {
       return unused;
     }
-    if (holder == null || lease.isPinned() || lease.unconfirmed() || awaitsFollower()) {
+    if (holder == null
+        || lease.isPinned()
+        || rules.members().takeover().isAboutToConfirm(lease)
+        || awaitsFollower()) {
       return moveIfUnhealthy(slot, lease);
     }
     if (rules.members().mayBeTakenByDrain(holder)) {

@@ -37,10 +37,10 @@ public final class MoveReturns {
   }
 
   /**
-   * Returns the revocations of successors that have shown, before confirming, that they do not
+   * Returns the events that stop successors that have shown, before confirming, that they do not
    * work.
    */
-  public static List<Event> revokeFailedSuccessors(GroupRules rules) {
+  public static List<Event> stopFailedSuccessors(GroupRules rules) {
     List<Event> events = new ArrayList<>();
     for (Slot slot : rules.group().slots().values()) {
       Lease lease = slot.lease();
@@ -55,8 +55,8 @@ public final class MoveReturns {
       if (holder.readiness() == MemberReadiness.UNHEALTHY) {
         events.add(
             LeaseTerminations.revoke(lease, ChangeCause.UNHEALTHY, "", holder.readinessDetail()));
-      } else if (!holder.wantsRole() && former.wantsRole()) {
-        events.add(LeaseTerminations.revoke(lease, ChangeCause.ROLE_UNUSED, "", ""));
+      } else if (!holder.wantsRole() && former.wantsRole() && !lease.isPinned()) {
+        events.add(LeaseTerminations.move(rules.group(), lease, ChangeCause.ROLE_UNUSED, ""));
       }
     }
     return events;

@@ -7,6 +7,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Rollout;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.Feature;
+import io.baton.files.internal.MetadataKeys;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -32,7 +33,7 @@ public final class RolloutRules {
     return member != null
             && state.cluster().has(Feature.WORKING_SUCCESSORS)
             && group.replication() == null
-        ? member.metadata().getOrDefault(Rollout.METADATA_KEY, "")
+        ? member.metadata().getOrDefault(MetadataKeys.ROLLOUT, "")
         : "";
   }
 

@@ -21,7 +21,7 @@ public final class RolloutTrials {
         || rules.spec().mode().hasSlotPerMember()
         || !rules.mayMoveAutomatically()
         || rules.countMovingSlots() > 0
-        || rules.group().leases().anyMatch(Lease::unconfirmed)) {
+        || rules.group().leases().anyMatch(rules.members().takeover()::isAboutToConfirm)) {
       return List.of();
     }
     for (GroupRules zone : rules.forEachZone()) {
@@ -29,7 +29,7 @@ public final class RolloutTrials {
           rules
               .group()
               .leases()
-              .filter(each -> each.works() && !rules.isSurplus(each.slot()))
+              .filter(each -> each.started() && !rules.isSurplus(each.slot()))
               .filter(each -> rules.forSlot(rules.slotOf(each)).equals(zone))
               .findFirst()
               .orElse(null);

@@ -92,11 +92,14 @@ final class SlotReleases {
   }
 
   private boolean isTakenByDrain(Member holder, Lease lease) {
-    return !lease.isPinned() && !lease.unconfirmed() && waitsForDrain(holder);
+    return !lease.isPinned()
+        && !rules.members().takeover().isAboutToConfirm(lease)
+        && waitsForDrain(holder);
   }
 
   private boolean isOnTrial(Lease lease) {
-    return !lease.works() && rules.members().takeover().needsConfirmation(lease);
+    TakeoverRules takeover = rules.members().takeover();
+    return lease.started() ? takeover.isAboutToConfirm(lease) : takeover.needsConfirmation(lease);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.PendingDelay;
 import java.util.Objects;
@@ -71,5 +72,11 @@ public final class TakeoverRules {
     Member holder = group.holder(lease);
     return Objects.requireNonNull(group.slots().get(lease.slot())).move() != null
         || (holder != null && rollouts.isUnproven(holder));
+  }
+
+  /** Returns whether a confirmation is on its way, for which automatic planned moves wait. */
+  boolean isAboutToConfirm(Lease lease) {
+    Member holder = lease.unconfirmed() ? group.holder(lease) : null;
+    return holder != null && holder.wantsRole() && holder.readiness() != MemberReadiness.UNHEALTHY;
   }
 }

@@ -1,0 +1,127 @@
+package io.baton.simulation.node;
+
+import io.baton.agent.internal.protocol.LeaseLifecycle;
+import io.baton.agent.internal.protocol.takeover.Obstacle;
+import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.files.internal.MetadataKeys;
+import io.baton.simulation.Feature;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.platform.SimProcess;
+import io.baton.simulation.platform.SimScheduler;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The program of one process, for {@link Feature#BROKEN_MEMBERS}. It can have a flaw, which comes
+ * with its release or lasts for a while, and which mostly shows only when the member is promoted.
+ */
+final class SimProgram {
+  private static final long CONFIRM_NANOS = 2 * SimScheduler.SECOND;
+  private static final long RELEASE_INTERVAL = 70 * SimScheduler.SECOND;
+  private static final List<Flaw> FLAWS_OF_RELEASES =
+      List.of(Flaw.NONE, Flaw.THROWS, Flaw.NONE, Flaw.EXITS_SOON, Flaw.NONE, Flaw.DIES_SOON);
+
+  private final SimulatedCluster cluster;
+  private final SimAgent agent;
+  private final SimProcess process;
+  private final boolean enabled;
+  private final long release;
+  private Flaw passingFlaw = Flaw.NONE;
+
+  private enum Flaw {
+    NONE,
+    THROWS,
+    EXITS_SOON,
+    DIES_SOON,
+    FAILS_STANDBY_CHECK,
+    IGNORES_ROLE
+  }
+
+  SimProgram(SimulatedCluster cluster, SimAgent agent) {
+    this.cluster = cluster;
+    this.agent = agent;
+    this.process = agent.process();
+    this.enabled =
+        cluster.has(Feature.BROKEN_MEMBERS)
+            && !cluster.isReplicated(agent.group())
+            && cluster.upgrades().supportedLevel(agent.id()) >= FeatureLevel.FIFTH;
+    this.release = cluster.scheduler().now() / RELEASE_INTERVAL;
+  }
+
+  /** Returns the member's metadata, which has a rollout ID in every other run. */
+  Map<String, String> metadata() {
+    return enabled && cluster.seed() % 2 == 0
+        ? Map.of(MetadataKeys.ROLLOUT, "r" + release)
+        : Map.of();
+  }
+
+  void start() {
+    if (enabled) {
+      agent.confirmAfter(CONFIRM_NANOS);
+      changeFlawLater();
+    }
+  }
+
+  private void changeFlawLater() {
+    afterMillis(
+        5_000,
+        40_000,
+        () -> {
+          boolean breaks = cluster.faults().allowsSlowWork() && cluster.random().nextBoolean();
+          passingFlaw =
+              breaks ? Flaw.values()[cluster.random().nextInt(Flaw.values().length)] : Flaw.NONE;
+          agent.report(
+              switch (passingFlaw) {
+                case FAILS_STANDBY_CHECK ->
+                    new ReportedObstacle(Obstacle.CANNOT_START, "simulated");
+                case IGNORES_ROLE -> new ReportedObstacle(Obstacle.ROLE_NOT_REQUESTED, "simulated");
+                default -> ReportedObstacle.NONE;
+              });
+          changeFlawLater();
+        });
+  }
+
+  /** Returns the error with which {@code onActive} ends, or null. The work may still fail soon. */
+  @Nullable String finishStart(LeaseLifecycle lease) {
+    Flaw flaw =
+        passingFlaw != Flaw.NONE
+            ? passingFlaw
+            : FLAWS_OF_RELEASES.get((int) (release % FLAWS_OF_RELEASES.size()));
+    if (!enabled
+        || !cluster.faults().allowsSlowWork()
+        || flaw == Flaw.NONE
+        || flaw == Flaw.IGNORES_ROLE) {
+      return null;
+    }
+    cluster.observer().moves().onBrokenStart(lease.epoch());
+    switch (flaw) {
+      case EXITS_SOON -> afterMillis(1, 1_500, agent::fail);
+      case DIES_SOON ->
+          afterMillis(
+              1,
+              1_500,
+              () -> {
+                agent.crash();
+                cluster.scheduler().after(SimScheduler.SECOND, agent::restart);
+              });
+      default -> {
+        return "broken";
+      }
+    }
+    return null;
+  }
+
+  private void afterMillis(int min, int max, Runnable action) {
+    cluster
+        .scheduler()
+        .after(
+            cluster.random().nextInt(min, max) * SimScheduler.MILLI,
+            () -> {
+              if (process.alive()) {
+                action.run();
+              }
+            });
+  }
+}
