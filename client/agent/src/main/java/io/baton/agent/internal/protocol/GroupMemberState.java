@@ -14,6 +14,7 @@ import io.baton.agent.internal.protocol.lock.OutageTracker;
 import io.baton.agent.internal.protocol.mode.SingleActiveRule;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.takeover.Candidacy;
+import io.baton.agent.internal.protocol.takeover.Obstacle;
 import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import io.baton.agent.internal.protocol.takeover.Standing;
 import io.baton.agent.internal.protocol.takeover.StartConfirmation;
@@ -130,6 +131,11 @@ final class GroupMemberState {
     }
     demoteNanos = membership.demoteNanos();
     standing = assignment.standing();
+    if (reportedState.obstacle().isPresent() && standing.obstacle() == Obstacle.NONE) {
+      // Clusters below feature level 5 ignore obstacles, and send an assignment when they are
+      // raised.
+      membership.reportAgain();
+    }
     singleActive.onAssignment(
         assignment.joinRevision(),
         assignment.maxActive(),

@@ -84,6 +84,19 @@ class StartConfirmationTest {
     assertThat(script.lastReport().obstacle()).isEqualTo(UNUSED);
   }
 
+  @Test
+  void anObstacleIsRepeatedOnceTheClusterCanRecordIt() {
+    script.core.setObstacle(script.now(), GROUP, UNUSED);
+    script.joined();
+    script.receive(script.assignment());
+    script.advanceRenewing(5_000);
+    var ignored = script.lastReport();
+
+    script.receive(script.assignment());
+
+    assertThat(script.lastReport()).isNotSameAs(ignored);
+  }
+
   private void activate(Rollout rollout) {
     script.standing = new Standing(Obstacle.NONE, rollout);
     script.joined().activate(LEASE.epoch());
