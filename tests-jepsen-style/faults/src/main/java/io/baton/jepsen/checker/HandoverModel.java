@@ -3,6 +3,7 @@ package io.baton.jepsen.checker;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -28,6 +29,9 @@ final class HandoverModel {
           "HANDOVER_ABORTED",
           "UNHEALTHY");
 
+  private static final Set<String> PLANNED =
+      Set.of("SWITCHOVER", "DRAINED", "FAILBACK", "REBALANCED", "SPEC_CHANGED");
+
   /** A lease whose end has not appeared in the history yet. */
   private record HeldLease(long session, long epoch, boolean started) {}
 
@@ -48,15 +52,27 @@ final class HandoverModel {
   private final Map<SlotName, HeldLease> held = new HashMap<>();
   private final Map<SlotName, LostLease> losses = new HashMap<>();
 
+  /** The session that a planned move has stopped, until a holder confirms its start. */
+  private final Map<SlotName, Long> movedFrom = new HashMap<>();
+
   /** Processes an event. For a grant, call this after all queries about that grant. */
   void onEvent(ObservedEvent change) {
     SlotName slot = change.name();
     switch (change.type()) {
       case "FAILOVER_APPROVED" -> approved.add(slot);
       case ObservedEvent.GRANT -> onGrant(change);
-      case "LEASE_STARTED" -> {
+      case "LEASE_REVOKED" -> {
+        HeldLease lease = held.get(slot);
+        if (lease != null && lease.started && PLANNED.contains(change.cause())) {
+          movedFrom.put(slot, lease.session);
+        }
+      }
+      case "LEASE_STARTED", "LEASE_CONFIRMED" -> {
         known.add(slot);
-        inProgress.remove(slot);
+        if (!change.details().containsKey("unconfirmed")) {
+          inProgress.remove(slot);
+          movedFrom.remove(slot);
+        }
         losses.remove(slot);
         held.computeIfPresent(slot, (s, lease) -> new HeldLease(lease.session, lease.epoch, true));
       }
@@ -95,6 +111,7 @@ final class HandoverModel {
   private void clear(Predicate<SlotName> filter) {
     approved.removeIf(filter);
     known.removeIf(filter);
+    movedFrom.keySet().removeIf(filter);
     inProgress.removeIf(filter);
     held.keySet().removeIf(filter);
     losses.keySet().removeIf(filter);
@@ -123,6 +140,11 @@ final class HandoverModel {
   /** Returns whether the grant continues a handover in progress with another member. */
   boolean isResumed(ObservedEvent grant) {
     return inProgress.contains(grant.name());
+  }
+
+  /** Returns whether the grant ends a failed planned move, by returning the slot. */
+  boolean isReturn(ObservedEvent grant) {
+    return Objects.equals(movedFrom.get(grant.name()), grant.session());
   }
 
   /** Returns whether the history shows who held the slot before. */

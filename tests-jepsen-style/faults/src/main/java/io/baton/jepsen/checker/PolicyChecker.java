@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * Checks the grants and revocations in the history against the failover policy, in revision order:
  *
  * <ul>
- *   <li>A drained member is never granted a lease.
+ *   <li>A drained member is granted a lease only if its handover was aborted or has failed.
  *   <li>A slot does not move automatically while it waits for an operator: during a pause, if
  *       failover is manual or in observe mode, or after the flap budget is exhausted.
  *   <li>During a cool-down, no lease is moved that could have stayed with its holder.
@@ -206,6 +206,7 @@ public final class PolicyChecker {
     boolean regained =
         change.cause().equals("HANDOVER_ABORTED") && change.member().equals(change.previous());
     if (!regained
+        && !handovers.isReturn(change)
         && (drained.contains(change.group() + "/" + change.member())
             || drainedHosts.contains(hosts.getOrDefault(change.member(), "")))) {
       violations.add(describe(change) + " was granted although the member is drained");

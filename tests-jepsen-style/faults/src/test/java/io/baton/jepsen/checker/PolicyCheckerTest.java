@@ -48,6 +48,22 @@ final class PolicyCheckerTest {
   }
 
   @Test
+  void aSlotMayReturnToADrainedMemberOnlyUntilAHolderWorks() {
+    granted("g", "m1", 0, "FREE_SLOT", "");
+    started("g", "m1");
+    happened("MEMBER_DRAINED", "g", "m1");
+    revoked("g", "m1", 0, "DRAINED");
+    slot("LEASE_ENDED", "g", "m1", 0, "STOPPED");
+    granted("g", "m1", 0, "DRAINED", "m1");
+    assertThat(policy.violations()).isEmpty();
+
+    started("g", "m1");
+    slot("LEASE_ENDED", "g", "m1", 0, "STOPPED");
+    granted("g", "m1", 0, "LAPSED", "m1");
+    assertThat(policy.violations()).singleElement().asString().endsWith("the member is drained");
+  }
+
+  @Test
   void aDrainEndsWithAnUndrainOrTheRemovalOfTheGroup() {
     happened("MEMBER_DRAINED", "g", "m1");
     happened("MEMBER_UNDRAINED", "g", "m1");

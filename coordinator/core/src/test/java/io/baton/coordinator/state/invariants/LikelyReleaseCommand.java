@@ -9,9 +9,12 @@ import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.StopRecord;
+import io.baton.coordinator.state.spec.Feature;
 import java.util.List;
 import java.util.Objects;
 
@@ -31,6 +34,19 @@ final class LikelyReleaseCommand {
     long session = lease.session();
     int slot = lease.slot();
     long epoch = dice.maybeOffByOne(lease.epoch());
+    if (state.cluster().has(Feature.WORKING_SUCCESSORS)
+        && !group.members().isEmpty()
+        && dice.oneIn(4)) {
+      Member member = dice.pick(List.copyOf(group.members().values()));
+      Obstacle.Kind kind = dice.pick(Obstacle.Kind.CANNOT_START, Obstacle.Kind.ROLE_NOT_REQUESTED);
+      return lease.works() || dice.oneIn(3)
+          ? new AgentCommand.SetObstacle(
+              member.session(),
+              name,
+              member.joinRevision(),
+              dice.oneIn(2) ? null : new Obstacle(kind, "drawn"))
+          : new AgentCommand.Started(session, name, slot, epoch, !lease.started());
+    }
     if (!lease.started() && !lease.isLeaving()) {
       return new AgentCommand.Started(session, name, slot, epoch);
     }
