@@ -16,6 +16,8 @@ final class LocalApiOptionsTest {
       assertRefused(cluster, "--api --epoch-file=epoch", "with --epoch-file");
       assertRefused(cluster, "--api-socket=api.sock", "need --api");
       assertRefused(cluster, "--role-optional", "need --api");
+      assertRefused(cluster, "--api --rollout-trial=5s", "needs --rollout");
+      assertRefused(cluster, "--api --standby-check-timeout=5s", "needs --standby-check");
     }
   }
 

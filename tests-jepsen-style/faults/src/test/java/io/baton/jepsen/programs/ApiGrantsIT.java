@@ -49,6 +49,9 @@ final class ApiGrantsIT extends ApiTestBase {
     await("the run ends").until(() -> job("dies").getOutcome() != JobOutcome.JOB_OUTCOME_RUNNING);
     assertThat(job("dies").getOutcome()).isEqualTo(JobOutcome.JOB_OUTCOME_INTERRUPTED);
     assertThat(log("a")).doesNotContain("; killed");
+
+    // The active member uses only locks and jobs, so it gives way to one that wants the role.
+    worker("b", "wantsRole", COOPERATE, "working");
   }
 
   private void run(String member, String job, String due, String result) throws Exception {

@@ -148,7 +148,6 @@ final class ApiHolderFaultsIT extends ApiTestBase {
   @Test
   @Tag(Tier.GATE)
   void anOutageKillsOnlyTheHolderWhoseGrantStaysOpen() throws Exception {
-    spec.setTtlMillis(6_000);
     startActive(member("a"));
     SupervisorProcess b = start(member("b"));
     worker("a", "role", COOPERATE, "working");

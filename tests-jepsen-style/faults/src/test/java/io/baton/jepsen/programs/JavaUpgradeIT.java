@@ -1,5 +1,7 @@
 package io.baton.jepsen.programs;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.baton.jepsen.cluster.SupervisorProcess;
 import io.baton.jepsen.supervised.ContainmentOption;
 import io.baton.testing.Need;
@@ -72,7 +74,7 @@ class JavaUpgradeIT extends ProgramTestBase {
   }
 
   @Test
-  void aStandbyWhoseGuardCannotBeStartedIsNotReady() throws Exception {
+  void aStandbyWhoseGuardCannotBeStartedIsNotReadyAndThenExits() throws Exception {
     Installation installation = new Installation(host);
     member("m1").startActive(IDLE);
     SupervisorProcess standby = installation.use(member("m2")).startReady(IDLE);
@@ -81,6 +83,9 @@ class JavaUpgradeIT extends ProgramTestBase {
     standby.guard().destroyForcibly();
 
     awaitPresentButNotReady("m2");
+    await("baton run exits").until(() -> !standby.isAlive());
+    assertThat(standby.exitCode()).hasValue(1);
+    assertThat(log("m2")).contains("cannot replace the guard process");
   }
 
   @Test

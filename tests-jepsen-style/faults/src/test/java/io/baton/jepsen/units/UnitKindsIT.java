@@ -20,8 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Runs a service that only adds an address, a service with its own root directory, and an init
- * script. The tests share one guest, and each begins where the previous one has ended.
+ * Runs a service that only adds an address, a service with its own root directory, one without
+ * timeouts, and an init script. The tests share one guest, and each begins where the previous one
+ * has ended.
  */
 @Tag(Tier.SOAK)
 @Tag(Area.PROGRAMS)
@@ -38,7 +39,7 @@ final class UnitKindsIT {
 
   @BeforeAll
   static void adoptTheUnits(Testbed testbed) throws Exception {
-    web = new UnitGroup(testbed, "--ttl 45s --demote-deadline 3m");
+    web = new UnitGroup(testbed, "--ttl 45s --demote-deadline 3m --flap-budget 10");
     guest = web.boot("a");
     guest.write(
         UNITS + "address.service",
@@ -55,6 +56,16 @@ final class UnitKindsIT {
         "[Service]\nRootDirectory=/srv/jail\nBindReadOnlyPaths=/usr\nExecStart=/usr/bin/sleep 1d\n";
     guest.write(UNITS + "blind.service", jailed);
     guest.write(UNITS + "jailed.service", jailed + "RootDirectoryStartOnly=yes\n");
+    guest.write(
+        "/usr/lib/systemd/system/patient.service",
+        "[Service]\nExecStart=/root/patient\nTimeoutSec=infinity\n");
+    guest.write(
+        "/root/patient",
+        """
+        #!/bin/sh
+        if rm /root/stubborn; then (trap '' TERM; touch /root/child; exec sleep 1d) & fi
+        exec sleep 1d
+        """);
     guest.write("/root/work", web.stubbornWork("legacy", "a"));
     guest.write(
         "/etc/init.d/legacy",
@@ -70,11 +81,45 @@ final class UnitKindsIT {
         """
         mkdir -p /srv/jail/usr; ln -s usr/lib usr/lib64 /srv/jail
         rm /etc/systemd/system-generators/systemd-sysv-generator
-        chmod +x /etc/init.d/legacy; systemctl daemon-reload
+        chmod +x /etc/init.d/legacy /root/patient; systemctl daemon-reload
         """);
-    guest.run(web.install("--unit address --unit jailed --unit legacy"));
+    guest.run(web.install("--unit address --unit jailed --unit legacy --unit patient"));
     awaitActive();
     web.startPlainMember();
+  }
+
+  @Test
+  @Order(0)
+  void anEndlessStopFailsOverAndTheStandbyReportsAUnitThatCannotStart() throws Exception {
+    String killMainProcess = "kill -KILL $(systemctl show -P MainPID patient)";
+    web.baton("group set web --demote-deadline 15s");
+    guest.run("touch /root/stubborn; " + killMainProcess);
+    await("a restart with a stubborn child", () -> guest.run("ls /root").contains("child"));
+
+    guest.run(killMainProcess);
+    web.assertWorkOn("plain", "command");
+    assertThat(web.baton("history web -o wide")).contains("patient.service is still deactivating");
+    await("a to stand by", () -> web.group.isReady("a"));
+
+    guest.run("systemctl mask patient");
+    awaitObstacle("patient.service is not loaded (masked)");
+    guest.run("systemctl unmask patient");
+    awaitObstacle("");
+    guest.run("mv /root/patient /root/removed");
+    awaitObstacle("patient.service cannot execute /root/patient");
+    guest.run("mv /root/removed /root/patient");
+    awaitObstacle("");
+
+    web.baton("group set web --demote-deadline 3m");
+    web.group.switchoverTo("a");
+    awaitActive();
+    await("the confirmation", () -> !web.group.group().getLeases(0).getUnconfirmed());
+  }
+
+  private static void awaitObstacle(String detail) throws InterruptedException {
+    await(
+        "the obstacle '" + detail + "'",
+        () -> web.group.member("a").filter(a -> a.getObstacleDetail().equals(detail)).isPresent());
   }
 
   @Test

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** The time limits that apply to all grants. Thread-safe. */
 final class GroupTerms {
-  private static final Duration MAX_KILL_TIME = Duration.ofMillis(500);
+  private static final Duration MAX_KILL_TIME = Duration.ofSeconds(1);
 
   private final Optional<Duration> stopGrace;
   private volatile Optional<Duration> shutdownGrace = Optional.empty();
