@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the Helm chart and the examples with Helm and a real API server. No pod runs. */
 @Tag(Tier.SOAK)
 @Tag(Area.KUBERNETES)
-@Requires({Need.KUBERNETES, Need.RELEASES})
+@Requires({Need.KUBERNETES, Need.PACKAGING})
 @Timeout(300)
 final class ChartTest {
   private static final String DIST = "../../../deploy/src/main/dist";
@@ -71,12 +71,71 @@ final class ChartTest {
       strings = {
         "replicas=5,groups.reports.ttl=10s,storage.className=fast,zoneSpread=required",
         "clientService.enabled=true,clientService.type=LoadBalancer,clientService.annotations.a=b",
+        "replicas=1,accounts.prometheus.role=viewer,resources=null",
         "maintenance=true,antiAffinity=preferred,backup.existingClaim=shared",
         "groups.reports.ttl=10s,podLabels.a=b,podAnnotations.a=b,nodeSelector.a=b,"
             + "tolerations[0].key=a,imagePullSecrets[0].name=a,extraEnv[0].name=A"
       })
   void aRestrictedNamespaceAcceptsTheChart(String values) throws Exception {
     run(helm("template", "examples", values) + " | " + APPLY + " --dry-run=server -f -");
+  }
+
+  @Test
+  void everyPodFitsAQuotaAndUsesTheServiceAccount() throws Exception {
+    createRestrictedNamespace("quota");
+    server.startControllers("resourcequota");
+    run("kubectl -n quota create serviceaccount own");
+    run("kubectl -n quota create quota all --hard=cpu=9,limits.cpu=9,memory=9Gi,limits.memory=9Gi");
+    run("kubectl -n quota wait quota all --for=jsonpath={.status.used.cpu}=0 --timeout=2m");
+    String values =
+        "groups.a.ttl=10s,resources.limits.cpu=2,serviceAccountName=own,"
+            + "extraVolumes[0].name=hooks,extraVolumes[0].configMap.name=hooks,"
+            + "extraVolumeMounts[0].name=hooks,extraVolumeMounts[0].mountPath=/hooks";
+    String toPods =
+        """
+         | kubectl create --dry-run=client -o json -f - | jq 'select(.spec.template)
+          | [.spec.volumeClaimTemplates[]?.metadata] as $claims
+          | {apiVersion: "v1", kind: "Pod", metadata, spec: .spec.template.spec}
+          | .spec.volumes += $claims' | kubectl create -f -
+        """;
+
+    assertThat(run(helm("template", "quota", values) + toPods))
+        .contains("pod/baton created", "pod/baton-groups created");
+    assertThat(run("kubectl -n quota get pod baton -o yaml"))
+        .contains("mountPath: /hooks", "serviceAccountName: own");
+    assertThat(run(helm("template", "quota", values + ",jobResources.limits.cpu=345m")))
+        .containsOnlyOnce("cpu: 345m");
+  }
+
+  @Test
+  void oneReplicaNamesNoOtherCoordinator() throws Exception {
+    assertThat(run(helm("template", "baton", "replicas=1,groups.a.ttl=10s")))
+        .contains("value: baton-0.baton.baton.svc:7000\n")
+        .doesNotContain("baton-1");
+  }
+
+  @Test
+  void onlyDeclaredAccountsChangeAccessControl() throws Exception {
+    String account = "accounts.web-*.role=agent,accounts.web-*.groups={a,b-*}";
+
+    assertThat(run(helm("template", "baton", account)))
+        .containsSubsequence("--groups='a,b-*' -- 'web-*' agent\n", "baton access enable")
+        .doesNotContain("baton apply");
+    assertThat(run(helm("template", "baton", "groups.a.ttl=10s")))
+        .doesNotContain("baton access", "bootstrap:");
+  }
+
+  @Test
+  void anUpgradeThatReusesReleasedValuesChangesOnlyTheImage() throws Exception {
+    createRestrictedNamespace("reused");
+    String get = "kubectl -n reused get statefulset baton -o jsonpath={.spec}";
+    String install = helm("install --no-hooks", "reused", "groups.a.ttl=10s,image.tag=former");
+    run(install.replace(CHART, chartOf(Release.V0_4_0)));
+    String before = run(get);
+
+    run(helm("upgrade --no-hooks --reuse-values", "reused", "image.tag=next"));
+
+    assertThat(run(get)).isEqualTo(before.replace(":former", ":next"));
   }
 
   @Test
@@ -116,7 +175,11 @@ final class ChartTest {
     run(helm("install", "restarts", "replicas=3"));
     String template = run(getTemplate);
 
-    run(helm("upgrade --no-hooks", "restarts", "replicas=5,groups.reports.ttl=10s"));
+    run(
+        helm(
+            "upgrade --no-hooks",
+            "restarts",
+            "replicas=5,groups.reports.ttl=10s,accounts.a.role=viewer"));
     assertThat(run(getTemplate)).isEqualTo(template);
 
     run(helm("upgrade", "restarts", "replicas=5,config.log.level=debug"));
@@ -179,7 +242,7 @@ final class ChartTest {
   @Test
   void aDependencyOfTheReleasedChartKeepsItsName() throws Exception {
     createRestrictedNamespace("released");
-    String released = Release.V0_3_0.home().resolve("helm/baton").toString();
+    String released = chartOf(Release.V0_3_0);
     String get =
         "kubectl -n released get statefulsets -o 'jsonpath={.items[*].metadata.name} {.items[*].spec.selector}'";
     run("helm install shop " + parentChart(released, false) + " -n released");
@@ -261,6 +324,9 @@ final class ChartTest {
   @ParameterizedTest
   @CsvSource({
     "replicas=4, replicas",
+    "accounts.a.role=root, role",
+    "accounts.a.role=agent, accounts.a.groups must list",
+    "extraVolumes[0].name=data, the volume data is set by the chart",
     "replicaCount=5, replicaCount",
     "backup.interval=often, interval",
     "groups.Reports.ttl=5s, Reports",
@@ -273,6 +339,15 @@ final class ChartTest {
   })
   void anInvalidValueIsNamedInTheError(String values, String error) throws Exception {
     assertThat(run(helm("template", "baton", values), 1)).contains(error);
+  }
+
+  /** Exports a release's chart from the Git history. */
+  private static String chartOf(Release release) throws Exception {
+    Path copy = Files.createTempDirectory(directory, "release");
+    run(
+        "git -C ../../.. archive %s:deploy/src/main/dist | tar -x -C %s"
+            .formatted(release.commit(), copy));
+    return copy.resolve("helm/baton").toString();
   }
 
   /** Returns the lines of baton.yaml that must not change in an existing cluster. */
