@@ -2,6 +2,7 @@ package io.baton.jepsen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
@@ -28,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -181,6 +183,42 @@ final class DevServerIT {
             .contains(":" + occupant.getLocalPort(), "three free consecutive ports with --api");
       }
     }
+  }
+
+  @Test
+  void sidecarsAndWatchesExitWhenTheirClusterIsReplaced() throws Exception {
+    ChildProcess server = realServer("first");
+    Map<String, String> signsOfAView =
+        Map.of(
+            "proxy jobs --listen 127.0.0.1:" + FreePorts.consecutive(1),
+            "there is no group",
+            "lb haproxy jobs --socket " + directory.resolve("absent"),
+            "does not exist",
+            "watch jobs --snapshot -o json --timeout 90s",
+            "\"revision\"");
+    Map<Path, ChildProcess> clients = new HashMap<>();
+    for (Map.Entry<String, String> each : signsOfAView.entrySet()) {
+      Path log = Files.createTempFile(directory, "client", ".log");
+      clients.put(log, start(log, (each.getKey() + " -e " + endpoint).split(" ", -1)));
+      Await.until(each.getKey(), TIMEOUT, () -> read(log).contains(each.getValue()));
+    }
+
+    server.kill9();
+    realServer("second");
+
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(clients.keySet())
+                    .filteredOn(log -> clients.get(log).isAlive())
+                    .map(DevServerIT::read)
+                    .isEmpty());
+    clients.forEach(
+        (log, client) -> {
+          assertThat(client.process().exitValue()).isNotZero();
+          assertThat(read(log)).contains("wrong cluster");
+        });
   }
 
   private static Duration timeToFail(Agent agent) {

@@ -112,9 +112,12 @@ public final class BalancerUpdater implements AutoCloseable {
 
   /** Returns false if the update thread has ended or hangs. Failing updates do not count. */
   public boolean isLive() {
-    return thread.isAlive()
-        && !watch.isBroken()
-        && System.nanoTime() - progressNanos < STALL_TIMEOUT_NANOS;
+    return !isBroken() && System.nanoTime() - progressNanos < STALL_TIMEOUT_NANOS;
+  }
+
+  /** Returns whether only a restart of the process can resume the updates. */
+  public boolean isBroken() {
+    return !thread.isAlive() || watch.isBroken();
   }
 
   /** Stops updating. The external system keeps its current state. */

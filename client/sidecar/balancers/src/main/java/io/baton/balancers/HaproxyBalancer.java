@@ -60,6 +60,11 @@ public final class HaproxyBalancer implements AutoCloseable {
     return updater.problem();
   }
 
+  /** Returns whether only a restart of the process can resume the updates. */
+  public boolean isBroken() {
+    return updater.isBroken();
+  }
+
   /** Stops updating. HAProxy keeps its current state. */
   @Override
   public void close() {

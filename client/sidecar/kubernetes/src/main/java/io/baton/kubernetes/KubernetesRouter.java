@@ -134,6 +134,11 @@ public final class KubernetesRouter implements AutoCloseable {
     return updater.problem();
   }
 
+  /** Returns whether only a restart of the process can resume the updates. */
+  public boolean isBroken() {
+    return updater.isBroken();
+  }
+
   /** Stops updating. The Kubernetes objects keep their current state. */
   @Override
   public void close() {

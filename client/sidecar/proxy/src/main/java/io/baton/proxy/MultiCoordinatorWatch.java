@@ -103,10 +103,14 @@ final class MultiCoordinatorWatch implements GroupWatch {
 
   /**
    * Returns a problem only if all connected watches have one, or all watches if none is connected.
-   * One working coordinator is enough.
+   * One working coordinator is enough, unless a watch is broken.
    */
   @Override
   public Optional<String> problem() {
+    Optional<GroupWatch> broken = watches.stream().filter(GroupWatch::isBroken).findFirst();
+    if (broken.isPresent()) {
+      return broken.get().problem();
+    }
     List<GroupWatch> connected = watches.stream().filter(GroupWatch::isConnected).toList();
     List<GroupWatch> relevant = connected.isEmpty() ? watches : connected;
     List<String> problems = relevant.stream().flatMap(watch -> watch.problem().stream()).toList();

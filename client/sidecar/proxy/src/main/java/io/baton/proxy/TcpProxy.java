@@ -39,6 +39,7 @@ public final class TcpProxy implements AutoCloseable {
   private final MultiThreadIoEventLoopGroup threads;
   private final ScheduledExecutorService poller =
       Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("baton-proxy-lag", true));
+  private final List<Future<?>> periodicTasks = new ArrayList<>();
   private final RouteUpdater updater;
   private final ProxyListener port;
   private final GroupWatch watch;
@@ -92,10 +93,10 @@ public final class TcpProxy implements AutoCloseable {
           updater.poll(source);
           firstPoll.countDown();
         };
-    var unusedPolls = poller.scheduleWithFixedDelay(poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    periodicTasks.add(poller.scheduleWithFixedDelay(poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS));
     // Timeouts must also take effect while a poll is blocked.
-    var unusedRefreshes =
-        threads.scheduleWithFixedDelay(updater::refresh, 0, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
+    periodicTasks.add(
+        threads.scheduleWithFixedDelay(updater::refresh, 0, REFRESH_MILLIS, TimeUnit.MILLISECONDS));
     return firstPoll;
   }
 
@@ -177,6 +178,13 @@ public final class TcpProxy implements AutoCloseable {
     problems.addAll(router.failures());
     port.limit().problem().ifPresent(problems::add);
     return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
+  }
+
+  /**
+   * Returns whether the proxy needs a restart. A periodic task that has thrown never runs again.
+   */
+  public boolean isBroken() {
+    return watch.isBroken() || !port.isOpen() || periodicTasks.stream().anyMatch(Future::isDone);
   }
 
   /** Closes the port and all connections. */

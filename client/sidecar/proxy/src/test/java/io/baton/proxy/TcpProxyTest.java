@@ -19,8 +19,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -212,6 +214,25 @@ final class TcpProxyTest {
         assertThat(late.port()).isEqualTo(address.getPort());
       }
     }
+  }
+
+  @Test
+  void needsARestartOnceAnErrorHasEndedThePollingOfTheLag() throws IOException {
+    AtomicInteger polls = new AtomicInteger();
+    ProxyTarget.LagSource lags =
+        () -> {
+          if (polls.getAndIncrement() > 0) {
+            throw new NoClassDefFoundError("a failure in the poller");
+          }
+          return Map.of();
+        };
+    ProxyTarget passives = new ProxyTarget.Passives(lags, OptionalLong.empty(), false, TIMEOUT);
+    InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+
+    try (TcpProxy failing = new TcpProxy(listener -> watch, passives, any, TIMEOUT, 100)) {
+      await().atMost(TIMEOUT).until(failing::isBroken);
+    }
+    assertThat(proxy.isBroken()).isFalse();
   }
 
   @Test

@@ -548,14 +548,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   @Override
   public Subscription watchGroup(
       String group, long fromRevision, String clusterId, GroupSink sink) {
-    String ownClusterId = state.cluster().id();
-    if (!clusterId.isEmpty() && !ownClusterId.isEmpty() && !clusterId.equals(ownClusterId)) {
-      sink.refuse(new RequestFailure.WrongCluster(ownClusterId));
-      return () -> {};
-    }
     BooleanSupplier leaderKnown = () -> !leadership.hint().leaderId().isEmpty();
     return watches.openGroup(
-        group, fromRevision, sink, leaderKnown, () -> state, ports.ticker().nanos());
+        group, fromRevision, clusterId, sink, leaderKnown, () -> state, ports.ticker().nanos());
   }
 
   @Override

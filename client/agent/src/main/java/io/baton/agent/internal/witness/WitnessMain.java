@@ -30,6 +30,7 @@ public final class WitnessMain {
    */
   private static final long TERMINATION_DELAY_MILLIS = 1_000;
 
+  private static final long THREAD_CHECK_MILLIS = 500;
   private static final int USAGE_ERROR = 2;
 
   private WitnessMain() {}
@@ -80,6 +81,7 @@ public final class WitnessMain {
    * is interrupted.
    *
    * @throws IllegalArgumentException if no member can ever be watched at one of the paths
+   * @throws IllegalStateException if an error has ended the watch of a directory
    */
   public static void watch(List<String> directories, PrintStream log) throws InterruptedException {
     if (!new File("/proc/self/ns/pid").exists()) {
@@ -93,8 +95,12 @@ public final class WitnessMain {
       for (String directory : directories) {
         threads.add(startThread(new DirectoryWitness(directory, log)));
       }
-      for (Thread thread : threads) {
-        thread.join();
+      for (int i = 0; ; i = (i + 1) % threads.size()) {
+        threads.get(i).join(THREAD_CHECK_MILLIS);
+        if (!threads.get(i).isAlive()) {
+          throw new IllegalStateException(
+              "the witness has stopped watching " + directories.get(i) + "; restart it");
+        }
       }
     } finally {
       for (Thread thread : threads) {

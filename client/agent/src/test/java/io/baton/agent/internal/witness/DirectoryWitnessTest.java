@@ -76,6 +76,23 @@ final class DirectoryWitnessTest {
   }
 
   @Test
+  void theWitnessEndsIfItNoLongerWatchesOneOfItsDirectories() {
+    String second = directory.resolve("second").toString();
+    PrintStream failing =
+        new PrintStream(OutputStream.nullOutputStream()) {
+          @Override
+          public void println(String line) {
+            if (line.contains(second)) {
+              throw new UnsupportedOperationException("a failure in the watching thread");
+            }
+          }
+        };
+
+    assertThatThrownBy(() -> WitnessMain.watch(List.of(directory.toString(), second), failing))
+        .hasMessageContaining("stopped watching " + second);
+  }
+
+  @Test
   void aMemberInAnotherNamespaceIsDeadOnlyOnceBothSocketsAreClosed() throws Exception {
     try (ServerSocketChannel listener = listen()) {
       serve(listener, member(inContainer, "").encode());

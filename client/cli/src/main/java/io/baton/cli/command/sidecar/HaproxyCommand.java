@@ -59,7 +59,7 @@ public final class HaproxyCommand implements Callable<Integer> {
             socket,
             masterSocket,
             backend.isEmpty() ? group : backend)) {
-      LongRunningCommand.run(context, haproxy::problem);
+      LongRunningCommand.run(context, haproxy::problem, haproxy::isBroken);
     } catch (IllegalArgumentException invalid) {
       throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
     }

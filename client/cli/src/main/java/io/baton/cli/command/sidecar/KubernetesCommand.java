@@ -24,7 +24,11 @@ import picocli.CommandLine.Parameters;
       "Keep a Kubernetes Service pointed at the active member.",
       "With --service, the Service must have no selector. It routes to the address that the active"
           + " member advertises, which must be its pod's address (baton run --address"
-          + " \"$$POD_IP:8080\")."
+          + " \"$$POD_IP:8080\").",
+      "The Service's first port leads to the advertised port, unless another port's targetPort"
+          + " names that. The others lead to their targetPort. Named target ports and the traffic"
+          + " policy Local need the permission to get pods. What cannot be honored is logged as a"
+          + " warning. With --pod-label, Kubernetes itself applies all settings of the Service."
     })
 public final class KubernetesCommand implements Callable<Integer> {
   private final CliContext context;
@@ -84,7 +88,7 @@ public final class KubernetesCommand implements Callable<Integer> {
         int port = kubernetes.serve(bind.get().resolve(), context::notice);
         context.notice("serving probes and metrics on port " + port);
       }
-      LongRunningCommand.run(context, kubernetes::problem);
+      LongRunningCommand.run(context, kubernetes::problem, kubernetes::isBroken);
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.FAILED, "--http: " + e.getMessage());
     } catch (IllegalArgumentException invalid) {

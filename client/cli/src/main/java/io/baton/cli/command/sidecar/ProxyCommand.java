@@ -168,7 +168,7 @@ public final class ProxyCommand implements Callable<Integer> {
             maxConnections)) {
       status.ifPresent(address -> serveStatus(proxy, address));
       context.notice("proxying " + listen + " to the " + members + " of " + group);
-      LongRunningCommand.run(context, proxy::problem);
+      LongRunningCommand.run(context, proxy::problem, proxy::isBroken);
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.FAILED, "--listen: " + e.getMessage());
     }

@@ -2,6 +2,7 @@ package io.baton.coordinator.service.watch;
 
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.GroupViewUpdate;
+import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.List;
@@ -25,6 +26,7 @@ final class GroupFeed extends WatchRegistry.Cursor {
 
   private static final long BOOKMARK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  private final String clusterId;
   private final CoordinatorApi.GroupSink sink;
   private final LongFunction<List<HistoryEvent>> historyFrom;
   private final BooleanSupplier leaderKnown;
@@ -41,17 +43,20 @@ final class GroupFeed extends WatchRegistry.Cursor {
    * Creates a feed.
    *
    * @param from the revision of the first change to deliver, or 0 to start with a snapshot
+   * @param clusterId the cluster that the reader expects, or an empty string for any
    * @param historyFrom returns a batch of events in order, starting at a revision; an empty batch
    *     means that there are no more events yet
    */
   GroupFeed(
       String group,
       long from,
+      String clusterId,
       CoordinatorApi.GroupSink sink,
       LongFunction<List<HistoryEvent>> historyFrom,
       BooleanSupplier leaderKnown,
       long nowNanos) {
     super(group, from);
+    this.clusterId = clusterId;
     this.sink = sink;
     this.historyFrom = historyFrom;
     this.leaderKnown = leaderKnown;
@@ -62,6 +67,13 @@ final class GroupFeed extends WatchRegistry.Cursor {
 
   @Override
   boolean pump(ClusterState state, long nowNanos) {
+    // Checked each time, because the watch may have been opened before the cluster had its id.
+    String ownId = state.cluster().id();
+    if (!ended && !clusterId.isEmpty() && !ownId.isEmpty() && !clusterId.equals(ownId)) {
+      end();
+      sink.refuse(new RequestFailure.WrongCluster(ownId));
+      return false;
+    }
     for (int step = 0; step < MAX_STEPS_PER_PUMP && isBehind(state) && canDeliver(); step++) {
       if (isCompacted(state)) {
         end();

@@ -102,11 +102,13 @@ public final class WatchRegistry {
   public CoordinatorApi.Subscription openGroup(
       String group,
       long from,
+      String clusterId,
       CoordinatorApi.GroupSink sink,
       BooleanSupplier leaderKnown,
       Supplier<ClusterState> state,
       long now) {
-    return begin(new GroupFeed(group, from, sink, this::read, leaderKnown, now), state, now);
+    return begin(
+        new GroupFeed(group, from, clusterId, sink, this::read, leaderKnown, now), state, now);
   }
 
   private CoordinatorApi.Subscription begin(Cursor watch, Supplier<ClusterState> state, long now) {

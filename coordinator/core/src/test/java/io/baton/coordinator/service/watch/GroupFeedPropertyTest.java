@@ -82,7 +82,7 @@ final class GroupFeedPropertyTest {
     }
 
     private CoordinatorApi.Subscription open(long from) {
-      return watches.openGroup("orders", from, reader, () -> true, this::state, now);
+      return watches.openGroup("orders", from, "", reader, () -> true, this::state, now);
     }
 
     void perform(Action step) {

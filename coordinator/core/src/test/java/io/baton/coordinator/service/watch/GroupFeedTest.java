@@ -334,6 +334,17 @@ final class GroupFeedTest {
   }
 
   @Test
+  void aWatchThatResumedBeforeAnotherClusterWasBootstrappedIsRefused() {
+    MemoryCoordinator empty = new MemoryCoordinator("c");
+    empty.node.watchGroup(Cluster.GROUP, revision() + 1, "former", reader);
+
+    cluster.install(leader, empty);
+    empty.node.tick();
+
+    assertThat(reader.refused).containsExactly(new RequestFailure.WrongCluster(Cluster.ID));
+  }
+
+  @Test
   void aCancelledWatchGetsNothing() {
     CoordinatorApi.Subscription subscription = watch(0);
     subscription.cancel();
