@@ -4,8 +4,9 @@ import static io.baton.kubernetes.SliceContents.lacksOwner;
 import static io.baton.kubernetes.SliceContents.withOwner;
 
 import io.baton.kubernetes.RouteStatus.Result;
-import io.fabric8.kubernetes.api.model.ObjectReference;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -33,14 +34,14 @@ final class EndpointSliceRoute implements ActiveRoute {
   private final KubernetesClient client;
   private final String namespace;
   private final String serviceName;
-  private final PodReferences pods;
+  private final MemberPods pods;
   private boolean mayChangeOwners = true;
 
   EndpointSliceRoute(KubernetesClient client, String namespace, String serviceName) {
     this.client = client;
     this.namespace = namespace;
     this.serviceName = serviceName;
-    this.pods = new PodReferences(client, namespace);
+    this.pods = new MemberPods(client, namespace);
   }
 
   @Override
@@ -74,7 +75,8 @@ final class EndpointSliceRoute implements ActiveRoute {
       throw new RouteException(Result.FAILED, obstacle.get());
     }
     if (address.isPresent()) {
-      fill(current, target.active().orElseThrow().member(), address.get(), service, stamp);
+      fill(current, target.active().orElseThrow().member(), address.get(), service, stamp)
+          .forEach(unmet -> warnings.add(subject() + ": " + unmet));
     }
     if (!mayChangeOwners && slices.stream().anyMatch(slice -> lacksOwner(slice, service))) {
       warnings.add(
@@ -130,25 +132,43 @@ final class EndpointSliceRoute implements ActiveRoute {
     update(slice, slice.edit().withEndpoints(List.of()).build(), service, stamp);
   }
 
-  private void fill(
+  /** Routes to the member, and returns what the slice cannot honor of the Service. */
+  private List<String> fill(
       @Nullable EndpointSlice slice,
       String member,
       InetSocketAddress address,
       Service service,
       RouteStamp stamp) {
+    Optional<Pod> pod = pods.find(member, address.getHostString());
     // A failed lookup keeps what an earlier one, or another replica's, has found for this lease.
-    Optional<ObjectReference> pod =
-        pods.find(member, address.getHostString())
-            .or(
-                () ->
-                    slice != null && stamp.isSameLease(RouteStamp.read(slice, STAMP))
-                        ? SliceContents.podOf(slice, address)
-                        : Optional.empty());
+    Optional<EndpointSlice> earlier =
+        Optional.ofNullable(slice)
+            .filter(found -> pod.isEmpty() && stamp.isSameLease(RouteStamp.read(found, STAMP)));
+    Optional<Endpoint> kept = earlier.flatMap(found -> SliceContents.podEndpointOf(found, address));
+    Endpoint endpoint = kept.orElseGet(() -> SliceContents.endpoint(address, service, pod));
+    SlicePorts ports =
+        new SlicePorts(
+            service.getSpec().getPorts(),
+            address.getPort(),
+            port ->
+                kept.isPresent()
+                    ? earlier.flatMap(found -> SlicePorts.inSlice(found, port))
+                    : pod.flatMap(found -> SlicePorts.inPod(found, port)));
+    List<String> unmet =
+        new ArrayList<>(
+            SliceContents.unmetSettings(
+                service.getSpec(), endpoint, SliceContents.typeOf(address)));
     EndpointSlice desired =
         (slice == null ? newSlice(address) : slice.edit())
-            .withEndpoints(SliceContents.endpoint(address, pod))
-            .withPorts(SliceContents.ports(service, address))
+            .withEndpoints(endpoint)
+            .withPorts(ports.resolve(unmet))
             .build();
+    write(slice, desired, service, stamp);
+    return unmet;
+  }
+
+  private void write(
+      @Nullable EndpointSlice slice, EndpointSlice desired, Service service, RouteStamp stamp) {
     if (slice == null) {
       var unused = client.resource(withOwner(withStamp(desired, stamp), service)).create();
       return;

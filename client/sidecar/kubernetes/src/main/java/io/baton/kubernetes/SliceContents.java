@@ -3,17 +3,17 @@ package io.baton.kubernetes;
 import static java.util.Objects.requireNonNullElse;
 
 import io.baton.agent.ActiveMember;
-import io.fabric8.kubernetes.api.model.ObjectReference;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.ServiceSpec;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPortBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Builds the contents of the EndpointSlice that leads to a member. */
@@ -37,19 +37,19 @@ final class SliceContents {
     return requireNonNullElse(slice.getEndpoints(), List.of());
   }
 
-  /** Returns the pod that the slice names for this address. */
-  static Optional<ObjectReference> podOf(EndpointSlice slice, InetSocketAddress address) {
+  /** Returns the slice's endpoint for this address, if it was built from a pod. */
+  static Optional<Endpoint> podEndpointOf(EndpointSlice slice, InetSocketAddress address) {
     return endpointsOf(slice).stream()
         .filter(endpoint -> endpoint.getAddresses().contains(address.getHostString()))
-        .findFirst()
-        .map(Endpoint::getTargetRef);
+        .filter(endpoint -> endpoint.getTargetRef() != null)
+        .findFirst();
   }
 
   static boolean isSameRouting(EndpointSlice one, EndpointSlice other) {
     return endpointsOf(one).equals(endpointsOf(other)) && portsOf(one).equals(portsOf(other));
   }
 
-  private static List<EndpointPort> portsOf(EndpointSlice slice) {
+  static List<EndpointPort> portsOf(EndpointSlice slice) {
     return requireNonNullElse(slice.getPorts(), List.of());
   }
 
@@ -75,36 +75,51 @@ final class SliceContents {
         .build();
   }
 
-  static Endpoint endpoint(InetSocketAddress address, Optional<ObjectReference> pod) {
-    return new EndpointBuilder()
-        .withAddresses(address.getHostString())
-        .withTargetRef(pod.orElse(null))
-        .withNewConditions()
-        .withReady(true)
-        .endConditions()
+  static Endpoint endpoint(InetSocketAddress address, Service service, Optional<Pod> found) {
+    EndpointBuilder endpoint =
+        new EndpointBuilder()
+            .withAddresses(address.getHostString())
+            .withNewConditions()
+            .withReady(true)
+            .endConditions();
+    if (found.isEmpty()) {
+      return endpoint.build();
+    }
+    Pod pod = found.get();
+    if (service.getMetadata().getName().equals(pod.getSpec().getSubdomain())) {
+      endpoint.withHostname(pod.getSpec().getHostname());
+    }
+    return endpoint
+        .withNodeName(pod.getSpec().getNodeName())
+        .withNewTargetRef()
+        .withKind("Pod")
+        .withNamespace(pod.getMetadata().getNamespace())
+        .withName(pod.getMetadata().getName())
+        .withUid(pod.getMetadata().getUid())
+        .endTargetRef()
         .build();
   }
 
-  /**
-   * Returns the ports of the slice. The first is the port that the member advertises; the others
-   * come from the Service.
-   */
-  static List<EndpointPort> ports(Service target, InetSocketAddress address) {
-    List<EndpointPort> ports = new ArrayList<>();
-    for (ServicePort port : target.getSpec().getPorts()) {
-      ports.add(
-          new EndpointPortBuilder()
-              .withName(port.getName() == null ? "" : port.getName())
-              .withProtocol(port.getProtocol() == null ? "TCP" : port.getProtocol())
-              .withAppProtocol(port.getAppProtocol())
-              .withPort(ports.isEmpty() ? address.getPort() : numberOf(port))
-              .build());
+  /** Describes the settings of a Service that keep traffic from reaching the endpoint. */
+  static List<String> unmetSettings(ServiceSpec spec, Endpoint endpoint, String addressType) {
+    List<String> unmet = new ArrayList<>();
+    if (Objects.equals(spec.getType(), "ExternalName")) {
+      unmet.add("the type ExternalName ignores endpoints; use another type");
     }
-    return ports;
-  }
-
-  private static int numberOf(ServicePort port) {
-    Integer number = port.getTargetPort() == null ? null : port.getTargetPort().getIntVal();
-    return number == null ? port.getPort() : number;
+    if (!spec.getIpFamilies().isEmpty() && !spec.getIpFamilies().contains(addressType)) {
+      unmet.add(
+          "the active member advertises an "
+              + addressType
+              + " address, but ipFamilies is "
+              + spec.getIpFamilies());
+    }
+    if (endpoint.getNodeName() == null
+        && (Objects.equals(spec.getExternalTrafficPolicy(), "Local")
+            || Objects.equals(spec.getInternalTrafficPolicy(), "Local"))) {
+      unmet.add(
+          "the traffic policy Local drops traffic, because the active member's node is unknown; "
+              + MemberPods.ADVICE);
+    }
+    return unmet;
   }
 }

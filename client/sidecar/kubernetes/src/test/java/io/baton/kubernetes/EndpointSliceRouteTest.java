@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.kubernetes.RouteStatus.Result;
 import io.baton.testing.KubernetesRole;
 import io.fabric8.kubernetes.api.model.ObjectReference;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,6 +14,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class EndpointSliceRouteTest extends RouteContract {
   @BeforeEach
@@ -73,7 +77,8 @@ final class EndpointSliceRouteTest extends RouteContract {
         .extracting(port -> port.getName() + ":" + port.getPort())
         .containsExactly("http:8080");
     router().update(active(11, "c", "[2001:db8::9]:8080"), CLUSTER);
-    assertThat(router().update(active(12, "d", "[2001:db8::a]:8080"), CLUSTER)).isEqualTo(ROUTED);
+    assertReports(
+        router().update(active(12, "d", "[2001:db8::a]:8080"), CLUSTER), Result.OK, "ipFamilies");
     assertThat(receivers()).containsExactly("2001:db8::a");
   }
 
@@ -94,11 +99,7 @@ final class EndpointSliceRouteTest extends RouteContract {
   void refersToTheActivePodOnlyIfItMayReadItAndTheAddressMatches() throws Exception {
     String uid = createPod("a", A);
     createPod("b", "192.0.2.200");
-    List<String> rules = new ArrayList<>(role().rules());
-    rules.addAll(
-        KubernetesRole.documentedIn(GUIDE.resolveSibling("../reference/routing.md"), "Istio")
-            .rules());
-    var mayReadPods = router(route(clientWith(new KubernetesRole(rules))));
+    var mayReadPods = routerThatMayReadPods();
 
     assertThat(router().update(onA(10), CLUSTER)).isEqualTo(ROUTED);
     assertThat(pod()).isNull();
@@ -114,6 +115,80 @@ final class EndpointSliceRouteTest extends RouteContract {
     assertThat(pod()).isNull();
   }
 
+  /** The member advertises port 8080. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          port: 7080                 | port: 80, targetPort: 8080                | 7080 | 8080 |
+          port: 70, targetPort: 7080 | port: 8080                                | 7080 | 8080 |
+          port: 80                   | port: 7080                                | 8080 | 7080 |
+          port: 80, targetPort: web  | port: 7080                                | 8080 | 7080 |
+          port: 80                   | port: 80, targetPort: 8080, protocol: UDP | 8080 | 8080 |
+          port: 80                   | port: 8080                                | 8080 | 8080 | instead of its targetPort 80
+          port: 80, targetPort: 90   | port: 7080                                | 8080 | 7080 | instead of its targetPort 90
+          port: 80                   | port: 70, targetPort: metrics             | 8080 | 70   | get on pods
+          """)
+  void eachPortReachesItsTargetOrIsReported(
+      String first, String second, int toFirst, int toSecond, String warning) {
+    replaceService("ports: [{name: a, %s}, {name: b, %s}]".formatted(first, second));
+
+    RouteStatus status = router().update(onA(10), CLUSTER);
+
+    assertThat(ports()).containsExactly(toFirst, toSecond);
+    if (warning == null) {
+      assertThat(status).isEqualTo(ROUTED);
+    } else {
+      assertReports(status, Result.OK, warning);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"externalTrafficPolicy", "internalTrafficPolicy"})
+  void takesTheNodeAndNamedPortsFromThePodAndKeepsThemIfALookupFails(String policy)
+      throws Exception {
+    replaceService(
+        "type: NodePort, "
+            + policy
+            + ": Local, ports: [{name: a, port: 70, targetPort: metrics},"
+            + " {name: b, port: 80, targetPort: 8080}]");
+    createPod("a", A);
+
+    assertReports(router().update(onA(10), CLUSTER), Result.OK, "traffic policy Local");
+
+    for (RouteReconciler router : List.of(routerThatMayReadPods(), router())) {
+      assertThat(router.update(onA(10), CLUSTER)).isEqualTo(ROUTED);
+      assertThat(slices().get(0).getEndpoints().get(0).getNodeName()).isEqualTo("node1");
+      assertThat(slices().get(0).getEndpoints().get(0).getHostname()).isEqualTo("own");
+      assertThat(ports()).containsExactly(7080, 8080);
+    }
+  }
+
+  @Test
+  void reportsAServiceThatIgnoresEndpoints() {
+    replaceService("type: ExternalName, externalName: example.org");
+
+    assertReports(router().update(onA(10), CLUSTER), Result.OK, "ExternalName");
+  }
+
+  private void replaceService(String spec) {
+    admin.services().inNamespace(namespace).withName("jobs").delete();
+    create("apiVersion: v1\nkind: Service\nmetadata: {name: jobs}\nspec: {" + spec + "}");
+  }
+
+  private List<Integer> ports() {
+    return slices().get(0).getPorts().stream().map(EndpointPort::getPort).toList();
+  }
+
+  private RouteReconciler routerThatMayReadPods() throws Exception {
+    List<String> rules = new ArrayList<>(role().rules());
+    rules.addAll(
+        KubernetesRole.documentedIn(GUIDE.resolveSibling("../reference/routing.md"), "Istio")
+            .rules());
+    return router(route(clientWith(new KubernetesRole(rules))));
+  }
+
   private ObjectReference pod() {
     return slices().get(0).getEndpoints().get(0).getTargetRef();
   }
@@ -121,7 +196,16 @@ final class EndpointSliceRouteTest extends RouteContract {
   /** Returns the pod's UID. */
   private String createPod(String name, String ip) {
     create(
-        "apiVersion: v1\nkind: Pod\nmetadata: {name: %s}\nspec: {containers: [{name: a, image: a}]}"
+        """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: %s}
+        spec:
+          nodeName: node1
+          hostname: own
+          subdomain: jobs
+          containers: [{name: a, image: a, ports: [{name: metrics, containerPort: 7080}]}]
+        """
             .formatted(name));
     return admin
         .pods()
