@@ -39,12 +39,14 @@ final class ProxyProcessTest {
   private final List<Process> proxies = new ArrayList<>();
   private LiveCluster cluster;
   private int port;
+  private String endpoint;
 
   @BeforeEach
   void open() throws IOException {
     cluster = new LiveCluster();
     cluster.createGroup("g", Mode.MODE_ACTIVE_PASSIVE);
     port = FreePorts.one();
+    endpoint = cluster.endpoint();
     setHosts("");
   }
 
@@ -68,6 +70,20 @@ final class ProxyProcessTest {
 
       // The JVM's default is to cache an address for 30 s.
       await().atMost(Duration.ofSeconds(20)).until(() -> nameAt(port) == 'b');
+    }
+  }
+
+  /** The proxy waits five seconds for its first view, in which several lookups fail. */
+  @Test
+  void findsACoordinatorWhoseNameResolvesOnlyLater() throws IOException {
+    try (NamedService service = new NamedService('a', "127.0.0.1", 0)) {
+      endpoint = endpoint.replaceFirst(".*:", "baton.test:");
+      start("g", "127.0.0.1:" + service.port(), port, "");
+      eventually(() -> nameAt(port) == '-' && log("g").contains("Unable to resolve"));
+
+      setHosts("127.0.0.1 baton.test");
+
+      eventually(() -> nameAt(port) == 'a');
     }
   }
 
@@ -159,7 +175,7 @@ final class ProxyProcessTest {
     cluster.join(group, "a", agent -> agent.address(address));
     String script =
         "ulimit -n 512; exec \"$@\" proxy %s --listen 127.0.0.1:%d --hold-timeout 2s -e %s %s"
-            .formatted(group, listenPort, cluster.endpoint(), options);
+            .formatted(group, listenPort, endpoint, options);
     proxies.add(
         new ProcessBuilder(
                 "sh",

@@ -173,6 +173,9 @@ public enum Need {
       debian("/usr/lib/cni/bridge", "containernetworking-plugins"),
       conda("kubelet", "coredns", "kubernetes-node=1.34", "coredns")),
 
+  /** Debian's Docker engine and client. Tests start an engine of their own. */
+  DOCKER(debian("/usr/sbin/dockerd", "docker.io")),
+
   /** The control plane, kubectl and Helm. */
   KUBERNETES(
       debian("etcd", "etcd-server"),

@@ -150,30 +150,46 @@ public final class Main {
     }
   }
 
+  /** Loads the generated configuration. Errors name flags, because the user has no file. */
+  private static ConfigLoader.LoadedConfig loadDev(String api, Map<String, String> flags)
+      throws UsageException, InvalidSettingsException {
+    String configuration = DevMode.configuration(api, hostname());
+    try {
+      return load("--dev", configuration, flags);
+    } catch (InvalidSettingsException e) {
+      Map<String, String> insecure = new HashMap<>(flags);
+      insecure.put("insecure", "true");
+      if (load("--dev", configuration, insecure).config().isExposed()) {
+        throw DevMode.exposed(api);
+      }
+      throw e;
+    }
+  }
+
   private static void serveDev(ServerArguments arguments)
       throws UsageException, InvalidSettingsException, IOException, InterruptedException {
     String api =
         arguments.apiGiven()
             ? arguments.devApi()
             : DevMode.defaultApi(System.getProperty("os.name"), DevMode::isFree);
-    String configuration = DevMode.configuration(api);
     Map<String, String> flags = new HashMap<>(arguments.flags());
     System.err.println(DevMode.BANNER);
     if (!api.equals(arguments.devApi())) {
       System.err.println(DevMode.FALLBACK_NOTICE);
     }
     if (flags.containsKey(DATA_DIR)) {
-      serve(load("--dev", configuration, flags), ServerMode.DEV_PERSISTENT, () -> {});
+      serve(loadDev(api, flags), ServerMode.DEV_PERSISTENT, () -> {});
       return;
     }
     Path directory = temporaryDirectory();
     flags.put(DATA_DIR, directory.toString());
     try {
-      serve(
-          load("--dev", configuration, flags),
-          ServerMode.DEV_TEMPORARY,
-          () -> DevMode.delete(directory));
-    } catch (InvalidSettingsException | IOException | InterruptedException | RuntimeException e) {
+      serve(loadDev(api, flags), ServerMode.DEV_TEMPORARY, () -> DevMode.delete(directory));
+    } catch (UsageException
+        | InvalidSettingsException
+        | IOException
+        | InterruptedException
+        | RuntimeException e) {
       DevMode.delete(directory);
       throw e;
     }

@@ -27,8 +27,8 @@ public final class LongRunningCommand {
       if (broken.getAsBoolean()) {
         throw new CommandFailure(
             ExitCode.FAILED,
-            "exiting: "
-                + problem.get().orElse("an internal task has stopped; restart this process"));
+            "exiting, because only a restart helps: "
+                + problem.get().orElse("an internal task has stopped"));
       }
       String current = problem.get().orElse("");
       if (!current.equals(reported)) {

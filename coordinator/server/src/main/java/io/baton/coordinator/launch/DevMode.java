@@ -26,7 +26,10 @@ public final class DevMode {
           .formatted(FALLBACK_API);
 
   private static final int DEFAULT_PORT = 7000;
-  private static final Pattern API = Pattern.compile("(\\S+):([0-9]{1,5})");
+  private static final String NAME = "[A-Za-z0-9.-]+";
+  private static final Pattern API =
+      Pattern.compile("(\\[[0-9a-fA-F:.]+]|" + NAME + "):([0-9]{1,5})");
+  private static final int MAX_API_PORT = 65_533;
 
   private DevMode() {}
 
@@ -64,21 +67,50 @@ public final class DevMode {
     return failure;
   }
 
-  /** Returns the YAML configuration of a single-coordinator cluster. */
-  public static String configuration(String api) throws UsageException {
+  /**
+   * Returns the YAML configuration of a single-coordinator cluster.
+   *
+   * <p>On a wildcard address, the coordinator advertises its host name. Clients that cannot resolve
+   * a container's name keep using their own endpoint. A loopback address or a container's IP
+   * address could instead lead them to another development server, which they would then join.
+   */
+  public static String configuration(String api, String hostname) throws UsageException {
     Matcher matcher = API.matcher(api);
-    if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > 65_533) {
-      throw new UsageException("--api: '" + api + "' is not host:port");
+    int port = matcher.matches() ? Integer.parseInt(matcher.group(2)) : 0;
+    if (port < 1 || port > MAX_API_PORT) {
+      throw new UsageException(
+          "--api: '%s' is not host:port, with a host name or an IP address, and a port from 1 to %s"
+              .formatted(api.replaceFirst(".*@", "***@"), MAX_API_PORT));
     }
     String host = matcher.group(1);
-    int port = Integer.parseInt(matcher.group(2));
+    boolean wildcard = host.equals("0.0.0.0") || host.equals("[::]");
+    String ownName = hostname.matches(NAME) ? hostname : "localhost";
     return """
     cluster: dev
     node: {id: dev}
     coordinators:
-      - {id: dev, api: "%s:%d", http: "%s:%d", raft: "%s:%d"}
+      - id: dev
+        api: {bind: "%1$s:%4$s", advertise: "%2$s:%4$s"}
+        http: {bind: "%1$s:%5$s", advertise: "%2$s:%5$s"}
+        raft: "%3$s:%6$s"
     """
-        .formatted(host, port, host, port + 1, host, port + 2);
+        .formatted(
+            host,
+            wildcard ? ownName : host,
+            wildcard ? "127.0.0.1" : host,
+            port,
+            port + 1,
+            port + 2);
+  }
+
+  /** Returns the error for an address that needs {@code --insecure=true}. */
+  public static UsageException exposed(String api) {
+    return new UsageException(
+        "--api: "
+            + api
+            + " is not a loopback address, so anyone who can reach it controls the coordinator;"
+            + " add --insecure=true to accept that. In a container, also publish the port only"
+            + " locally, as with -p 127.0.0.1:7000:7000");
   }
 
   public static Path temporaryDirectory() throws IOException {

@@ -40,7 +40,8 @@ public record ServerArguments(
                         are created on first join, and agents rejoin after a restart
         --api HOST:PORT the API address of a --dev server; HTTP and Raft use the next two ports
                         (default: 127.0.0.1:7000, or 127.0.0.1:7010 on macOS if AirPlay
-                        occupies port 7000)
+                        occupies port 7000). In a container, use 0.0.0.0:7000 with --insecure=true;
+                        the server then advertises its host name
         --prepare       build the AppCDS archive, which speeds up later starts, and exit; must be
                         the only option, and is not available on Windows
         --version       print the version

@@ -68,7 +68,7 @@ class ServerArgumentsTest {
     ServerConfig config =
         ConfigLoader.load(
                 TestSources.of(
-                    DevMode.configuration("127.0.0.1:7010"),
+                    DevMode.configuration("127.0.0.1:7010", "host"),
                     Map.of(),
                     Map.of("node.data-dir", "/d"),
                     "host"))
@@ -77,7 +77,13 @@ class ServerArgumentsTest {
     assertThat(config.localEntry().api().bind()).hasToString("127.0.0.1:7010");
     assertThat(config.localEntry().http().bind()).hasToString("127.0.0.1:7011");
     assertThat(config.localEntry().raft().bind()).hasToString("127.0.0.1:7012");
-    assertThatThrownBy(() -> DevMode.configuration("7000")).isInstanceOf(UsageException.class);
+    for (String api :
+        List.of("7000", "a:0", "a:65534", "a_b:1", "a\":1", "::1:1", "a:secret@b:1")) {
+      assertThatThrownBy(() -> DevMode.configuration(api, "host"))
+          .isInstanceOf(UsageException.class)
+          .hasMessageStartingWith("--api: ")
+          .hasMessageNotContaining("secret");
+    }
   }
 
   @Test

@@ -5,8 +5,6 @@ import static io.baton.jepsen.release.Artifacts.file;
 import static io.baton.jepsen.release.DebianCluster.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import io.baton.jepsen.machine.Machine;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
@@ -15,8 +13,6 @@ import io.baton.testing.Need;
 import io.baton.testing.Requires;
 import io.baton.testing.RootFileSystem;
 import io.baton.testing.Tier;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -100,7 +96,6 @@ final class InstallationIT {
     Path home = path(n1, IMAGE_ROOT + "/opt/baton");
     assertJarsAreDocumented(home, home);
     assertFailover();
-    assertImageRunsAsAContainer(cluster.nodes.get(2));
   }
 
   private void installArchive(List<Machine> machines) throws InterruptedException {
@@ -145,48 +140,5 @@ final class InstallationIT {
         "$(complete -p baton | sed 's/.* -F \\([^ ]*\\) .*/\\1/')" 2>/dev/null; echo "${COMPREPLY[*]}"
         """;
     assertThat(cluster.on(cluster.desk, pressTab)).isEqualTo("--reason");
-  }
-
-  /** As in a pod, only the documented directories are writable for the default command. */
-  private void assertImageRunsAsAContainer(Machine node) throws IOException, InterruptedException {
-    Files.writeString(
-        Files.createDirectories(path(node, "/srv/alone")).resolve("baton.yaml"),
-        """
-        cluster: alone
-        node: {id: alone, data-dir: /var/lib/baton}
-        coordinators:
-          - {id: alone, api: "127.0.0.1:7100", http: "127.0.0.1:7101", raft: "127.0.0.1:7102"}
-        """);
-    JsonObject config = Artifacts.imageConfig();
-    String user = config.get("User").getAsString();
-    String readOnly =
-        "mount --bind -o ro /srv/alone etc/baton; mount --bind var/lib/baton var/lib/baton;"
-            + " mount -t tmpfs tmpfs tmp; mount -o remount,bind,ro $PWD;";
-    node.start("container", cluster.command(node, container(readOnly, user, words(config, "Cmd"))));
-    cluster.awaitReady(node, "127.0.0.1", 7101);
-    Path data = path(node, IMAGE_ROOT + "/var/lib/baton");
-    assertThat(Files.getAttribute(data.resolve("baton.marker"), "unix:uid")).isEqualTo(10001);
-
-    cluster.on(node, container("", user, "certs init --ca /var/lib/baton/ca"));
-    assertThat(data.resolve("ca")).isNotEmptyDirectory();
-    cluster.on(node, container("", "0:0", "server --prepare"));
-  }
-
-  /** Returns a command that runs the entry point as PID 1, after the mounts in the image's root. */
-  private static String container(String mounts, String user, String arguments) {
-    JsonObject config = Artifacts.imageConfig();
-    return """
-    unshare --mount --pid --fork sh -ec 'mount --bind %1$s %1$s; cd %1$s
-      mount -t proc proc proc; mount --rbind /dev dev; %2$s
-      exec env -i %3$s /usr/sbin/chroot --userspec=%4$s . %5$s %6$s'
-    """
-        .formatted(
-            IMAGE_ROOT, mounts, words(config, "Env"), user, words(config, "Entrypoint"), arguments);
-  }
-
-  private static String words(JsonObject config, String key) {
-    return config.getAsJsonArray(key).asList().stream()
-        .map(JsonElement::getAsString)
-        .collect(Collectors.joining(" "));
   }
 }
