@@ -56,7 +56,7 @@ spec:
             - {name: http, containerPort: 8081}
           resources:
             requests: {cpu: 50m, memory: 384Mi}
-            limits: {memory: 384Mi}
+            limits: {cpu: "2", memory: 384Mi}
           startupProbe:
             httpGet: {path: /live, port: http}
             periodSeconds: 2
