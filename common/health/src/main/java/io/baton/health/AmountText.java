@@ -1,7 +1,12 @@
 package io.baton.health;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Formats sizes, latencies and lists in the descriptions of problems. */
 public final class AmountText {
@@ -29,5 +34,19 @@ public final class AmountText {
             + " and "
             + (names.size() - MAX_NAMES)
             + " more";
+  }
+
+  /** Groups the ids by value, for example as {@code 0.1.0 (n3), 0.2.0 (n1, n2)}. */
+  public static String byValue(SortedMap<String, String> valueById) {
+    Map<String, List<String>> ids = new TreeMap<>();
+    valueById.forEach((id, value) -> ids.computeIfAbsent(value, any -> new ArrayList<>()).add(id));
+    return ids.entrySet().stream()
+        .map(each -> each.getKey() + " (" + String.join(", ", each.getValue()) + ")")
+        .collect(Collectors.joining(", "));
+  }
+
+  /** Formats a percentage, for example as {@code 0.7 %}. */
+  public static String percent(double percent) {
+    return String.format(Locale.ROOT, "%.1f %%", percent);
   }
 }

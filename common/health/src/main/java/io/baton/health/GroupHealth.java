@@ -27,11 +27,14 @@ public final class GroupHealth {
   private GroupHealth() {}
 
   /**
-   * Returns whether the group has no active member. A group that is being deleted, or is used only
-   * for jobs, is not down.
+   * Returns whether the group has no active member. A group that is being deleted, has never had a
+   * member, or is used only for jobs, is not down.
    */
   public static boolean isDown(Group group) {
-    return !group.getDeleting() && !group.getJobsOnly() && activeLeases(group).isEmpty();
+    return !group.getDeleting()
+        && !group.getJobsOnly()
+        && !group.getUnused()
+        && activeLeases(group).isEmpty();
   }
 
   /** Explains why a group is down, for a group in which no holder is starting. */

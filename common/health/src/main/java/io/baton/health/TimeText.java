@@ -44,4 +44,13 @@ public final class TimeText {
   public static String seconds(long millis) {
     return BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString() + "s";
   }
+
+  /** Formats a range of durations as the value of a setting, such as {@code 500ms..1s}. */
+  public static String range(long minMillis, long maxMillis) {
+    return setting(minMillis) + ".." + setting(maxMillis);
+  }
+
+  private static String setting(long millis) {
+    return millis % 1_000 == 0 ? seconds(millis) : millis + "ms";
+  }
 }

@@ -14,6 +14,7 @@ import io.baton.agent.ShardListener;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LocksUnavailableException;
 import io.baton.agent.watch.GroupWatch;
+import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.machine.ChildProcess;
 import io.baton.testing.Area;
@@ -94,6 +95,14 @@ final class DevServerIT {
     try (Agent agent = member("orders", "a").shards(IDLE).start()) {
       Await.until("all slots", TIMEOUT, () -> agent.group().leases().size() == 16);
       assertThat(command("group describe orders")).contains("mode: sharded");
+      try (Agent second = member("orders", "b").shards(IDLE).start()) {
+        Await.until("a share of the slots", TIMEOUT, () -> !second.group().leases().isEmpty());
+        new OperatorShell(
+                Path.of(System.getProperty("baton.home")),
+                directory,
+                Map.of("BATON_ENDPOINTS", endpoint))
+            .awaitStatusOk();
+      }
     }
   }
 

@@ -1,9 +1,9 @@
 package io.baton.cli.cluster;
 
-import io.baton.cli.doctor.ClockReading;
 import io.baton.cli.doctor.ContactFailure;
 import io.baton.cli.doctor.ContactResult;
 import io.baton.cli.doctor.CoordinatorFacts;
+import io.baton.health.ClockReading;
 import io.baton.operator.internal.CallFailure;
 import io.baton.operator.internal.Deadline;
 import io.baton.operator.internal.Endpoint;

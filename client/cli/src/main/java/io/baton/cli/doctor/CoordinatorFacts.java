@@ -1,5 +1,6 @@
 package io.baton.cli.doctor;
 
+import io.baton.health.ClockReading;
 import io.baton.proto.v1.ExamineResponse;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,8 @@
 package io.baton.cli.doctor;
 
+import io.baton.health.AmountText;
 import io.baton.health.problem.Area;
+import io.baton.health.problem.LinkRules;
 import io.baton.health.problem.Problem;
 import io.baton.health.problem.ProblemCode;
 import io.baton.health.problem.Remedy;
@@ -75,18 +77,9 @@ final class PortCheck {
         && contact.hello().isPresent()
         && (roster.isForeign(contact) || !contact.id().equals(owner.get().getId()))) {
       findings.add(
-          Problem.of(
-              ProblemCode.ADDRESS_TAKEN,
-              owner.get().getId(),
-              "%s is the address of %s, but the response came from %s%s"
-                  .formatted(
-                      contact.address(),
-                      owner.get().getId(),
-                      contact.id(),
-                      roster.isForeign(contact) ? " of another cluster" : ""),
-              Remedy.advice(
-                  "check where the host name or forwarded port points; each coordinator needs its own"
-                      + " address")));
+          LinkRules.addressTaken(
+              owner.get(),
+              contact.id() + (roster.isForeign(contact) ? " of another cluster" : "")));
     }
   }
 
@@ -170,7 +163,7 @@ final class PortCheck {
         ? Optional.empty()
         : Optional.of(
             "the %s port of %s is unreachable from other coordinators: %s"
-                .formatted(port, to, MeasurementFormat.byValue(failed)));
+                .formatted(port, to, AmountText.byValue(failed)));
   }
 
   private void checkHttpPort(CoordinatorFacts examination) {

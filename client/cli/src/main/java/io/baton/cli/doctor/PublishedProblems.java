@@ -17,8 +17,7 @@ import java.util.stream.Collectors;
 /**
  * Derives the problems that every display shows, from what the doctor has learned.
  *
- * <p>Other problems are the doctor's alone. They are measured from the caller's machine, or are
- * normal during a rolling upgrade, which scripts pace with {@code status --check}.
+ * <p>Other problems are the doctor's alone. They are measured from the caller's machine.
  */
 final class PublishedProblems {
 
@@ -44,11 +43,15 @@ final class PublishedProblems {
         .toList();
   }
 
-  /** A deliberate setting has never changed the doctor's exit code. */
+  /**
+   * A group's setting has never changed the doctor's exit code, and a rolling change always has.
+   */
   private static Problem asReleased(Problem problem) {
-    return problem.code() == ProblemCode.GROUP_SETTING
-        ? problem.withSeverity(Severity.NOTE)
-        : problem;
+    return switch (problem.code()) {
+      case GROUP_SETTING -> problem.withSeverity(Severity.NOTE);
+      case EVEN_NUMBER, VERSIONS_DIFFER, SETTINGS_DIFFER -> problem.withSeverity(Severity.WARNING);
+      default -> problem;
+    };
   }
 
   /** A coordinator that only this machine cannot reach is {@link PortCheck}'s finding. */

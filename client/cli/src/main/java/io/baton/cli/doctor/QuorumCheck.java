@@ -10,7 +10,7 @@ import io.baton.proto.v1.GetStatusResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks that the coordinators serve this machine, and that their number is sensible. */
+/** Checks that the coordinators serve this machine. */
 final class QuorumCheck {
 
   private final ClusterFacts facts;
@@ -28,7 +28,7 @@ final class QuorumCheck {
     QuorumCheck check = new QuorumCheck(facts);
     check.checkLeader();
     facts.roster().contacts().forEach(check::checkServing);
-    check.checkVoterCount();
+
     return new CheckReport(Area.COORDINATORS, check.measured(), check.findings);
   }
 
@@ -96,23 +96,6 @@ final class QuorumCheck {
               roster.subjectOf(contact),
               roster.describe(contact) + " did not return its status (" + contact.errorText() + ")",
               Remedy.advice("check its log, the load on its machine, and its configured limits")));
-    }
-  }
-
-  private void checkVoterCount() {
-    if (!voters.isEmpty() && voters.size() % 2 == 0) {
-      findings.add(
-          Problem.of(
-              ProblemCode.EVEN_NUMBER,
-              "",
-              "there are %d voters, which tolerate the loss of %s, the same as %d voters"
-                  .formatted(
-                      voters.size(),
-                      voters.size() == 2 ? "none" : voters.size() / 2 - 1,
-                      voters.size() - 1),
-              Remedy.advice(
-                  "add a coordinator (baton coordinator add)"
-                      + (voters.size() == 2 ? "" : ", or remove one (baton coordinator remove)"))));
     }
   }
 }

@@ -3,6 +3,8 @@ package io.baton.cli.doctor;
 import io.baton.files.internal.LeaseFormulas;
 import io.baton.health.AmountText;
 import io.baton.health.problem.Area;
+import io.baton.health.problem.LinkRules;
+import io.baton.health.problem.LinkRules.RoundTrip;
 import io.baton.health.problem.Problem;
 import io.baton.health.problem.ProblemCode;
 import io.baton.health.problem.Remedy;
@@ -54,10 +56,7 @@ final class TimingCheck {
         .ifPresent(
             longest ->
                 measured.add("between coordinators up to " + AmountText.micros(longest.micros())));
-    roundTrips.stream()
-        .filter(trip -> trip.micros() > trip.electionMinMillis() * 1_000 / 2)
-        .max(Comparator.comparingLong(RoundTrip::micros))
-        .ifPresent(longest -> findings.add(slowLinkFinding(longest)));
+    LinkRules.checkRoundTrips(roundTrips).ifPresent(findings::add);
     return new CheckReport(Area.ROUND_TRIPS, String.join("; ", measured), findings);
   }
 
@@ -130,8 +129,6 @@ final class TimingCheck {
             groups.size() > 1 ? ", and likewise the others" : "");
   }
 
-  private record RoundTrip(String from, String to, long micros, long electionMinMillis) {}
-
   private static List<RoundTrip> roundTrips(ClusterFacts facts) {
     List<RoundTrip> roundTrips = new ArrayList<>();
     for (ExamineResponse from : facts.examineResponses()) {
@@ -147,25 +144,5 @@ final class TimingCheck {
       }
     }
     return roundTrips;
-  }
-
-  /**
-   * Reports a round trip that is longer than the heartbeat interval, which is half of the minimum
-   * election timeout.
-   */
-  private static Problem slowLinkFinding(RoundTrip trip) {
-    long minMillis = (trip.micros() * 4 / 100_000 + 1) * 100;
-    return Problem.of(
-        ProblemCode.ELECTION_TIGHT,
-        "",
-        "a round trip from %s to %s takes %s, over half of the minimum election timeout (%s): this causes unnecessary elections"
-            .formatted(
-                trip.from(),
-                trip.to(),
-                AmountText.micros(trip.micros()),
-                TimeFormats.setting(trip.electionMinMillis())),
-        Remedy.advice(
-            "set timing.election-timeout to %s..%s on all coordinators, which raises the safe TTL; or move them closer together"
-                .formatted(TimeFormats.setting(minMillis), TimeFormats.setting(2 * minMillis))));
   }
 }

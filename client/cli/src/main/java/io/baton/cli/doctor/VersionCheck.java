@@ -1,12 +1,13 @@
 package io.baton.cli.doctor;
 
+import io.baton.health.AmountText;
 import io.baton.health.problem.Area;
 import io.baton.health.problem.Problem;
 import io.baton.health.problem.ProblemCode;
 import io.baton.health.problem.Remedy;
+import io.baton.health.problem.SetupRules;
 import io.baton.proto.v1.GetStatusResponse;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,14 +24,8 @@ final class VersionCheck {
         .forEach(each -> versions.put(each.id(), each.version()));
     List<Problem> findings = new ArrayList<>();
     String cliVersion = facts.client().version();
-    if (MeasurementFormat.hasDifferentValues(versions)) {
-      findings.add(
-          Problem.of(
-              ProblemCode.VERSIONS_DIFFER,
-              "",
-              "the coordinators run different versions: " + MeasurementFormat.byValue(versions),
-              Remedy.advice("finish the upgrade, one coordinator at a time, the leader last")));
-    } else if (!versions.isEmpty() && !versions.containsValue(cliVersion)) {
+    SetupRules.checkVersions(versions).ifPresent(findings::add);
+    if (findings.isEmpty() && !versions.isEmpty() && !versions.containsValue(cliVersion)) {
       findings.add(
           Problem.of(
               ProblemCode.COMMAND_VERSION,
@@ -48,9 +43,7 @@ final class VersionCheck {
     String level =
         facts.roster().status().map(status -> "; feature level " + levelOf(status)).orElse("");
     return new CheckReport(
-        Area.VERSIONS,
-        versions.isEmpty() ? "" : MeasurementFormat.byValue(versions) + level,
-        findings);
+        Area.VERSIONS, versions.isEmpty() ? "" : AmountText.byValue(versions) + level, findings);
   }
 
   /** Returns the feature level. The first release reports no level, and supports level 1. */
@@ -64,21 +57,7 @@ final class VersionCheck {
             .flatMap(contact -> contact.status().stream())
             .map(GetStatusResponse::getLatestLevel)
             .toList();
-    if (supportedLevels.size() < roster.coordinators().size()) {
-      return Optional.empty();
-    }
-    return supportedLevels.stream()
-        .min(Comparator.naturalOrder())
-        .filter(possible -> possible > levelOf(status))
-        .map(
-            possible ->
-                Problem.of(
-                    ProblemCode.LEVEL_RAISABLE,
-                    "",
-                    "the cluster is at feature level %d, and all coordinators support level %d"
-                        .formatted(levelOf(status), possible),
-                    Remedy.advice(
-                        "once you no longer need to roll back: baton cluster raise-level")));
+    return SetupRules.checkLevel(status, supportedLevels);
   }
 
   private static Optional<Problem> checkExamined(CoordinatorFacts examination) {

@@ -2,6 +2,7 @@ package io.baton.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.health.ClockReading;
 import io.baton.health.problem.Problem;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.DiskExamination;

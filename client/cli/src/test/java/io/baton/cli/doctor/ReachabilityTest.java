@@ -119,10 +119,10 @@ final class ReachabilityTest {
 
     assertThat(five.findingIds())
         .containsExactly(
-            "even-number",
             "coordinator-unheard n2",
             "coordinator-behind n3",
-            "coordinator-without-vote n4");
+            "coordinator-without-vote n4",
+            "even-number");
   }
 
   @Test

@@ -37,7 +37,7 @@ final class ProblemsPage {
       ## What only the doctor finds
 
       The problems marked "doctor" depend on what [`baton doctor`](../operations/troubleshooting.md#running-baton-doctor)
-      measures from the machine on which it runs, or are normal during an upgrade. Its report shows SKIPPED for a subject
+      measures from the machine on which it runs. Its report shows SKIPPED for a subject
       for which it could measure nothing. Its [exit codes](../operations/cli.md#exit-codes) are those of
       `baton status --check`.
 

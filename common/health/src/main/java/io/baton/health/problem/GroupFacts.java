@@ -3,6 +3,7 @@ package io.baton.health.problem;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Obstacle;
 import java.util.List;
 
 /**
@@ -30,5 +31,20 @@ public record GroupFacts(Group group, List<Member> members, List<JobRecord> prob
   /** Returns the command line of a subcommand whose argument is this group. */
   public String command(String subcommand) {
     return "baton " + subcommand + " " + name();
+  }
+
+  /**
+   * Returns the passive candidates that have an obstacle. If no member asks for the role, the group
+   * serves only locks and jobs, so there is no work that they would fail to take over.
+   */
+  List<Member> hinderedCandidates() {
+    if (members.stream()
+        .allMatch(member -> member.getObstacle() == Obstacle.OBSTACLE_ROLE_NOT_REQUESTED)) {
+      return List.of();
+    }
+    return members.stream()
+        .filter(member -> member.getEpoch() == 0 && member.getExcludedBy().isEmpty())
+        .filter(member -> member.getObstacle() != Obstacle.OBSTACLE_UNSPECIFIED)
+        .toList();
   }
 }

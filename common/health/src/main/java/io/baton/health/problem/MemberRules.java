@@ -2,7 +2,10 @@ package io.baton.health.problem;
 
 import io.baton.health.GroupHealth;
 import io.baton.health.MemberWarning;
+import io.baton.health.TakeoverText;
 import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Obstacle;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The problems that members report about themselves, or have shown. */
@@ -13,14 +16,15 @@ final class MemberRules {
   static void check(ProblemFacts facts, GroupFacts group, Consumer<Problem> found) {
     for (Member member : group.members()) {
       String id = member.getId();
-      if (member.getStartFailed() && member.getEpoch() == 0) {
-        found.accept(
-            group.problem(
-                ProblemCode.CANNOT_START,
-                id,
-                group.describe(id) + " could not start when it last got the role" + detail(member),
-                Remedy.advice("fix the cause that its log names, and restart the member")));
-      }
+      startFailure(member)
+          .map(
+              failure ->
+                  group.problem(
+                      ProblemCode.CANNOT_START,
+                      id,
+                      group.describe(id) + failure,
+                      Remedy.advice(MemberWarning.COMMAND_BROKEN.remedy())))
+          .ifPresent(found);
       if (GroupHealth.isUnhealthy(member)) {
         found.accept(
             group.problem(
@@ -30,7 +34,7 @@ final class MemberRules {
                 Remedy.advice("fix the cause; its log has the details")));
       }
       for (MemberWarning warning : MemberWarning.values()) {
-        if (warning.appliesTo(member)) {
+        if (warning != MemberWarning.COMMAND_BROKEN && warning.appliesTo(member)) {
           found.accept(
               group.problem(
                   warning.problem(),
@@ -40,6 +44,29 @@ final class MemberRules {
         }
       }
     }
+  }
+
+  /**
+   * Describes why the member cannot start. The other signs count if there is no obstacle: below
+   * feature level 5, or after the obstacle has expired although nothing was repaired.
+   */
+  private static Optional<String> startFailure(Member member) {
+    if (member.getEpoch() != 0 || member.getObstacle() == Obstacle.OBSTACLE_ROLLOUT_FAILED) {
+      return Optional.empty();
+    }
+    if (member.getObstacle() == Obstacle.OBSTACLE_CANNOT_START) {
+      String reason = member.getObstacleDetail();
+      return Optional.of(
+          " "
+              + TakeoverText.obstacle(member)
+              + (reason.contains(member.getReadinessDetail()) ? "" : detail(member)));
+    }
+    if (member.getStartFailed()) {
+      return Optional.of(" could not start when it last got the role" + detail(member));
+    }
+    return MemberWarning.COMMAND_BROKEN.appliesTo(member)
+        ? Optional.of(" is " + MemberWarning.COMMAND_BROKEN.condition())
+        : Optional.empty();
   }
 
   private static String detail(Member member) {

@@ -11,6 +11,8 @@ public enum ProblemCode {
 
   /** A group has no active member. */
   NO_ACTIVE(Area.GROUPS, Severity.DOWN),
+  /** A group has never had a member. */
+  GROUP_UNUSED(Area.GROUPS, Severity.NOTE),
   /**
    * Fewer copies than {@code min-in-sync} are in sync and connected, so the primary acknowledges no
    * writes.
@@ -19,11 +21,17 @@ public enum ProblemCode {
   /** No member could take over from an active one. */
   NO_STANDBY(Area.GROUPS, Severity.WARNING),
   /**
-   * A standby failed to start when it last got the role, or its command exited within 5 s of every
-   * start, so a failover to it would probably fail too. The problem ends when the member restarts
-   * or becomes active.
+   * A standby's check fails, or its last start did, so a failover to it would probably fail too. A
+   * failed start is reported until the member restarts or becomes active.
    */
   CANNOT_START(Area.GROUPS, Severity.WARNING),
+  /** A rollout ID has not passed its trial yet, so its standbys fail their readiness probes. */
+  ROLLOUT_PENDING(Area.GROUPS, Severity.NOTE),
+  /**
+   * A rollout ID has failed its trial. The problem ends when its members are gone, or one of them
+   * starts successfully.
+   */
+  ROLLOUT_FAILED(Area.GROUPS, Severity.WARNING),
   /**
    * A group's active members, or the command of one member, have failed more than three times in a
    * row within ten minutes. The problem ends after twice the longest time between two of these
@@ -52,8 +60,9 @@ public enum ProblemCode {
   /** Automatic failover is paused for the whole cluster. */
   PAUSED(Area.GROUPS, Severity.WARNING),
   /**
-   * A setting of a group weakens its guarantees, or its members cannot satisfy it. {@code baton
-   * doctor} shows this as a note, because the setting may be deliberate.
+   * A group's members or the feature level cannot satisfy one of its settings. It is a note for
+   * {@code hold-if-fenced} and {@code disconnect-grace}, which weaken a guarantee on purpose, and
+   * always in {@code baton doctor}.
    */
   GROUP_SETTING(Area.GROUPS, Severity.WARNING),
   /** The coordinators' data was rolled back, so some groups get no leases. */
@@ -75,6 +84,11 @@ public enum ProblemCode {
   ABSENT_DRAINED(Area.GROUPS, Severity.NOTE),
   /** Leases on a drained host or zone are waiting for another group's handover. */
   DRAIN_QUEUED(Area.GROUPS, Severity.WARNING),
+  /**
+   * A drained member stays active, because no member can take over, or its handover was aborted or
+   * has failed.
+   */
+  DRAIN_BLOCKED(Area.GROUPS, Severity.WARNING),
 
   // Members
 
@@ -177,8 +191,18 @@ public enum ProblemCode {
   COORDINATOR_STARTING(Area.COORDINATORS, Severity.WARNING, Source.DOCTOR),
   /** A coordinator responds, but does not return its status. */
   COORDINATOR_BUSY(Area.COORDINATORS, Severity.WARNING, Source.DOCTOR),
-  /** The number of voters is even, which adds no fault tolerance. */
-  EVEN_NUMBER(Area.COORDINATORS, Severity.WARNING, Source.DOCTOR),
+  /**
+   * The number of voters is even, which adds no fault tolerance. Except in {@code baton doctor}, it
+   * is a note for the first hour, unless there are only two.
+   */
+  EVEN_NUMBER(Area.COORDINATORS, Severity.WARNING),
+  /**
+   * Only one voter is left, as after a restore with {@code --alone}. Its configuration lists three
+   * or more coordinators, or the cluster has had that many.
+   */
+  NO_REDUNDANCY(Area.COORDINATORS, Severity.WARNING),
+  /** The cluster was set up with one coordinator, so it tolerates no failure. */
+  SINGLE_COORDINATOR(Area.COORDINATORS, Severity.NOTE),
 
   // Disks
 
@@ -282,12 +306,15 @@ public enum ProblemCode {
   /** Other coordinators cannot reach the Raft port of a coordinator. */
   RAFT_UNREACHABLE(Area.PORTS, Severity.WARNING),
   /** A different coordinator responds at the address of a coordinator. */
-  ADDRESS_TAKEN(Area.PORTS, Severity.WARNING, Source.DOCTOR),
+  ADDRESS_TAKEN(Area.PORTS, Severity.WARNING),
 
   // Versions and settings
 
-  /** The coordinators run different versions. */
-  VERSIONS_DIFFER(Area.VERSIONS, Severity.WARNING, Source.DOCTOR),
+  /**
+   * The coordinators run different versions. Except in {@code baton doctor}, it is a note for the
+   * first hour.
+   */
+  VERSIONS_DIFFER(Area.VERSIONS, Severity.WARNING),
   /** A coordinator did not respond to the diagnostic requests. */
   NOT_EXAMINED(Area.VERSIONS, Severity.WARNING, Source.DOCTOR),
   /** A coordinator does not support the diagnostic requests. */
@@ -295,11 +322,14 @@ public enum ProblemCode {
   /** The CLI's version differs from that of the coordinators. */
   COMMAND_VERSION(Area.VERSIONS, Severity.NOTE, Source.DOCTOR),
   /** All coordinators support a higher feature level. */
-  LEVEL_RAISABLE(Area.VERSIONS, Severity.NOTE, Source.DOCTOR),
-  /** {@code timing.election-timeout} or {@code tls.mode} differs between coordinators. */
-  SETTINGS_DIFFER(Area.SETTINGS, Severity.WARNING, Source.DOCTOR),
+  LEVEL_RAISABLE(Area.VERSIONS, Severity.NOTE),
+  /**
+   * {@code timing.election-timeout} or {@code tls.mode} differs between coordinators. Except in
+   * {@code baton doctor}, it is a note for the first hour.
+   */
+  SETTINGS_DIFFER(Area.SETTINGS, Severity.WARNING),
   /** A coordinator serves remote clients without authentication. */
-  INSECURE(Area.SETTINGS, Severity.NOTE, Source.DOCTOR),
+  INSECURE(Area.SETTINGS, Severity.NOTE),
 
   // Time
 
@@ -313,18 +343,21 @@ public enum ProblemCode {
    * from this machine.
    */
   TTL_TIGHT(Area.ROUND_TRIPS, Severity.WARNING, Source.DOCTOR),
-  /** A round trip between coordinators takes more than half of the minimum election timeout. */
-  ELECTION_TIGHT(Area.ROUND_TRIPS, Severity.WARNING, Source.DOCTOR),
+  /**
+   * A round trip between coordinators takes more than half of the minimum election timeout, for 90
+   * s or in the test of {@code baton doctor}.
+   */
+  ELECTION_TIGHT(Area.ROUND_TRIPS, Severity.WARNING),
   /**
    * A wall clock differs from the majority by more than 1 s. It is a note if that is this machine's
    * clock.
    */
-  CLOCK_OFFSET(Area.CLOCKS, Severity.WARNING, Source.DOCTOR),
+  CLOCK_OFFSET(Area.CLOCKS, Severity.WARNING),
   /**
    * A monotonic clock runs more than 0.5% faster or slower than the majority. Leases tolerate 1%
    * between two machines.
    */
-  CLOCK_RATE(Area.CLOCKS, Severity.WARNING, Source.DOCTOR);
+  CLOCK_RATE(Area.CLOCKS, Severity.WARNING);
 
   /** Where the facts of a problem come from. */
   public enum Source {

@@ -1,5 +1,7 @@
 package io.baton.health.problem;
 
+import io.baton.proto.v1.Coordinator;
+import io.baton.proto.v1.CoordinatorCondition;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.Member;
@@ -54,6 +56,20 @@ public record ProblemFacts(
                     group,
                     members.getOrDefault(group.getName(), List.of()),
                     jobs.getOrDefault(group.getName(), List.of())))
+        .toList();
+  }
+
+  /** Returns the coordinators' reports, without the last ones of those that have stopped. */
+  List<CoordinatorCondition> currentReports() {
+    List<String> stopped =
+        status.getCoordinatorsList().stream()
+            .filter(each -> each.getRaftRole().equals("UNREACHABLE"))
+            .map(Coordinator::getId)
+            .toList();
+    return status.getConditionsList().stream()
+        .filter(
+            each ->
+                !stopped.contains(each.getCoordinatorId()) && each.getAddressTakenBy().isEmpty())
         .toList();
   }
 }

@@ -32,6 +32,9 @@ public final class Problems {
           ClusterRules::check, //
           DiskRules::check,
           PeerPathRule::check,
+          LinkRules::check,
+          ClockRules::check,
+          SetupRules::check,
           BackupRules::check,
           CertificateRules::check,
           CredentialFileRule::check,
@@ -48,6 +51,8 @@ public final class Problems {
           ReplicationRules::check,
           OperatorRules::check,
           DrainRules::checkGroup,
+          BlockedDrainRule::check,
+          RolloutProblemRule::check,
           MemberRules::check,
           SettingRules::check,
           JobRules::check);
@@ -67,6 +72,7 @@ public final class Problems {
   /** Derives the problems. Those of a group that is not in the status are left out. */
   public static Problems of(ProblemFacts facts) {
     List<Problem> found = new ArrayList<>();
+    VoterCountRule.check(facts, found::add);
     CoordinatorRules.check(facts, found::add);
     ExtensionRule.check(facts, found::add);
     // Without a leader, nothing else in the status is known to be current.
@@ -79,8 +85,11 @@ public final class Problems {
       Collection<String> names = groups.stream().map(GroupFacts::name).collect(Collectors.toSet());
       found.removeIf(problem -> !problem.group().isEmpty() && !names.contains(problem.group()));
     }
-    found.sort(ORDER);
-    return new Problems(withOnsets(found, facts.status().getProblemOnsetsList()));
+    return new Problems(
+        withOnsets(found, facts.status().getProblemOnsetsList()).stream()
+            .map(problem -> RollingChanges.excuse(problem, facts))
+            .sorted(ORDER)
+            .toList());
   }
 
   /** Dates the problems whose facts have no time by the leader's first observation. */

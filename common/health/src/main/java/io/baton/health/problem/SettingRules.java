@@ -2,8 +2,10 @@ package io.baton.health.problem;
 
 import io.baton.health.ReplicationHealth;
 import io.baton.health.TimeText;
+import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
+import io.baton.proto.v1.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -30,14 +32,30 @@ final class SettingRules {
       // Coordinators that do not know the level cannot warn about it.
       warnings.add(ReplicationHealth.LEVEL_WARNING);
     }
-    for (String warning : warnings) {
+    int intended = countWeakenedGuarantees(group.getSpec());
+    for (int i = 0; i < warnings.size(); i++) {
       found.accept(
-          facts.problem(
-              ProblemCode.GROUP_SETTING,
-              "",
-              facts.name() + ": " + warning,
-              new Remedy("review the group's settings", facts.command("group describe"))));
+          facts
+              .problem(
+                  ProblemCode.GROUP_SETTING,
+                  "",
+                  facts.name() + ": " + warnings.get(i),
+                  new Remedy("review the group's settings", facts.command("group describe")))
+              .withSeverity(i < intended ? Severity.NOTE : Severity.WARNING));
     }
+  }
+
+  /**
+   * Counts the settings whose purpose is to weaken a guarantee. Their warnings come next after the
+   * one about the TTL.
+   */
+  private static int countWeakenedGuarantees(GroupSpec spec) {
+    long graceMillis = spec.getFailover().getDisconnectGraceMillis();
+    boolean expiresEarly = graceMillis > 0 && graceMillis < spec.getTtlMillis();
+    boolean holds =
+        spec.getFailover().getOnCoordinatorLoss()
+            == CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED;
+    return (expiresEarly ? 1 : 0) + (holds ? 1 : 0);
   }
 
   private static Problem unsafeTtl(GroupFacts facts, String safeTtl) {

@@ -13,6 +13,16 @@ final class SlotRules {
   private SlotRules() {}
 
   static void check(ProblemFacts facts, GroupFacts group, Consumer<Problem> found) {
+    if (group.group().getUnused() && !group.group().getJobsOnly()) {
+      found.accept(
+          group.problem(
+              ProblemCode.GROUP_UNUSED,
+              "",
+              group.name() + " has not had a member yet",
+              Remedy.advice(
+                  "start a member of " + group.name() + ", or use it for a job or a lock")));
+      return;
+    }
     if (GroupHealth.isDown(group.group())) {
       found.accept(noActive(group));
       return;
@@ -87,12 +97,18 @@ final class SlotRules {
         "start " + (group.members().isEmpty() ? "a" : "another") + " member of " + group.name());
   }
 
-  /** Names the first rule that keeps a member from being a standby. */
+  /** Names the first rule or obstacle that keeps a member from being a standby. */
   private static String exclusions(GroupFacts group) {
     return group.members().stream()
         .filter(member -> member.getEpoch() == 0 && !member.getExcludedBy().isEmpty())
         .findFirst()
-        .map(member -> " (" + member.getId() + " " + TakeoverText.exclusion(member) + ")")
+        .map(member -> member.getId() + " " + TakeoverText.exclusion(member))
+        .or(
+            () ->
+                group.hinderedCandidates().stream()
+                    .findFirst()
+                    .map(member -> member.getId() + " " + TakeoverText.obstacle(member)))
+        .map(reason -> " (" + reason + ")")
         .orElse("");
   }
 
@@ -100,7 +116,7 @@ final class SlotRules {
   private static boolean lacksStandby(GroupFacts facts) {
     Group group = facts.group();
     if (group.hasCandidates()) {
-      return GroupHealth.standbys(group) == 0;
+      return GroupHealth.standbys(group) <= facts.hinderedCandidates().size();
     }
     long readyActives =
         facts.members().stream()

@@ -9,6 +9,7 @@ import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.query.StatusFacts;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Session;
+import io.baton.health.ClockReading;
 import io.baton.proto.v1.BrokenPath;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.CoordinatorCondition;
@@ -17,10 +18,12 @@ import io.baton.proto.v1.Refusal;
 import io.baton.proto.v1.RefusalCause;
 import io.baton.proto.v1.UnusableCredentials;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -36,7 +39,8 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
   private static final int MAX_BROKEN_PATHS = 50;
 
   /**
-   * Refusals and paths count only from a peer that has reported since the last two polls were due.
+   * Refusals, paths and clocks count only from a peer that has reported since the last two polls
+   * were due.
    */
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(40);
 
@@ -45,6 +49,7 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
   private final ConnectedClients clients;
   private final Supplier<ClusterState> states;
   private final Map<String, Report> peers = new LinkedHashMap<>();
+  private final Map<String, PeerClock> clocks = new HashMap<>();
   private final AtomicBoolean demand = new AtomicBoolean();
 
   private record Report(CoordinatorCondition condition, long receivedNanos) {}
@@ -78,6 +83,7 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
 
   private CoordinatorCondition.Builder ownWithPaths() {
     return own.describe()
+        .putAllRoundTripMicros(paths.roundTripMicros())
         .addAllUnreachableRaftPorts(paths.unreachable(PeerPaths.Port.RAFT))
         .addAllUnreachableApiPorts(paths.unreachable(PeerPaths.Port.API));
   }
@@ -99,23 +105,55 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
   @Override
   public synchronized List<byte[]> allReports() {
     return Stream.concat(
-            peers.values().stream().map(report -> report.condition().toBuilder().clearRefusals()),
+            peers.values().stream()
+                .map(report -> report.condition().toBuilder().clearRefusals().clearClocks()),
             Stream.of(own.describe()))
         .map(condition -> condition.build().toByteArray())
         .toList();
   }
 
   @Override
-  public synchronized void onPeerReport(String coordinator, byte[] report) {
+  public synchronized void onPeerReport(String coordinator, byte[] report, long sentNanos) {
     peers.remove(coordinator);
     parse(report)
-        .filter(each -> each.getCoordinatorId().equals(coordinator))
+        .filter(each -> !each.getCoordinatorId().isEmpty())
+        .map(
+            each ->
+                each.getCoordinatorId().equals(coordinator)
+                    ? withClocks(each, sentNanos)
+                    : CoordinatorCondition.newBuilder()
+                        .setCoordinatorId(coordinator)
+                        .setAddressTakenBy(each.getCoordinatorId())
+                        .build())
         .ifPresent(this::store);
+    clocks.keySet().retainAll(peers.keySet());
+  }
+
+  private CoordinatorCondition withClocks(CoordinatorCondition report, long sentNanos) {
+    if (!report.hasSetup()) {
+      return report;
+    }
+    long now = System.nanoTime();
+    long sentMillis = System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(now - sentNanos);
+    PeerClock clock = clocks.computeIfAbsent(report.getCoordinatorId(), any -> new PeerClock());
+    clock.add(
+        report.getSetup().getStartedMillis(),
+        new ClockReading(
+            sentNanos,
+            now,
+            sentMillis,
+            report.getAtMillis(),
+            OptionalLong.of(report.getMonotonicNanos())));
+    return clock
+        .deviation()
+        .map(found -> report.toBuilder().setClocks(found).build())
+        .orElse(report);
   }
 
   @Override
   public synchronized void onLeaderReports(List<byte[]> reports) {
     peers.clear();
+    clocks.clear();
     reports.forEach(report -> parse(report).ifPresent(this::store));
   }
 
@@ -175,7 +213,11 @@ public final class ConditionBoard implements ConditionExchange, StatusFacts {
             report ->
                 System.nanoTime() - report.receivedNanos() < FRESH_NANOS
                     ? withConfirmedPaths(report)
-                    : withoutPaths(report.condition()).clearRefusals());
+                    : withoutPaths(report.condition())
+                        .clearRefusals()
+                        .clearClocks()
+                        .clearRoundTripMicros()
+                        .clearAddressTakenBy());
   }
 
   /** Only the leader has current reports. */

@@ -1,28 +1,36 @@
 package io.baton.coordinator.condition;
 
 import io.baton.coordinator.backup.BackupOutcomes;
+import io.baton.coordinator.config.ServerConfig;
 import io.baton.coordinator.disk.DiskMonitor;
 import io.baton.coordinator.disk.DiskSpaceGuard;
 import io.baton.coordinator.raft.fitness.DiskFault;
 import io.baton.coordinator.raft.fitness.FaultHistory;
 import io.baton.coordinator.raft.fitness.Fitness;
+import io.baton.coordinator.security.TrustSettings;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.health.problem.DiskRules;
 import io.baton.proto.v1.BackupCondition;
 import io.baton.proto.v1.CertificateValidity;
 import io.baton.proto.v1.CoordinatorCondition;
+import io.baton.proto.v1.CoordinatorSetup;
 import io.baton.proto.v1.DiskCondition;
 import io.baton.tls.Credentials;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Describes this coordinator's disk, backups and certificates. Thread-safe, and never blocks. */
+/**
+ * Describes this coordinator's setup, disk, backups and certificates. Thread-safe, and never
+ * blocks.
+ */
 public final class OwnCondition {
 
   /** A successor's disk must be this many times faster than a slow one. */
   private static final int SLOW_MARGIN = 2;
 
   private final String id;
+  private final CoordinatorSetup setup;
   private final DiskSpaceGuard space;
   private final DiskMonitor monitor;
   private final Optional<BackupOutcomes> backups;
@@ -33,16 +41,28 @@ public final class OwnCondition {
   private long faultSinceMillis;
 
   public OwnCondition(
-      String id,
+      ServerConfig config,
+      String version,
       DiskSpaceGuard space,
       DiskMonitor monitor,
       Optional<BackupOutcomes> backups,
-      Credentials credentials) {
-    this.id = id;
+      TrustSettings trust) {
+    this.id = config.node().id();
+    this.setup =
+        CoordinatorSetup.newBuilder()
+            .setVersion(version)
+            .setLatestLevel(FeatureLevel.LATEST)
+            .setElectionMinMillis(config.timing().electionMin().toMillis())
+            .setElectionMaxMillis(config.timing().electionMax().toMillis())
+            .setTlsMode(trust.modeName())
+            .setExposed(config.isExposed())
+            .setConfiguredCoordinators(config.coordinators().size())
+            .setStartedMillis(System.currentTimeMillis())
+            .build();
     this.space = space;
     this.monitor = monitor;
     this.backups = backups;
-    this.credentials = credentials;
+    this.credentials = trust.credentials();
     this.certificates =
         credentials.isSecure() ? credentials.cachePerKeys(Certificates::of) : List::of;
   }
@@ -56,6 +76,8 @@ public final class OwnCondition {
         CoordinatorCondition.newBuilder()
             .setCoordinatorId(id)
             .setAtMillis(System.currentTimeMillis())
+            .setMonotonicNanos(System.nanoTime())
+            .setSetup(setup)
             .setDisk(disk())
             .setTlsFilesProblem(credentials.filesProblem())
             .addAllCertificates(certificates.get());

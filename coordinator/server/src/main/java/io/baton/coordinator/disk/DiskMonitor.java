@@ -1,5 +1,6 @@
 package io.baton.coordinator.disk;
 
+import io.baton.coordinator.task.PeriodicTask;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
@@ -68,7 +69,7 @@ public final class DiskMonitor implements AutoCloseable {
    * @param logIsBehind returns whether the log lacks entries that a majority has written
    */
   public void start(BooleanSupplier logIsBehind) {
-    var unused = thread.scheduleWithFixedDelay(() -> check(logIsBehind), 1, 1, TimeUnit.SECONDS);
+    PeriodicTask.start(thread, 1_000, 1_000, () -> check(logIsBehind));
   }
 
   private void check(BooleanSupplier logIsBehind) {

@@ -11,6 +11,7 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.CrossZoneWait;
 import io.baton.coordinator.state.policy.PlacementExplanation;
+import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.health.GroupHealth;
 import java.util.EnumMap;
@@ -66,11 +67,14 @@ record GroupStats(
     }
     Map<MemberReadiness, Integer> byReadiness = new EnumMap<>(MemberReadiness.class);
     int candidates = 0;
+    TakeoverRules takeover = new TakeoverRules(state, group);
+    boolean onlyLocks = group.members().values().stream().noneMatch(Member::wantsRole);
     Function<Member, Optional<FailoverRule>> exclusionRule =
         PlacementExplanation.exclusionRules(state, group);
     for (Member member : group.members().values()) {
       byReadiness.merge(member.readiness(), 1, Integer::sum);
-      candidates += exclusionRule.apply(member).isEmpty() ? 1 : 0;
+      boolean able = onlyLocks || takeover.obstacle(member) == null;
+      candidates += able && exclusionRule.apply(member).isEmpty() ? 1 : 0;
     }
     GroupInfo info = group.info();
     GroupMode mode = info.spec().mode();

@@ -2,6 +2,7 @@ package io.baton.coordinator.process;
 
 import io.baton.coordinator.rpc.CoreQueue;
 import io.baton.coordinator.service.Ticker;
+import java.lang.management.ManagementFactory;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -85,6 +86,12 @@ public final class CoreThread implements CoreQueue {
   /** Returns the number of client tasks completed so far. May be called from any thread. */
   public long completedClientTasks() {
     return completedClientTasks.get();
+  }
+
+  /** Returns the CPU time that the thread has used, or -1 if that is unknown. Thread-safe. */
+  @SuppressWarnings("deprecation") // threadId() needs Java 19
+  public long cpuNanos() {
+    return ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId());
   }
 
   private void run() {

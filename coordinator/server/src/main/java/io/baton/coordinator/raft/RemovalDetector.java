@@ -5,6 +5,7 @@ import io.baton.coordinator.raft.peer.PeerClients;
 import io.baton.coordinator.raft.voters.RejoinPolicy;
 import io.baton.coordinator.service.port.FaultHandler;
 import io.baton.coordinator.service.port.LogStatus;
+import io.baton.coordinator.task.PeriodicTask;
 import io.baton.internal.v1.Description;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -53,9 +54,7 @@ final class RemovalDetector implements AutoCloseable {
 
   void start() {
     thread.execute(this::checkWithPeers);
-    var unused =
-        thread.scheduleWithFixedDelay(
-            this::tick, POLL_INTERVAL_MILLIS, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    PeriodicTask.start(thread, POLL_INTERVAL_MILLIS, POLL_INTERVAL_MILLIS, this::tick);
   }
 
   /**

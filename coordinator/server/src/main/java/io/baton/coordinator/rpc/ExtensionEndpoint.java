@@ -10,6 +10,7 @@ import io.baton.coordinator.service.extension.ExtensionVoter;
 import io.baton.coordinator.service.extension.MajorityPoll;
 import io.baton.coordinator.service.extension.VoterRequest;
 import io.baton.coordinator.state.spec.StateLimits;
+import io.baton.coordinator.task.PeriodicTask;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ExtendRequest;
 import io.baton.proto.v1.ExtendResponse;
@@ -62,7 +63,7 @@ public final class ExtensionEndpoint extends ExtensionServiceGrpc.ExtensionServi
    * first extension has no time for either.
    */
   public void keepWarm() {
-    var unused = thread.scheduleWithFixedDelay(this::warmUp, 0, WARM_UP_SECONDS, TimeUnit.SECONDS);
+    PeriodicTask.start(thread, 0, TimeUnit.SECONDS.toMillis(WARM_UP_SECONDS), this::warmUp);
   }
 
   private void warmUp() {

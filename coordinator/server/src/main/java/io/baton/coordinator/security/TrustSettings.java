@@ -3,6 +3,7 @@ package io.baton.coordinator.security;
 import io.baton.coordinator.state.spec.NamePattern;
 import io.baton.tls.Credentials;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Defines how a coordinator authenticates clients and other coordinators.
@@ -31,5 +32,10 @@ public record TrustSettings(Credentials credentials, TlsMode mode, List<String> 
   /** Returns the credentials for connecting to other coordinators. */
   public Credentials outboundCredentials() {
     return mode == TlsMode.ACCEPT ? Credentials.NONE : credentials;
+  }
+
+  /** Returns the value of {@code tls.mode}, or an empty string if there is no certificate. */
+  public String modeName() {
+    return credentials().isSecure() ? mode().name().toLowerCase(Locale.ROOT) : "";
   }
 }

@@ -12,7 +12,9 @@ import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.HelloResponse;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Obstacle;
 import io.baton.proto.v1.Presence;
+import io.baton.proto.v1.Readiness;
 import io.baton.proto.v1.StopKind;
 import io.baton.proto.v1.Vacancy;
 import java.util.ArrayList;
@@ -103,7 +105,13 @@ final class PageJson {
     if (member.getPresence() == Presence.PRESENCE_GONE) {
       return "gone";
     }
-    return member.getDrained() ? "drained" : displayName(member.getReadiness());
+    if (member.getDrained()) {
+      return "drained";
+    }
+    return member.getReadiness() == Readiness.READINESS_READY
+            && member.getObstacle() != Obstacle.OBSTACLE_UNSPECIFIED
+        ? displayName(member.getObstacle())
+        : displayName(member.getReadiness());
   }
 
   /** Serializes the handover that the given event completes. */

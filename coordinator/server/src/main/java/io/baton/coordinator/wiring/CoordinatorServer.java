@@ -23,6 +23,7 @@ import io.baton.coordinator.logs.LogLevelController;
 import io.baton.coordinator.ops.OpsServer;
 import io.baton.coordinator.ops.ReadinessMonitor;
 import io.baton.coordinator.process.CoreThread;
+import io.baton.coordinator.process.HangDetector;
 import io.baton.coordinator.process.IdleGarbageCollector;
 import io.baton.coordinator.raft.PeerDigests;
 import io.baton.coordinator.raft.PeerService;
@@ -231,6 +232,7 @@ public final class CoordinatorServer {
               throw faults.fatal("the core thread failed", error);
             });
     resources.add(core::stop);
+    resources.add(new HangDetector(core, core::cpuNanos)).start(faults);
     PeerClients peers = resources.add(new PeerClients(raft, trust));
     RatisLog log =
         resources.add(
@@ -417,11 +419,7 @@ public final class CoordinatorServer {
     ConditionBoard conditions =
         new ConditionBoard(
             new OwnCondition(
-                own.id(),
-                disk,
-                consensus.monitors().diskMonitor(),
-                backupOutcomes,
-                trust.credentials()),
+                config, version, disk, consensus.monitors().diskMonitor(), backupOutcomes, trust),
             consensus.peers().paths(),
             api.auth().clients(),
             consensus.queries()::state);

@@ -9,7 +9,6 @@ import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.tls.Credentials;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -63,7 +62,7 @@ final class LocalDiagnostics implements Diagnostics {
         config.timing().electionMin().toMillis(),
         config.timing().electionMax().toMillis(),
         config.advanced().disk().watermarkBytes(),
-        credentials.isSecure() ? trust.mode().name().toLowerCase(Locale.ROOT) : "",
+        trust.modeName(),
         config.isExposed(),
         credentials.isSecure() ? credentials.keys().chain() : List.of(),
         credentials.isSecure()

@@ -83,7 +83,7 @@ function displayState(group, member) {
   if (member.presence === 'PRESENCE_GONE') return 'gone';
   if (member.stopping) return 'stopping';
   if (member.starting) return 'starting';
-  if (member.role !== 'ROLE_ACTIVE') return member.drained ? 'drained' : enumLabel(member.readiness);
+  if (member.role !== 'ROLE_ACTIVE') return member.drained ? 'drained' : enumLabel((member.readiness === 'READINESS_READY' && member.obstacle) || member.readiness);
   const streamed = group.members.find((listed) => listed.id === member.id && listed.slots > 0);
   return streamed?.state ?? 'active';
 }
@@ -106,6 +106,7 @@ function memberRow(group, member, { rules, leases, knownAt }) {
     holds && (member.slotsHeld > 1 ? plural(member.slotsHeld, 'slot') : `epoch ${member.epoch}`),
     releaseNote(member, leases),
     role === 'gone' && `${enumLabel(member.goneCause)}, ${shortTime(member.goneAtMillis ?? 0, now())}`,
+    member.obstacleDetail,
     member.readinessDetail || (member.excludedBy && (rules[member.excludedBy] ?? member.excludedBy)),
     progress.position && `position ${number(progress.position)}`,
     progress.resyncPermille !== undefined && `${progress.resyncPermille / 10} % caught up`,

@@ -3,7 +3,7 @@
 import { ApiError, call, read } from './api.js';
 import { byId, h, render } from './dom.js';
 import { state } from './live.js';
-import { number } from './words.js';
+import { enumLabel, number } from './words.js';
 
 const dialog = byId('order');
 
@@ -20,7 +20,7 @@ export async function confirmSwitchover(group, members) {
     effect: `${holder} will be asked to stop. Once it has finished its work, the new holder starts. In between, no member does ${leases.length === 1 ? 'the' : "that slot's"} work.`,
     fields: [
       leases.length > 1 && choice('Slot', 'lease', leases.map((lease, index) => [index, `${number(lease.slot ?? 0)}, held by ${lease.member}`])),
-      choice('To', 'to', [['', 'the best candidate'], ...eligible.map(({ id }) => [id, id])]),
+      choice('To', 'to', [['', 'the best candidate'], ...eligible.map(({ id, obstacle }) => [id, obstacle ? `${id} (${enumLabel(obstacle)})` : id])]),
     ],
     verb: 'Switch over',
     method: 'Switchover',

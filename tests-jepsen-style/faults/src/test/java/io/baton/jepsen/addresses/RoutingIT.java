@@ -33,6 +33,8 @@ final class RoutingIT {
     GroupSpec spec = GroupSpec.newBuilder().setTtlMillis(30_000).build();
     service =
         new RoutedService(testbed, spec, port -> SwitchableServiceMain.runArguments(port, "3s"));
+    service.awaitActiveAndStandby();
+    testbed.shell().awaitStatusOk();
   }
 
   @ParameterizedTest

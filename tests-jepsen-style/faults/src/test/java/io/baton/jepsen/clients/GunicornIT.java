@@ -25,6 +25,7 @@ final class GunicornIT {
     LocalCluster cluster = testbed.startCluster(1);
     ProgramGroup group = new ProgramGroup(testbed, Program.GUNICORN_PRELOAD);
     group.awaitWork();
+    testbed.shell().awaitStatusOk();
 
     MemberFault.SWITCHOVER.run(testbed, group);
     MemberFault.RELOAD.run(testbed, group);

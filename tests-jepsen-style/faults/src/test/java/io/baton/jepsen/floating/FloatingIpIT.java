@@ -24,6 +24,7 @@ final class FloatingIpIT {
     ProbedNetwork network = new ProbedNetwork(testbed);
     BatonGroup group =
         BatonGroup.startEverywhere(network, GroupSpec.newBuilder().setTtlMillis(10_000).build());
+    testbed.shell().awaitStatusOk();
 
     AddressTrial.run(
         network,

@@ -33,6 +33,7 @@ final class CrontabIT {
       throws Exception {
     testbed.startCluster(1);
     testbed.shell().run("baton group create batch --ttl 20s");
+    testbed.shell().awaitStatusOk();
     Path cron = testbed.directory().resolve("private-cron.sh");
     try (InputStream script = CrontabIT.class.getResourceAsStream("private-cron.sh")) {
       Files.copy(script, cron);
@@ -58,6 +59,7 @@ final class CrontabIT {
     assertThat(testbed.shell().run("baton history --all"))
         .contains("GROUP_CREATED")
         .doesNotContain("SESSION_", "MEMBER_", "JOB_MISSED");
+    testbed.shell().awaitStatusOk();
   }
 
   private static Machine start(Testbed testbed, String name, Path cron, String... arguments) {

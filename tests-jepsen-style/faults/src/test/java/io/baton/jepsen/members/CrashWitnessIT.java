@@ -34,9 +34,11 @@ final class CrashWitnessIT {
   @Test
   @Tag(Tier.GATE)
   void aDeadMemberIsReportedAndAFrozenOneIsNot(Testbed testbed) throws Exception {
+    WitnessedPair pair = WitnessedPair.start(testbed, 1, false, Duration.ofSeconds(10));
+    pair.recover(random);
+    testbed.shell().awaitStatusOk();
     inject(
-        WitnessedPair.start(testbed, 1, false, Duration.ofSeconds(10)),
-        List.of(WitnessFault.KILL, WitnessFault.KILL_WITH_LOCK_AND_JOB, WitnessFault.FREEZE));
+        pair, List.of(WitnessFault.KILL, WitnessFault.KILL_WITH_LOCK_AND_JOB, WitnessFault.FREEZE));
   }
 
   @Tag(Tier.SOAK)

@@ -2,6 +2,7 @@ package io.baton.jepsen.operations;
 
 import static io.baton.jepsen.operations.Doctor.finding;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
 import io.baton.agent.runtime.AgentRuntime;
@@ -100,6 +101,7 @@ final class DoctorIT {
   private void wrongClocks() {
     FaultRepair offset = testbed.machine("n2").shiftClock(Duration.ofSeconds(3));
     doctor.expect(10, finding("clock-offset", "n2", "NTP on n2"));
+    awaitInStatus("the wall clock of n2");
     offset.repair();
     testbed.machine("n1").shim().rate(0.97);
     doctor.expect(10, finding("clock-rate", "n1", "limit the slew rate"));
@@ -146,6 +148,7 @@ final class DoctorIT {
     Finding election = finding("election-tight", "", "set timing.election-timeout to");
     delayApiPorts(120);
     doctor.expect(10, election);
+    awaitInStatus("unnecessary elections");
     baton("group set web --ttl 1s");
     doctor.expect(
         10,
@@ -163,7 +166,7 @@ final class DoctorIT {
 
   private void groupWithoutMembers() throws InterruptedException {
     baton("group create lonely");
-    doctor.expect(11, finding("no-active", "lonely", "start a member of lonely"));
+    doctor.expect(0, finding("group-unused", "lonely", "start a member of lonely"));
     baton("group delete lonely --yes");
   }
 
@@ -197,6 +200,7 @@ final class DoctorIT {
             "settings-differ",
             "timing.election-timeout",
             "set the same value on all coordinators"));
+    awaitInStatus("timing.election-timeout differs");
     cluster.configure(2, List.of());
   }
 
@@ -222,6 +226,15 @@ final class DoctorIT {
         10,
         finding("even-number", "", "baton coordinator add"),
         finding("endpoint-stale", cluster.apiAddress(index), ENDPOINTS));
+  }
+
+  /** The cluster observes this fault by itself, too. */
+  private void awaitInStatus(String text) {
+    await()
+        .pollInSameThread()
+        .pollInterval(Duration.ofSeconds(10))
+        .atMost(Duration.ofMinutes(4))
+        .untilAsserted(() -> assertThat(baton("status")).containsIgnoringWhitespaces(text));
   }
 
   private String baton(String arguments) throws InterruptedException {

@@ -21,6 +21,7 @@ final class NginxFailoverIT extends ProgramTestBase {
     member("m1").on(first.machine()).options(options).startActive(first.command());
     member("m2").on(second.machine()).options(options).startReady(second.command());
     awaitOnly(first, second);
+    testbed.shell().awaitStatusOk();
 
     switchoverTo("m2");
     awaitOnly(second, first);

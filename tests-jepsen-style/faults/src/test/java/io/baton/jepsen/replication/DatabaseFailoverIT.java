@@ -28,6 +28,7 @@ final class DatabaseFailoverIT {
   void postgresLosesNoCommitAndArchivesAll(Testbed testbed) throws Exception {
     BatonManager.startCoordinators(testbed, 1);
     ProductionCluster production = new ProductionCluster(testbed, Version.V15, PATIENCE);
+    testbed.shell().awaitStatusOk();
 
     production.cluster.assertSurvives(FAULTS);
     production.assertArchiveHasEveryCommit();
@@ -39,7 +40,9 @@ final class DatabaseFailoverIT {
     BatonManager.startCoordinators(testbed, 1);
     FailoverManager.Factory baton = cluster -> new BatonManager(cluster, PATIENCE);
 
-    new DatabaseCluster(testbed, Database.REDIS, new Configuration(false, 2), baton)
-        .assertSurvives(FAULTS);
+    DatabaseCluster redis =
+        new DatabaseCluster(testbed, Database.REDIS, new Configuration(false, 2), baton);
+    testbed.shell().awaitStatusOk();
+    redis.assertSurvives(FAULTS);
   }
 }

@@ -66,6 +66,10 @@ final class SpringTrialRun {
         new BillingInstance(testbed.machine("a"), classPath, arguments, trial.database);
     BillingInstance b =
         new BillingInstance(testbed.machine("b"), classPath, arguments, trial.database);
+    if (guarded) {
+      await("both instances are ready", () -> trial.isReady(a) && trial.isReady(b));
+      testbed.shell().awaitStatusOk();
+    }
     trial.runSteps(a, b);
     a.process().kill9();
     b.process().kill9();

@@ -52,6 +52,7 @@ final class DebianUnitsIT {
     a.run(web.install(UNITS));
     web.assertWorkOn("a", "nginx", "cron");
     web.startPlainMember();
+    testbed.shell().awaitStatusOk();
 
     freezeBaton(a, true);
 

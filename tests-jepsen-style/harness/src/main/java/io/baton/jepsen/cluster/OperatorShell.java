@@ -96,6 +96,25 @@ public record OperatorShell(Path home, Path directory, Map<String, String> envir
     }
   }
 
+  /**
+   * Waits until {@code baton status --check} is OK, as it must be after the setup of every guide. A
+   * slow disk is the test machine's fault, not the setup's.
+   */
+  public void awaitStatusOk() throws InterruptedException {
+    long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(TIMEOUT_MINUTES);
+    while (true) {
+      try {
+        run("baton status --check --ignore disk-slow --timeout 1m");
+        return;
+      } catch (IllegalStateException notOk) {
+        if (System.nanoTime() - deadline > 0) {
+          throw notOk;
+        }
+      }
+      TimeUnit.SECONDS.sleep(1);
+    }
+  }
+
   /** Returns the TLS flags for a coordinator whose certificate files are in the given directory. */
   public static List<String> tlsFlags(Path keys, String mode) {
     return List.of(

@@ -29,8 +29,11 @@ public interface ConditionExchange {
     return List.of();
   }
 
-  /** Stores a peer's report, which is empty if that peer makes none. */
-  default void onPeerReport(String coordinator, byte[] report) {}
+  /**
+   * Stores a peer's report, which is empty if that peer makes none. The request for it was sent at
+   * {@code sentNanos}.
+   */
+  default void onPeerReport(String coordinator, byte[] report, long sentNanos) {}
 
   /** Replaces the peers' reports by those that the leader has passed on. */
   default void onLeaderReports(List<byte[]> reports) {}

@@ -2,12 +2,16 @@ package io.baton.coordinator.raft.fitness;
 
 import io.baton.coordinator.service.Ticker;
 import io.baton.coordinator.service.port.LogStatus;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Records which ports of the other coordinators this one cannot reach. A cluster works without the
@@ -24,6 +28,9 @@ public final class PeerPaths {
 
   private static final long CONTACT_MILLIS = 3_000;
 
+  /** A busy machine delays some round trips, but a long path delays all of them. */
+  private static final int ROUND_TRIPS = 4;
+
   /** The ports at which coordinators call each other. */
   public enum Port {
     API,
@@ -38,6 +45,7 @@ public final class PeerPaths {
   private final Ticker ticker;
   private final Map<Path, Failures> failing = new HashMap<>();
   private final Map<String, Long> contactSinceNanos = new HashMap<>();
+  private final Map<String, Deque<Long>> roundTripNanos = new HashMap<>();
 
   public PeerPaths(String self, Ticker ticker) {
     this.self = self;
@@ -49,11 +57,31 @@ public final class PeerPaths {
     if (works) {
       failing.remove(new Path(peer, port));
     } else {
+      roundTripNanos.remove(peer);
       failing.merge(
           new Path(peer, port),
           new Failures(now, now),
           (old, fresh) -> new Failures(old.firstNanos(), now));
     }
+  }
+
+  /** Records the duration of a successful test of a peer's API port. */
+  public synchronized void onRoundTrip(String peer, long nanos) {
+    Deque<Long> latest = roundTripNanos.computeIfAbsent(peer, any -> new ArrayDeque<>());
+    latest.addLast(nanos);
+    if (latest.size() > ROUND_TRIPS) {
+      latest.removeFirst();
+    }
+  }
+
+  /** Returns the shortest recent round trip to each peer that has had enough of them. */
+  public synchronized Map<String, Long> roundTripMicros() {
+    return roundTripNanos.entrySet().stream()
+        .filter(each -> each.getValue().size() == ROUND_TRIPS)
+        .collect(
+            Collectors.toMap(
+                Map.Entry::getKey,
+                each -> TimeUnit.NANOSECONDS.toMicros(Collections.min(each.getValue()))));
   }
 
   /** Returns whether the latest test has failed. */
@@ -82,6 +110,9 @@ public final class PeerPaths {
           .filter(peer -> peer.silentMillis() >= 0 && peer.silentMillis() < CONTACT_MILLIS)
           .forEach(peer -> inContact.add(peer.id()));
     }
+    roundTripNanos
+        .keySet()
+        .removeIf(id -> log.peers().stream().noneMatch(peer -> peer.id().equals(id)));
     contactSinceNanos.keySet().retainAll(inContact);
     inContact.forEach(id -> contactSinceNanos.putIfAbsent(id, ticker.nanos()));
     failing

@@ -45,6 +45,7 @@ public final class ApiConnectionCheck {
   }
 
   private void test(String id, ManagedChannel channel) {
+    long sentNanos = System.nanoTime();
     HealthGrpc.newStub(channel)
         .withExecutor(Runnable::run)
         .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
@@ -65,6 +66,7 @@ public final class ApiConnectionCheck {
 
               @Override
               public void onCompleted() {
+                peers.paths().onRoundTrip(id, System.nanoTime() - sentNanos);
                 finish(id, true);
               }
             });

@@ -104,13 +104,14 @@ public final class PeerClients implements AutoCloseable {
   /** Returns a peer's description, and passes the given reports on to it. */
   public Optional<Description> describe(String id, String advertised, List<byte[]> reports) {
     try {
+      long sentNanos = System.nanoTime();
       Description description = at(id, advertised).describe(config.self(), reports);
       fitness.put(id, FitnessCodec.decode(description));
       if (description.getUptimeMillis() > 0) {
         startedNanos.put(
             id, System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(description.getUptimeMillis()));
       }
-      conditions.onPeerReport(id, description.getCondition().toByteArray());
+      conditions.onPeerReport(id, description.getCondition().toByteArray(), sentNanos);
       return Optional.of(description);
     } catch (IOException unreachable) {
       startedNanos.put(id, System.nanoTime());

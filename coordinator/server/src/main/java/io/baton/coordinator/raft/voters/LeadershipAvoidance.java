@@ -9,9 +9,9 @@ import io.baton.coordinator.raft.fitness.Fitness;
 import io.baton.coordinator.raft.peer.PeerClients;
 import io.baton.coordinator.service.VoterChanges.MembershipException;
 import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.task.PeriodicTask;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +44,7 @@ public final class LeadershipAvoidance implements AutoCloseable {
     this.transfer = new LeadershipTransfer(config, log, peers);
     long millis =
         config.preferences().avoidLeadership() ? CHECK_MILLIS_IF_CONFIGURED : CHECK_MILLIS;
-    var unused = thread.scheduleWithFixedDelay(this::check, 0, millis, TimeUnit.MILLISECONDS);
+    PeriodicTask.start(thread, 0, millis, this::check);
   }
 
   private void check() {

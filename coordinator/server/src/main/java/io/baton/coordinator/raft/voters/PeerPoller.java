@@ -6,12 +6,12 @@ import io.baton.coordinator.raft.RatisLog;
 import io.baton.coordinator.raft.VoterId;
 import io.baton.coordinator.raft.peer.ApiConnectionCheck;
 import io.baton.coordinator.raft.peer.PeerClients;
+import io.baton.coordinator.task.PeriodicTask;
 import io.baton.internal.v1.Description;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftPeer;
 
 /**
@@ -20,7 +20,7 @@ import org.apache.ratis.protocol.RaftPeer;
  * clients read its status. In any role, it also tests the paths to their API ports.
  */
 public final class PeerPoller implements AutoCloseable {
-  private static final long POLL_INTERVAL_SECONDS = 2;
+  private static final long POLL_INTERVAL_MILLIS = 2_000;
 
   private final PeerPollPolicy policy = new PeerPollPolicy();
   private final ScheduledExecutorService thread =
@@ -30,19 +30,18 @@ public final class PeerPoller implements AutoCloseable {
   public PeerPoller(RatisLog log, PeerClients peers, RatisVoterChanges changes) {
     AutomaticRejoin rejoin = new AutomaticRejoin(changes);
     ApiConnectionCheck connections = new ApiConnectionCheck(peers);
-    var unused =
-        thread.scheduleWithFixedDelay(
-            () -> {
-              peers.paths().observe(log.status());
-              connections.run(
-                  log.voters().stream()
-                      .filter(peer -> !peer.getId().equals(log.division().getId()))
-                      .toList());
-              poll(log, peers, rejoin);
-            },
-            POLL_INTERVAL_SECONDS,
-            POLL_INTERVAL_SECONDS,
-            TimeUnit.SECONDS);
+    PeriodicTask.start(
+        thread,
+        POLL_INTERVAL_MILLIS,
+        POLL_INTERVAL_MILLIS,
+        () -> {
+          peers.paths().observe(log.status());
+          connections.run(
+              log.voters().stream()
+                  .filter(peer -> !peer.getId().equals(log.division().getId()))
+                  .toList());
+          poll(log, peers, rejoin);
+        });
   }
 
   private void poll(RatisLog log, PeerClients peers, AutomaticRejoin rejoin) {

@@ -8,6 +8,8 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.model.HistoryLane;
+import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Lifetime.Name;
 import io.baton.coordinator.state.model.Member;
@@ -57,6 +59,7 @@ public final class StateCodec {
             .setSpecRevision(info.specRevision())
             .setCreatedRevision(info.createdRevision())
             .setDeleting(info.deleting())
+            .setUnused(isUnused(group))
             .setMembersPresent(group.members().size())
             .setMembersReady(countReady(group))
             .setJobsOnly(view.state().isJobsOnly(group))
@@ -125,6 +128,22 @@ public final class StateCodec {
               all.add(entry.build());
             });
     return all;
+  }
+
+  /**
+   * A restore and {@code baton forget} remove former members, but a slot remembers that it was
+   * held. An all-active group keeps no free slots, so its history has to tell.
+   */
+  private boolean isUnused(Group group) {
+    HistoryRetention history = view.state().historyRetentions().get(group.info().name());
+    return group.formerMembers().isEmpty()
+        && group.members().values().stream().allMatch(Member::isForOneCommand)
+        && group.slots().values().stream()
+            .allMatch(slot -> slot.lease() == null && slot.handover() == null)
+        && (!group.info().spec().mode().hasSlotPerMember()
+            || (history != null
+                && history.pages().get(0).revision() == group.info().createdRevision()
+                && history.pages().stream().allMatch(page -> page.lane() == HistoryLane.GENERAL)));
   }
 
   private static int countReady(Group group) {

@@ -12,7 +12,7 @@ public record SpecWarnings(long safeTtlMillis, boolean aboutStaleCopies) {
 
   /**
    * Returns the warnings about the spec itself, followed by the {@link MemberWarnings} for the
-   * group.
+   * group. Clients rely on the order to tell the kinds apart.
    */
   public List<String> of(ClusterState state, String group, GroupSpec spec) {
     FailoverPolicy failover = spec.failover();

@@ -14,6 +14,19 @@ final class PeerPathsTest {
   private final PeerPaths paths = new PeerPaths("n1", () -> now);
 
   @Test
+  void aPathIsSlowOnlyIfFourRoundTripsInARowAre() {
+    for (int i = 0; i < 4; i++) {
+      assertThat(paths.roundTripMicros()).isEmpty();
+      paths.onRoundTrip("n2", 200_000_000);
+    }
+    assertThat(paths.roundTripMicros()).containsEntry("n2", 200_000L);
+
+    paths.onRoundTrip("n2", 1_000_000);
+    paths.onRoundTrip("n2", 900_000_000);
+    assertThat(paths.roundTripMicros()).containsEntry("n2", 1_000L);
+  }
+
+  @Test
   void aPathIsBrokenOnlyWhileItsTestsKeepFailing() {
     paths.onTested("n3", PeerPaths.Port.API, false);
     lead(60, 0);

@@ -90,7 +90,7 @@ final class MemberConditions {
                   scene.member("pay-2").failsToStart = true;
                   scene.group("pay").switchoverTo("pay-2");
                 })
-            .shows(WARNING, "cannot-start", "pay-2", "could not start", "the port is in use")
+            .shows(WARNING, "cannot-start", "pay-2", "cannot start", "the port is in use")
             .advises(
                 "restart the member",
                 scene -> {

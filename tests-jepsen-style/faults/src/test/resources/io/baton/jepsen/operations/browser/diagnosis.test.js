@@ -73,7 +73,14 @@ test('the timeline names a holder that was lost without a successor, and says wh
 });
 
 test('a search or a cut list says that it leaves problems out', async () => {
-  await cluster.apply(Array.from({ length: 60 }, (_, index) => ({ group: `idle-${index}`, ttl: '60s' })));
+  const idle = Array.from({ length: 60 }, (_, index) => `idle-${index}`);
+  await cluster.apply(idle.map((group) => ({ group, ttl: '60s', gather: '0s' })));
+  for (const first of [0, 30]) {
+    host('join', `brief-${first}`, idle.slice(first, first + 30).join(','), '', '');
+    await waitForText(page, '#overview', 'Members33Slots');
+    host('leave', `brief-${first}`);
+    await waitForText(page, '#overview', 'Members3Slots');
+  }
   await waitForText(page, '#overview', '60 groups down');
   await waitForText(page, '#problems', /Show more \(\d+\)$/);
   await page.getByRole('searchbox').fill('web');

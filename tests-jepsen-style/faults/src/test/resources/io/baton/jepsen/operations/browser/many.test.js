@@ -33,7 +33,8 @@ step('without TLS the page is read-only, and shows groups being created and dele
   await waitForText(page, '#visitor', /^read-only$/);
   await checkAppearance(page);
   await cluster.baton('group', 'create', 'brief');
-  await waitForText(page, row('brief'), 'Down');
+  await waitForText(page, row('brief'), /^OK/);
+  await waitForText(page, '#problems', 'brief has not had a member yet');
   await cluster.baton('group', 'delete', 'brief');
   await waitForText(page, '#count', 'No groups yet');
 });

@@ -1,0 +1,54 @@
+package io.baton.health.problem;
+
+import io.baton.proto.v1.CoordinatorCondition;
+import java.util.function.Consumer;
+
+/** Reports a number of voters that tolerates no failure, or no more than a smaller number would. */
+final class VoterCountRule {
+  /** The smallest cluster that tolerates a failure. */
+  static final int REDUNDANT = 3;
+
+  private VoterCountRule() {}
+
+  static void check(ProblemFacts facts, Consumer<Problem> found) {
+    int voters = Quorum.of(facts).voters();
+    if (voters == 1 && !facts.isLeaderless()) {
+      // A coordinator before 0.5.0 does not tell whether it is meant to be alone.
+      facts.currentReports().stream()
+          .filter(
+              report ->
+                  report.hasSetup()
+                      && report.getCoordinatorId().equals(facts.status().getLeaderId()))
+          .forEach(report -> found.accept(alone(report, facts.status().getRetiredCoordinators())));
+    } else if (voters > 0 && voters % 2 == 0) {
+      found.accept(even(voters));
+    }
+  }
+
+  private static Problem alone(CoordinatorCondition report, int retired) {
+    int intended = Math.max(report.getSetup().getConfiguredCoordinators(), 1 + retired);
+    String id = report.getCoordinatorId();
+    return intended >= REDUNDANT
+        ? Problem.of(
+            ProblemCode.NO_REDUNDANCY,
+            "",
+            id + " is the only voter left, so the cluster no longer tolerates a failure",
+            Remedy.advice("add two coordinators (baton coordinator add)"))
+        : Problem.of(
+            ProblemCode.SINGLE_COORDINATOR,
+            "",
+            id + " is the only coordinator, so the cluster tolerates no failure",
+            Remedy.advice("run three coordinators in production"));
+  }
+
+  private static Problem even(int voters) {
+    return Problem.of(
+        ProblemCode.EVEN_NUMBER,
+        "",
+        "there are %d voters, which tolerate the loss of %s, the same as %d voters"
+            .formatted(voters, voters == 2 ? "none" : voters / 2 - 1, voters - 1),
+        Remedy.advice(
+            "add a coordinator (baton coordinator add)"
+                + (voters == 2 ? "" : ", or remove one (baton coordinator remove)")));
+  }
+}

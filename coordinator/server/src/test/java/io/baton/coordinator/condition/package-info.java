@@ -1,0 +1,4 @@
+@NullMarked
+package io.baton.coordinator.condition;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.baton.coordinator.process;
+
+import org.jspecify.annotations.NullMarked;

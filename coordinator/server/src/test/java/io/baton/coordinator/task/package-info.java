@@ -1,0 +1,4 @@
+@NullMarked
+package io.baton.coordinator.task;
+
+import org.jspecify.annotations.NullMarked;
