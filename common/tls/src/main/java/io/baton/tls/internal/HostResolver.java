@@ -31,8 +31,6 @@ final class HostResolver extends NameResolver.Factory {
   /** The age at which a lookup is no longer shared, in case an {@link Error} has ended it. */
   private static final long LOOKUP_LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-  private static final long MAX_RETRY_SECONDS = 30;
-
   private final HostPort endpoint;
   private List<InetAddress> addresses = List.of();
   private int turn;
@@ -104,9 +102,6 @@ final class HostResolver extends NameResolver.Factory {
     private final NameResolver.Args args;
     private NameResolver.@Nullable Listener2 listener;
     private boolean resolving;
-    private boolean failureReported;
-    private long retrySeconds = 1;
-    private SynchronizationContext.@Nullable ScheduledHandle retry;
 
     Resolver(NameResolver.Args args) {
       this.args = args;
@@ -148,11 +143,6 @@ final class HostResolver extends NameResolver.Factory {
         return;
       }
       resolving = false;
-      if (failureReported && !hasAddresses() && failure instanceof UnknownHostException) {
-        retryQuietly();
-        return;
-      }
-      failureReported = failure instanceof UnknownHostException;
       StatusOr<List<EquivalentAddressGroup>> result =
           hasAddresses()
               ? StatusOr.fromValue(nextOrder())
@@ -165,28 +155,8 @@ final class HostResolver extends NameResolver.Factory {
               NameResolver.ResolutionResult.newBuilder().setAddressesOrError(result).build());
     }
 
-    /**
-     * Retries without telling the channel, which would log a stack trace each time. Behind a
-     * forwarded port, a coordinator's advertised name never resolves.
-     */
-    private void retryQuietly() {
-      if (retry == null || !retry.isPending()) {
-        retry =
-            args.getSynchronizationContext()
-                .schedule(
-                    this::refresh,
-                    retrySeconds,
-                    TimeUnit.SECONDS,
-                    args.getScheduledExecutorService());
-        retrySeconds = Math.min(MAX_RETRY_SECONDS, 2 * retrySeconds);
-      }
-    }
-
     @Override
     public void shutdown() {
-      if (retry != null) {
-        retry.cancel();
-      }
       listener = null;
     }
   }

@@ -1,6 +1,5 @@
 package io.baton.jepsen.release;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -14,15 +13,11 @@ import io.baton.testing.Need;
 import io.baton.testing.Programs;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.logging.Logger;
-import java.util.logging.SimpleFormatter;
-import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -105,10 +100,6 @@ final class DockerIT {
     assertThat(shell(client + "run named -- sh -c 'echo epoch=$BATON_EPOCH'"))
         .containsPattern("epoch=[1-9]");
 
-    ByteArrayOutputStream warnings = new ByteArrayOutputStream();
-    StreamHandler handler = new StreamHandler(warnings, new SimpleFormatter());
-    Logger.getLogger("").addHandler(handler);
-    String advertised = shell("docker exec service cat /etc/hostname");
     try (Agent agent = member("mapped", "127.0.0.1:17000")) {
       long first = agent.group().awaitActive(TIMEOUT).orElseThrow().epoch();
       shell("docker rm -f service; " + start);
@@ -118,11 +109,7 @@ final class DockerIT {
 
       assertThat(shell("baton groups -e 127.0.0.1:17000 --timeout 2m")).contains("mapped");
       assertThat(shell("baton groups --timeout 2m")).doesNotContain("mapped", "named");
-    } finally {
-      Logger.getLogger("").removeHandler(handler);
-      handler.close();
     }
-    assertThat(warnings.toString(UTF_8)).containsOnlyOnce("Unable to resolve host " + advertised);
   }
 
   /** As in a pod, only the documented directories are writable for the default command. */
