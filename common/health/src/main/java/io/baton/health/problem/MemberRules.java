@@ -11,12 +11,14 @@ import java.util.function.Consumer;
 /** The problems that members report about themselves, or have shown. */
 final class MemberRules {
 
+  private static final int OBSTACLE_LEVEL = 5;
+
   private MemberRules() {}
 
   static void check(ProblemFacts facts, GroupFacts group, Consumer<Problem> found) {
     for (Member member : group.members()) {
       String id = member.getId();
-      startFailure(member)
+      startFailure(member, facts.status().getFeatureLevel())
           .map(
               failure ->
                   group.problem(
@@ -47,10 +49,10 @@ final class MemberRules {
   }
 
   /**
-   * Describes why the member cannot start. The other signs count if there is no obstacle: below
-   * feature level 5, or after the obstacle has expired although nothing was repaired.
+   * Describes why the member cannot start. Older feature levels and older supervisors report no
+   * obstacle, so their signs count too.
    */
-  private static Optional<String> startFailure(Member member) {
+  private static Optional<String> startFailure(Member member, int featureLevel) {
     if (member.getEpoch() != 0 || member.getObstacle() == Obstacle.OBSTACLE_ROLLOUT_FAILED) {
       return Optional.empty();
     }
@@ -61,7 +63,7 @@ final class MemberRules {
               + TakeoverText.obstacle(member)
               + (reason.contains(member.getReadinessDetail()) ? "" : detail(member)));
     }
-    if (member.getStartFailed()) {
+    if (member.getStartFailed() && featureLevel < OBSTACLE_LEVEL) {
       return Optional.of(" could not start when it last got the role" + detail(member));
     }
     return MemberWarning.COMMAND_BROKEN.appliesTo(member)

@@ -22,7 +22,8 @@ public enum ProblemCode {
   NO_STANDBY(Area.GROUPS, Severity.WARNING),
   /**
    * A standby's check fails, or its last start did, so a failover to it would probably fail too. A
-   * failed start is reported until the member restarts or becomes active.
+   * failed start is reported until the member restarts or becomes active, and at feature level 5
+   * for 10 min at most.
    */
   CANNOT_START(Area.GROUPS, Severity.WARNING),
   /** A rollout ID has not passed its trial yet, so its standbys fail their readiness probes. */
