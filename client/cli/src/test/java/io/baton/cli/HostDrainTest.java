@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.Mode;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -33,9 +33,8 @@ final class HostDrainTest {
 
   private LiveCluster cluster;
 
-  @BeforeEach
-  void startTwoGroupsOnOneHost() throws IOException {
-    cluster = new LiveCluster();
+  private void startTwoGroupsOnOneHost(int featureLevel) throws IOException {
+    cluster = new LiveCluster(featureLevel);
     for (String group : List.of("mail", "web")) {
       cluster.createGroup(group, Mode.MODE_ACTIVE_PASSIVE);
       cluster.join(group, group + "-1", member -> member.host("h1"));
@@ -49,7 +48,8 @@ final class HostDrainTest {
   }
 
   @Test
-  void aParallelDrainAsksAllGroupsBeforeTheFirstHasMoved() {
+  void aParallelDrainAsksAllGroupsBeforeTheFirstHasMoved() throws IOException {
+    startTwoGroupsOnOneHost(FeatureLevel.LATEST);
     cluster.join("mail", "mail-2", member -> member.host("h2"));
     assertThat(cluster.baton("drain web web-1 --parallel 2").err()).contains("requires --host");
 
@@ -60,7 +60,25 @@ final class HostDrainTest {
   }
 
   @Test
-  void aSuccessorThatCannotStartTakesNoOtherGroupDownAndTheStatusSaysSo() {
+  void aRoleWhoseSuccessorCannotStartReturnsAndTheOtherGroupsMove() throws IOException {
+    startTwoGroupsOnOneHost(FeatureLevel.LATEST);
+    cluster.join("mail", "mail-2", member -> member.host("h2").listener(CANNOT_START));
+
+    CommandRun first = cluster.baton("drain --host h1");
+    CommandRun repeated = cluster.baton("drain --host h1");
+
+    assertThat(first.err())
+        .contains("returned to mail-1", "mail-2 failed to start", "the disk is full");
+    assertThat(repeated.err())
+        .contains("mail-1 of mail keeps the role, because mail-2 cannot start");
+    assertThat(List.of(first.code(), repeated.code())).containsOnly(1);
+    assertThat(cluster.holders()).containsExactly("mail-1", "web-2");
+  }
+
+  @Test
+  void atLevel4ASuccessorThatCannotStartTakesNoOtherGroupDownAndTheStatusSaysSo()
+      throws IOException {
+    startTwoGroupsOnOneHost(FeatureLevel.FOURTH);
     cluster.join("mail", "mail-2", member -> member.host("h2").listener(CANNOT_START));
 
     assertThat(cluster.baton("drain --host h1 --no-wait").code()).isZero();

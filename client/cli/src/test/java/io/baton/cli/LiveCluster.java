@@ -37,8 +37,11 @@ final class LiveCluster implements AutoCloseable {
   private final Operator operator;
 
   LiveCluster() throws IOException {
-    coordinator =
-        new InMemoryCoordinator(coreThread, System::nanoTime, FeatureLevel.LATEST, api -> api);
+    this(FeatureLevel.LATEST);
+  }
+
+  LiveCluster(int featureLevel) throws IOException {
+    coordinator = new InMemoryCoordinator(coreThread, System::nanoTime, featureLevel, api -> api);
     core = coordinator.callOnCore(node -> node).join();
     var unused = coreThread.scheduleWithFixedDelay(core::tick, 0, 5, TimeUnit.MILLISECONDS);
     operator = Operator.builder(coordinator.endpoint()).timeout(Duration.ofMinutes(1)).connect();

@@ -26,7 +26,7 @@ final class BrokenSuccessorIT {
   @Test
   void aPlannedMoveSucceedsOnlyIfTheSuccessorWorks(Testbed testbed) throws Exception {
     testbed.startCluster(1);
-    testbed.shell().run("baton group create web");
+    testbed.shell().run("baton group create web --ttl 30s --timeout 2m");
     TestGroup web = new TestGroup(testbed.operator(), "web");
     Path starts = testbed.machine("a").directory().resolve("starts");
     testbed
@@ -62,7 +62,8 @@ final class BrokenSuccessorIT {
 
   /** Returns the command's output, followed by a line with its exit code. */
   private static String baton(Testbed testbed, String arguments) throws InterruptedException {
-    String output = testbed.shell().run("set +e; baton " + arguments + "; echo exit $?");
+    String output =
+        testbed.shell().run("set +e; baton " + arguments + " --timeout 2m; echo exit $?");
     System.out.println("$ baton " + arguments + "\n" + output);
     return output;
   }

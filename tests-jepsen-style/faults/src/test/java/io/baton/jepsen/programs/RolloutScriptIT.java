@@ -41,7 +41,7 @@ final class RolloutScriptIT {
   @Test
   void aBadReleaseStopsAtOneStandbyAndAGoodOneCostsOneHandover(Testbed testbed) throws Exception {
     testbed.startCluster(1);
-    testbed.shell().run("baton group create web");
+    testbed.shell().run("baton group create web --ttl 30s --timeout 2m");
     TestGroup web = new TestGroup(testbed.operator(), "web");
     restart(testbed, "web-1", "old");
     web.awaitActive("web-1");
@@ -53,7 +53,7 @@ final class RolloutScriptIT {
 
     assertThat(broken.output()).contains("web-2 belongs to a failed rollout").endsWith("exit 1\n");
     assertThat(broken.restarted()).containsExactly("web-2");
-    assertThat(testbed.shell().run("baton members web")).contains("broken (failed)");
+    assertThat(testbed.shell().run("baton members web --timeout 2m")).contains("broken (failed)");
 
     Deployment good = deploy(testbed, "good");
 

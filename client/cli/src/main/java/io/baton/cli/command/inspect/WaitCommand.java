@@ -87,7 +87,7 @@ public final class WaitCommand extends ClusterSubcommand {
         context.notice("waiting: " + shown);
       }
       deadline.sleep(POLL_INTERVAL);
-      poll = pollAgain(groups);
+      poll = poll(groups);
     }
     List<String> members = poll.members();
     JsonArray json = new JsonArray();
@@ -99,10 +99,10 @@ public final class WaitCommand extends ClusterSubcommand {
     return ExitCode.OK;
   }
 
-  /** Once the cluster has responded, an election does not end the wait. */
-  private Poll pollAgain(GroupAdmin groups) {
+  /** An election or a slow response does not end the wait. */
+  private Poll poll(GroupAdmin groups) {
     try {
-      return poll(groups);
+      return read(groups);
     } catch (CommandFailure failure) {
       if (!RETRYABLE.contains(failure.code())) {
         throw failure;
@@ -111,7 +111,7 @@ public final class WaitCommand extends ClusterSubcommand {
     }
   }
 
-  private Poll poll(GroupAdmin groups) {
+  private Poll read(GroupAdmin groups) {
     if (member.isEmpty()) {
       Group found = groups.get(group);
       return new Poll(

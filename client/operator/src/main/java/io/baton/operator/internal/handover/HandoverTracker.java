@@ -355,7 +355,7 @@ public final class HandoverTracker {
     startedEpoch = event.getEpoch();
     holder = event.getMember();
     if (!FailedStarts.confirmsStart(event)) {
-      return line(event, "reported ACTIVE, not confirmed yet", startedAtMillis - grantedAtMillis);
+      return line(event, "reported ACTIVE but unconfirmed", startedAtMillis - grantedAtMillis);
     }
     state = State.DONE;
     return line(event, "reported ACTIVE", startedAtMillis - grantedAtMillis);
