@@ -8,6 +8,7 @@ import io.baton.agent.internal.runtime.GroupSettings;
 import io.baton.agent.internal.runtime.ListenerAdapter;
 import io.baton.agent.internal.runtime.RoleRequirement;
 import io.baton.agent.replication.ReplicatedService;
+import io.baton.files.internal.MetadataKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,7 +51,7 @@ final class GroupDefinition {
     SettingRules.address(address, name);
     Map<String, String> published = new LinkedHashMap<>(metadata);
     if (!rollout.id().isEmpty()) {
-      published.put(GroupSettings.ROLLOUT_KEY, rollout.id());
+      published.put(MetadataKeys.ROLLOUT, rollout.id());
     }
     SettingRules.metadata(published, name);
     if (replicatedService != null && address.isEmpty()) {

@@ -19,6 +19,7 @@ import io.baton.agent.internal.protocol.MemberProgress;
 import io.baton.agent.internal.protocol.takeover.Candidacy;
 import io.baton.agent.internal.replication.ReplicaDriver;
 import io.baton.agent.internal.replication.ReplicaRoleListener;
+import io.baton.files.internal.MetadataKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -136,7 +137,7 @@ final class GroupRuntime {
         crashLoop.isLooping(),
         effective.readiness(),
         effective.detail(),
-        settings.metadata().containsKey(GroupSettings.ROLLOUT_KEY),
+        settings.metadata().containsKey(MetadataKeys.ROLLOUT),
         candidacy,
         membersView.active());
   }

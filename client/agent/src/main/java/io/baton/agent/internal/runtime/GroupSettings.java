@@ -35,8 +35,6 @@ public record GroupSettings(
     @Nullable Map<String, String> createGroup,
     RoleRequirement role,
     Duration rolloutTrial) {
-  /** The metadata key of the rollout ID. */
-  public static final String ROLLOUT_KEY = "baton.rollout";
 
   public GroupSettings {
     metadata = Map.copyOf(metadata);
