@@ -35,8 +35,9 @@ public interface MemberStatus {
   void leaseExpired(String reason);
 
   /**
-   * Returns whether the member is active for the trial of its rollout ID. Failed work is not
-   * restarted then, so that the trial fails before an orchestrator removes the old members.
+   * Returns whether the member has yet to confirm its start in a planned move or a rollout's trial.
+   * Failed work is not restarted then, so that the role returns promptly, and before an
+   * orchestrator removes the old members.
    */
   boolean isOnTrial();
 

@@ -44,6 +44,7 @@ final class MoveChanges {
   void onStartSucceeded(Group group, Lease lease) {
     Slot slot = changes.slot(lease.group(), lease.slot());
     if (slot.move() != null) {
+      changes.markAssignmentChanged(lease.session(), lease.group());
       changes.put(group, slot.withMove(null));
     }
     Member holder = group.member(lease.member());

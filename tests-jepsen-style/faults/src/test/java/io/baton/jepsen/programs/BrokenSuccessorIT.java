@@ -33,7 +33,10 @@ final class BrokenSuccessorIT {
         .member("web", "a")
         .options("--host=host-a")
         .startActive(List.of("sh", "-c", "echo >> starts; exec sleep 600"));
-    testbed.member("web", "b").options("--host=host-b").startReady(List.of("sh", "missing.sh"));
+    testbed
+        .member("web", "b")
+        .options("--host=host-b", "--restarts=20")
+        .startReady(List.of("sh", "missing.sh"));
 
     String switchover = baton(testbed, "switchover web");
     await().atMost(TIMEOUT).until(() -> Files.readAllLines(starts).size() == 2 && web.isReady("b"));

@@ -203,7 +203,8 @@ final class WireRoundTripTest {
             List.of(),
             1,
             null,
-            null),
+            null,
+            false),
         new InboundMessage.Assignment(
             1,
             2,
@@ -249,7 +250,8 @@ final class WireRoundTripTest {
             List.of(),
             1,
             null,
-            null);
+            null,
+            false);
 
     assertThat(WireRoundTrip.decodeToAgent(wire.encodeToAgent(FeatureLevel.LATEST, sent)))
         .isInstanceOfSatisfying(

@@ -165,7 +165,8 @@ public final class InboundCodec {
           case ROLLOUT_STATE_PENDING, UNRECOGNIZED -> Standing.Rollout.PENDING;
           case ROLLOUT_STATE_FAILED -> Standing.Rollout.FAILED;
           case ROLLOUT_STATE_PASSED -> Standing.Rollout.PASSED;
-        });
+        },
+        assignment.getProvisional());
   }
 
   private static CheckDefinition check(Check check) {

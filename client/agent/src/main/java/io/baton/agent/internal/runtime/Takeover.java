@@ -61,13 +61,18 @@ public final class Takeover {
     engine.drive((core, now) -> core.setWorkRunning(now, group, working));
   }
 
-  /** Returns whether the member has a lease for the first trial of its rollout ID. */
+  /**
+   * Returns whether the member has a lease for a planned move or a first trial, and has yet to
+   * confirm it.
+   */
   public boolean isOnTrial() {
     return engine
         .assignment(group)
         .filter(
             each ->
-                !each.leases().isEmpty() && each.standing().rollout() == Standing.Rollout.PENDING)
+                !each.leases().isEmpty()
+                    && (each.standing().provisional()
+                        || each.standing().rollout() == Standing.Rollout.PENDING))
         .isPresent();
   }
 

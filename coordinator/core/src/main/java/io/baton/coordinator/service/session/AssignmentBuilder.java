@@ -137,7 +137,10 @@ final class AssignmentBuilder {
         member == null ? List.of() : state.jobs().toAnnounce(groupName),
         spec.mode().hasSlotPerMember() ? Integer.MAX_VALUE : spec.slots(),
         obstacle == null ? null : obstacle.kind(),
-        takeover == null || member == null ? null : takeover.rollouts().stateOf(member));
+        takeover == null || member == null ? null : takeover.rollouts().stateOf(member),
+        takeover != null
+            && !orders.isEmpty()
+            && orders.stream().allMatch(order -> takeover.isProvisional(order.slot(), sessionId)));
   }
 
   private static ToAgent.PeerLists peers(

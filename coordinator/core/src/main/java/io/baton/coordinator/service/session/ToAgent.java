@@ -74,6 +74,7 @@ public sealed interface ToAgent {
    * @param requestedJobs the jobs with a run that waits to be claimed outside the schedule
    * @param maxActive how many members may be active at once
    * @param obstacle why no planned move would go to the member, or null
+   * @param provisional whether all of the leases can still return to their former holders
    * @param rollout the state of the member's rollout ID, or null if it has none that can get a
    *     trial
    */
@@ -94,7 +95,8 @@ public sealed interface ToAgent {
       List<String> requestedJobs,
       int maxActive,
       Obstacle.@Nullable Kind obstacle,
-      Rollout.@Nullable State rollout)
+      Rollout.@Nullable State rollout,
+      boolean provisional)
       implements ToAgent {}
 
   /**

@@ -8,6 +8,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.PlannedMove;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -78,5 +79,11 @@ public final class TakeoverRules {
   boolean isAboutToConfirm(Lease lease) {
     Member holder = lease.unconfirmed() ? group.holder(lease) : null;
     return holder != null && holder.wantsRole() && holder.readiness() != MemberReadiness.UNHEALTHY;
+  }
+
+  /** Returns whether the session holds the slot as the successor in an unfinished planned move. */
+  public boolean isProvisional(int slot, long session) {
+    PlannedMove move = Objects.requireNonNull(group.slots().get(slot)).move();
+    return move != null && move.session() != session;
   }
 }

@@ -141,6 +141,7 @@ public final class CoordinatorMessageCodec {
             .setEndedCause(WireEnums.cause(assignment.endedCause()));
     assignment.leases().forEach(o -> wire.addLeases(encodeInstruction(o)));
     wire.setMaxActive(assignment.maxActive())
+        .setProvisional(assignment.provisional())
         .setObstacle(WireEnums.obstacle(assignment.obstacle()))
         .setRollout(WireEnums.rollout(assignment.rollout()));
     if (assignment.floatingIpObstacle() != null) {

@@ -193,7 +193,8 @@ class CodecTest {
             List.of(),
             1,
             null,
-            null);
+            null,
+            false);
     Outcome.Rejected rejected = new Outcome.Rejected(Outcome.Code.INVALID, "member", "no");
     List<ToAgent> messages =
         List.of(

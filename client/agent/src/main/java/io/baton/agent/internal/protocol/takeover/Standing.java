@@ -1,9 +1,13 @@
 package io.baton.agent.internal.protocol.takeover;
 
-/** The coordinators' judgment of a member, which is part of its assignment. */
-public record Standing(Obstacle obstacle, Rollout rollout) {
+/**
+ * The coordinators' judgment of a member, which is part of its assignment.
+ *
+ * @param provisional whether the member's leases return to their former holders if its work fails
+ */
+public record Standing(Obstacle obstacle, Rollout rollout, boolean provisional) {
   /** Nothing is known against the member. Clusters below feature level 5 always send this. */
-  public static final Standing CLEAR = new Standing(Obstacle.NONE, Rollout.NONE);
+  public static final Standing CLEAR = new Standing(Obstacle.NONE, Rollout.NONE, false);
 
   /** The state of the member's rollout ID. */
   public enum Rollout {
