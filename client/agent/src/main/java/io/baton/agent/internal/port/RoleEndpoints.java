@@ -106,7 +106,12 @@ public final class RoleEndpoints {
           snapshot.stopping() && draining
               ? response(NOT_FOUND, snapshot)
               : response(snapshot.isActive() ? OK : UNAVAILABLE, snapshot);
-      case "/passive", "/replica" -> probe(Probe.PASSIVE, snapshot);
+      case "/passive" -> probe(Probe.PASSIVE, snapshot);
+      // Balancers send reads here, which a standby can serve even if it could not take over.
+      case "/replica" ->
+          snapshot.isActive() || snapshot.stopping()
+              ? response(UNAVAILABLE, snapshot)
+              : probe(Probe.READY, snapshot);
       case "/ready", "/readyz" -> probe(Probe.READY, snapshot);
       case "/live", "/livez" -> probe(Probe.LIVE, snapshot);
       case "/healthy" -> health(snapshot.failure(Probe.HEALTHY));

@@ -25,6 +25,15 @@ final class RoleEndpointsTest {
   }
 
   @Test
+  void aStandbyThatCannotTakeOverStillGetsReads() {
+    RoleSnapshot stuck = snapshot(0, false, true, true, Readiness.READY);
+
+    assertThat(status(stuck, "/passive")).isEqualTo(503);
+    assertThat(status(stuck, "/replica")).isEqualTo(200);
+    assertThat(status(ACTIVE, "/replica")).isEqualTo(503);
+  }
+
+  @Test
   void readyEndpointDoesNotDependOnTheRole() {
     assertThat(status(ACTIVE, "/ready")).isEqualTo(200);
     assertThat(status(PASSIVE, "/ready")).isEqualTo(200);
