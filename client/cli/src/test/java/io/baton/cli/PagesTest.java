@@ -198,7 +198,7 @@ final class PagesTest {
       }
     }
 
-    assertThat(total).as("words in the manual that are not generated").isBetween(1, 73_000);
+    assertThat(total).as("words in the manual that are not generated").isBetween(1, 70_000);
   }
 
   @Test
