@@ -56,7 +56,7 @@ spec:
           image: example.org/baton:0.5.0
           command: [/opt/baton/bin/baton-copy, /baton]
           resources:
-            requests: {cpu: 100m, memory: 512Mi}
+            requests: {cpu: 200m, memory: 512Mi}
             limits: {cpu: "2", memory: 512Mi}
           securityContext:
             allowPrivilegeEscalation: false
@@ -99,7 +99,7 @@ spec:
             - {name: role, containerPort: 7080}
           # The memory includes about 200 MB for Baton. Keep the CPU limit generous: a throttled member can lose its lease.
           resources:
-            requests: {cpu: 100m, memory: 512Mi}
+            requests: {cpu: 200m, memory: 512Mi}
             limits: {cpu: "2", memory: 512Mi}
           startupProbe:
             httpGet: {path: /live, port: role}

@@ -77,7 +77,7 @@ spec:
             - {name: role, containerPort: 7080}
           # Keep the CPU limit generous: a throttled member can lose its lease.
           resources:
-            requests: {cpu: 100m, memory: 512Mi}
+            requests: {cpu: 200m, memory: 512Mi}
             limits: {cpu: "2", memory: 512Mi}
           startupProbe:
             httpGet: {path: /live, port: role}
@@ -85,8 +85,8 @@ spec:
             timeoutSeconds: 2
             failureThreshold: 150
           # /ready succeeds on a healthy member, active or passive. Standbys of a new release first wait for its trial.
-          # A container that starts while the coordinators are down stays unready, and so leaves every Service, even one that
-          # needs no role. If that matters more than safe rollouts, probe the application's own readiness instead.
+          # A container that starts while the coordinators are down stays unready until they return. To keep it in a Service
+          # that needs no role, set "publishNotReadyAddresses: true" there. That Service then also reaches failing pods.
           readinessProbe:
             httpGet: {path: /ready, port: role}
             periodSeconds: 2
