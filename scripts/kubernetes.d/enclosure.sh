@@ -33,8 +33,8 @@ enclose() {
     for file in cpuset.cpus cpuset.mems; do
       [[ ! -e $parent/$file ]] || cat "$parent/$file" >"$group/$file"
     done
-    # By default, a whole cgroup gets only as much CPU time as one busy thread beside it.
-    [[ ! -e $group/cpu.shares ]] || echo 8192 >"$group/cpu.shares"
+    # The default of 1024 is the weight of one busy thread or session. Much more would starve other tests.
+    [[ ! -e $group/cpu.shares ]] || echo 2048 >"$group/cpu.shares"
     echo $BASHPID >"$group/cgroup.procs"
   done
   set -- unshare --mount --pid --uts --ipc --kill-child --mount-proc "${@:2}"

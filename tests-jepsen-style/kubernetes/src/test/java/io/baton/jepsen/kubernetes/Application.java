@@ -58,7 +58,8 @@ record Application(String name, String example, int replicas) {
 
   private void apply(String manifest) throws IOException, InterruptedException {
     Files.writeString(cluster.file(name + ".yaml"), rename(manifest));
-    String quota = "kubectl -n jobs create quota jobs --hard=requests.cpu=9,limits.memory=9Gi";
+    String quota =
+        "kubectl -n jobs create quota jobs --hard=requests.cpu=9,limits.cpu=20,limits.memory=9Gi";
     String commands =
         commands("Applications")
             .get(0)

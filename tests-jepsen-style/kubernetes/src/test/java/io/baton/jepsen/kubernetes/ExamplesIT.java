@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.testing.Checkout;
 import io.baton.testing.Page;
 import io.baton.testing.Tier;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,7 +16,9 @@ import org.junit.jupiter.api.Test;
 /** Deploys the examples beside a single coordinator. Their Services must follow the active role. */
 @Tag(Tier.SOAK)
 final class ExamplesIT extends ChartFixture {
+  private static final String CURL = "curl -s --max-time 5 --retry 3 --retry-all-errors ";
   private static final Application COLD = new Application("cold");
+  private static final Application WEB = new Application("web", "embedded", 1);
   private static final List<Application> OTHERS =
       List.of(
           new Application("warm"),
@@ -27,7 +30,7 @@ final class ExamplesIT extends ChartFixture {
     install(
         2,
         "replicas: 1\nresources: {limits: {cpu: 2}}\n",
-        Stream.concat(Stream.of(COLD), OTHERS.stream()).toList());
+        Stream.concat(Stream.of(COLD, WEB), OTHERS.stream()).toList());
   }
 
   @Test
@@ -38,6 +41,29 @@ final class ExamplesIT extends ChartFixture {
           application.deployWithService().assertFailoverAfterDeletion().assertFailoverAfterCrash();
           application.delete();
         });
+  }
+
+  @Test
+  void aServiceThatNeedsNoRoleReachesAContainerThatStartsWithoutCoordinators() throws Exception {
+    String advice = "publishNotReadyAddresses: true";
+    assertThat(Application.manifest(WEB.example())).contains(advice);
+    WEB.deploy();
+    WEB.kubectl("expose deployment/jobs --port=8080");
+    WEB.kubectl("patch service/jobs -p 'spec: {" + advice + "}'");
+    Pod pod = WEB.awaitPods().get(0);
+
+    shell("kubectl -n baton scale statefulset baton --replicas=0");
+    try {
+      awaitReady("baton", "baton", 0);
+      cluster.crash(pod);
+      WEB.kubectl("wait pods --all --for=condition=Ready=false --timeout=5m");
+      WEB.kubectl("wait pods --all --for=jsonpath={..started}=true --timeout=5m");
+      assertThat(shell(CURL + "web.web.svc:8080")).startsWith(name(pod));
+    } finally {
+      shell("kubectl -n baton scale statefulset baton --replicas=1");
+    }
+    WEB.awaitPods();
+    WEB.delete();
   }
 
   @Test
@@ -75,9 +101,8 @@ final class ExamplesIT extends ChartFixture {
   }
 
   private static void assertPortsReach(ActiveRole role) {
-    String curl = "curl -fs --max-time 5 --retry 5 --retry-all-errors ";
     String node = role.requirePod().getStatus().getHostIP();
-    assertThat(shell(curl + node + ":30080")).isEqualTo(role.response());
-    assertThat(shell(curl + "cold.cold.svc:7080/metrics")).contains("baton_");
+    assertThat(shell(CURL + node + ":30080")).isEqualTo(role.response());
+    assertThat(shell(CURL + "cold.cold.svc:7080/metrics")).contains("baton_");
   }
 }

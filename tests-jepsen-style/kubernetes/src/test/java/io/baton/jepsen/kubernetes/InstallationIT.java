@@ -37,7 +37,7 @@ final class InstallationIT extends ChartFixture {
         "baton certs issue stranger; ! BATON_CREDENTIALS=stranger baton status --timeout 2m";
 
     assertThat(shell(forward + commands("CLI access").get(0) + stranger))
-        .contains("baton access grant stranger");
+        .contains("OK: cluster prod", "stranger has no role");
   }
 
   /** Pod Security only warns about a Deployment whose pods it will reject. */

@@ -7,14 +7,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Gives the cold, warm and embedded examples a good release, and then two broken ones. */
 @Tag(Tier.SOAK)
+@Isolated
 final class RolloutsIT extends ChartFixture {
   @BeforeAll
   static void installChart() throws IOException {
     install(
-        3, NO_READINESS_DELAY, Stream.concat(examples(2).stream(), examples(5).stream()).toList());
+        4, NO_READINESS_DELAY, Stream.concat(examples(2).stream(), examples(5).stream()).toList());
   }
 
   @Test
