@@ -57,11 +57,10 @@ final class MemberRules {
       return Optional.empty();
     }
     if (member.getObstacle() == Obstacle.OBSTACLE_CANNOT_START) {
-      String reason = member.getObstacleDetail();
-      return Optional.of(
-          " "
-              + TakeoverText.obstacle(member)
-              + (reason.contains(member.getReadinessDetail()) ? "" : detail(member)));
+      boolean repeats =
+          MemberWarning.COMMAND_BROKEN.appliesTo(member)
+              || member.getObstacleDetail().contains(member.getReadinessDetail());
+      return Optional.of(" " + TakeoverText.obstacle(member) + (repeats ? "" : detail(member)));
     }
     if (member.getStartFailed() && featureLevel < OBSTACLE_LEVEL) {
       return Optional.of(" could not start when it last got the role" + detail(member));

@@ -164,9 +164,7 @@ public final class WaitCommand extends ClusterSubcommand {
       throw new CommandFailure(
           ExitCode.FAILED,
           List.of(
-              member
-                  + " belongs to a failed rollout; for the cause, see its log and: baton history "
-                  + group,
+              member + " belongs to a failed rollout; for the cause, see: baton history " + group,
               "deploy another release, or repeat the trial: baton switchover "
                   + group
                   + " --to "

@@ -91,6 +91,8 @@ public final class DrainProgress {
   CommandFailure blocked(List<BlockedHolder> blocked) {
     List<String> lines = new ArrayList<>(explain(request, blocked));
     lines.add(
+        "a failed start counts for 10 minutes, even after a repair, unless the member restarts");
+    lines.add(
         name()
             + " stays drained, and hands over as soon as a successor can work; to cancel that: "
             + command(request)
