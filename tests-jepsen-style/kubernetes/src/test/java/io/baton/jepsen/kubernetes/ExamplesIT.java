@@ -88,6 +88,8 @@ final class ExamplesIT extends ChartFixture {
         """;
     Page guide = Page.of(Checkout.root().resolve("docs/guides/routing.md"));
     String rules = guide.section("Routing by EndpointSlice").blocks("yaml").get(0);
+    // The router reads the active member's node from its pod.
+    rules += "  - {apiGroups: [''], resources: [pods], verbs: [get]}\n";
     String manifest =
         Application.manifest("address")
             .replace("--pod-label=role=active", "--service=jobs")
