@@ -79,12 +79,12 @@ final class EveryReachableStateTest {
   void theWalksCoverEveryCommandAndEveryEventType() {
     Set<HistoryEvent.Type> events = EnumSet.noneOf(HistoryEvent.Type.class);
     Set<String> appliedCommands = new TreeSet<>();
-    for (int start = 0; start < 480; start++) {
+    for (int start = -30; start < 480; start++) {
       RandomWalk walk = new RandomWalk();
       boolean jobs = start >= 460;
       if (jobs) {
         walk.populateForJobs(start, step -> {});
-      } else if (start >= 400) {
+      } else if (start < 0 || start >= 400) {
         walk.populate(start, start >= 430, step -> {});
       }
       for (int i = 0; i < 100; i++) {

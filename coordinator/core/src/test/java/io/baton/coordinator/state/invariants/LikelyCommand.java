@@ -32,6 +32,7 @@ import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
 import io.baton.coordinator.state.spec.ReplicationMode;
+import io.baton.files.internal.MetadataKeys;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -420,7 +421,9 @@ final class LikelyCommand {
                 "dir",
                 List.of(),
                 "host:1",
-                Map.of(),
+                state.cluster().has(Feature.WORKING_SUCCESSORS)
+                    ? Map.of(MetadataKeys.ROLLOUT, dice.pick("r1", "r2"))
+                    : Map.of(),
                 site(id),
                 true,
                 true,

@@ -38,14 +38,14 @@ public final class RandomWalk {
   private long jobClockMillis = 10 * YEAR_MILLIS;
 
   /**
-   * Sets up a cluster with members, at level 3 or, for every other seed, at a later level. The walk
-   * then favours handovers.
+   * Sets up a cluster with members, at level 3 or, for every other replicated one, at level 4.
+   * Without replication, a negative seed selects level 5. The walk then favours handovers.
    */
   void populate(long seed, boolean replicated, Invariant check) {
     releaseWeight = 25;
     List<Command> first = new ArrayList<>();
-    int later = replicated ? FeatureLevel.FOURTH : FeatureLevel.FIFTH;
-    int level = seed % 2 == 0 ? later : FeatureLevel.THIRD;
+    int released = replicated && seed % 2 == 0 ? FeatureLevel.FOURTH : FeatureLevel.THIRD;
+    int level = seed < 0 && !replicated ? FeatureLevel.FIFTH : released;
     first.add(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
     LikelyCommand.MEMBERS.forEach(id -> first.add(TestCommands.openSession(id)));
     check.check(step(first));

@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.search;
 
 import io.baton.coordinator.state.model.MemberReadiness;
+import io.baton.coordinator.state.policy.TakeoverRules;
 
 /**
  * Models planned handovers: switchovers, drains and failback, with their deadlines, and forced or
@@ -154,6 +155,7 @@ final class HandoverModel extends LeaseModel {
   @Override
   void onGranted(SlotView slot, Node node, long epoch) {
     slot.maybePinned &= slot.member.equals(node.id);
+    slot.maybePinned |= node.drained && node.agent.equals(slot.movedFrom);
     slot.target = "";
     super.onGranted(slot, node, epoch);
   }
@@ -206,8 +208,15 @@ final class HandoverModel extends LeaseModel {
     SlotView slot = slots.get(0);
     if (slots.size() == 1 && slot.phase == Phase.ACTIVE && node(slot.member).drained) {
       expect(
-          slot.asked || slot.revoked || slot.maybePinned || !hasCandidate(),
+          slot.asked
+              || slot.revoked
+              || slot.maybePinned
+              || nodes.stream().filter(this::isCandidate).allMatch(this::hasJustFailedToStart),
           Violation.DRAIN_STALLS);
     }
+  }
+
+  private boolean hasJustFailedToStart(Node node) {
+    return state().pendingDelay(TakeoverRules.failedStartKey(group().member(node.id))) != null;
   }
 }

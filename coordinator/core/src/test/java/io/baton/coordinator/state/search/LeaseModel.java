@@ -8,6 +8,7 @@ import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.spec.Feature;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,6 +49,9 @@ class LeaseModel extends Model<Node> {
 
     /** Whether a handover has begun that was allowed to, and no successor has started yet. */
     boolean moving;
+
+    /** From level 5, the agent that this handover has stopped, and to which the slot may return. */
+    String movedFrom = "";
 
     /** Whether a request was withdrawn, and the holder has not been active since. */
     boolean withdrawn;
@@ -197,6 +201,7 @@ class LeaseModel extends Model<Node> {
     slot.phase = Phase.ACTIVE;
     if (!slot.revoked) {
       slot.moving = false;
+      slot.movedFrom = "";
       slot.withdrawn = false;
     }
     require(report("started", slot, slot.epoch));
@@ -286,7 +291,9 @@ class LeaseModel extends Model<Node> {
     observeEpoch(epoch);
     boolean returns = node.id.equals(slot.member);
     expect(
-        node.joined && node.readiness != SYNCING && (!node.drained || (returns && slot.withdrawn)),
+        node.joined
+            && node.readiness != SYNCING
+            && (!node.drained || (returns && slot.withdrawn) || node.agent.equals(slot.movedFrom)),
         Violation.UNFIT_MEMBER_CHOSEN);
     expect(!holdsLease(node), Violation.TWO_SLOTS);
     expect(!slot.delayed, Violation.LOCK_DELAY_IGNORED);
@@ -338,6 +345,7 @@ class LeaseModel extends Model<Node> {
   void onWithdrawn(SlotView slot) {
     slot.moving = false;
     slot.withdrawn = true;
+    slot.movedFrom = "";
   }
 
   private void beginMove(SlotView slot) {
@@ -345,6 +353,11 @@ class LeaseModel extends Model<Node> {
         isAutomatic() || isOrdered(slot) || node(slot.member).drained, Violation.MOVES_BY_ITSELF);
     slot.moving = true;
     slot.withdrawn = false;
+    if (slot.phase != Phase.STARTING
+        && slot.movedFrom.isEmpty()
+        && state().cluster().has(Feature.WORKING_SUCCESSORS)) {
+      slot.movedFrom = slot.agent;
+    }
   }
 
   final boolean isOrdered(SlotView slot) {

@@ -87,6 +87,7 @@ final class StateHasher {
       boolean numberIsRevision =
           delay.kind() == PendingDelay.Kind.FLAP
               || delay.kind() == PendingDelay.Kind.RETURN
+              || delay.kind() == PendingDelay.Kind.FAILED_START
               || delay.kind() == PendingDelay.Kind.DRAIN
               || delay.kind() == PendingDelay.Kind.ABSENCE;
       addText(delay.group());
