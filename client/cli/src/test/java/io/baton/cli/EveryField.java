@@ -132,6 +132,7 @@ final class EveryField implements AutoCloseable {
       case INT -> 0;
       // Events without a revision would be dropped as already seen.
       case LONG -> field.getName().equals("revision") ? 1L : 0L;
+      case DOUBLE -> 0.0;
       case BOOLEAN -> false;
       case ENUM -> field.getEnumType().getValues().get(0);
       case STRING -> text(field.getName());

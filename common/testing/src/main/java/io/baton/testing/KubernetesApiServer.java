@@ -65,7 +65,7 @@ public final class KubernetesApiServer implements AutoCloseable {
   }
 
   /** Starts a program in the server's directory. It is killed when the server is closed. */
-  private Process launch(String name, String... arguments) throws IOException {
+  public Process launch(String name, String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of(Programs.get(name).toString()));
     command.addAll(List.of(arguments));
     ProcessBuilder builder =
