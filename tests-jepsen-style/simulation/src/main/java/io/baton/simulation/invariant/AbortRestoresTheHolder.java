@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that after an aborted handover the holder keeps its lease, or gets a new epoch as soon as
  * it has stopped. The coordinators must not retry the move until an operator has drained, undrained
- * or changed something.
+ * or changed something, or has deployed a new release.
  */
 public final class AbortRestoresTheHolder extends Invariant {
   private final Set<SimSlot> pinned = new HashSet<>();
@@ -92,7 +92,7 @@ public final class AbortRestoresTheHolder extends Invariant {
   }
 
   private void onReleaseRequested(HistoryEvent event, SimSlot slot) {
-    if (event.cause() == ChangeCause.SWITCHOVER) {
+    if (event.cause() == ChangeCause.SWITCHOVER || event.cause() == ChangeCause.ROLLOUT) {
       pinned.remove(slot);
     } else if (LeaseMoveClassifier.isPlanned(event.cause()) && pinned.contains(slot)) {
       recordViolation(

@@ -9,7 +9,8 @@ import io.baton.coordinator.state.model.Member;
 import java.util.List;
 
 /**
- * Begins the trial of a new rollout ID, with one slot, when nothing else in the group is moving.
+ * Begins the trial of a new rollout ID, with one slot, when nothing else in the group is moving. A
+ * deployment is a new request, so an earlier abort does not prevent its trial.
  */
 public final class RolloutTrials {
   private RolloutTrials() {}
