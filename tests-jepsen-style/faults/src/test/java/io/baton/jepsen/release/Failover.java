@@ -39,6 +39,7 @@ final class Failover {
                         one.getId().equals("b")
                             && one.getReadiness() == Readiness.READINESS_READY));
     assertThat(epochs(b.readLog("member"))).isEmpty();
+    testbed.shell().awaitStatusOk();
 
     a.killAll();
 
