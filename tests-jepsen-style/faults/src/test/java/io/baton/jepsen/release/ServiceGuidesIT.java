@@ -1,0 +1,248 @@
+package io.baton.jepsen.release;
+
+import static io.baton.jepsen.release.Artifacts.manual;
+import static io.baton.jepsen.release.DebianCluster.path;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.machine.Machine;
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.jepsen.testbed.WithTestbed;
+import io.baton.testing.Area;
+import io.baton.testing.Need;
+import io.baton.testing.Page;
+import io.baton.testing.Requires;
+import io.baton.testing.RootFileSystem;
+import io.baton.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Follows the guides that need systemd, SSH or Debian's paths, with the pages' own commands, on a
+ * secured cluster that was bootstrapped as the manual says. Each setup must work, and end with
+ * {@code baton status --check} OK. Each test begins with a healthy cluster that has no groups.
+ *
+ * <p>The pages' machines are n1 to n3 here. The built distribution stands in for the tar archive.
+ */
+@Tag(Tier.SOAK)
+@Tag(Area.OPERATIONS)
+@Requires({Need.ROOT, Need.NAMESPACES, Need.SYSTEMD, Need.SSH, Need.POSTGRES, Need.REDIS})
+@WithTestbed
+final class ServiceGuidesIT {
+  private static DebianCluster cluster;
+  private static Machine desk;
+  private static Machine n1;
+  private static List<Machine> pair;
+
+  private String group = "";
+
+  @BeforeAll
+  static void bootstrapCluster(Testbed testbed) throws IOException, InterruptedException {
+    cluster = new DebianCluster(testbed);
+    desk = cluster.desk;
+    n1 = cluster.nodes.get(0);
+    pair = cluster.nodes.subList(0, 2);
+    cluster.boot(cluster.all(), RootFileSystem.SSH, ClusterPlan.of(1).home());
+    for (Machine machine : cluster.all()) {
+      cluster.on(machine, "mkdir -p baton/share; mv baton /opt/baton-1; ln -s baton-1 /opt/baton");
+      cluster.follow(machine, "Tar archive", 1);
+    }
+    new Deployment(cluster).bootstrap();
+  }
+
+  @BeforeEach
+  void requireHealthyCluster() {
+    awaitStatusOk();
+  }
+
+  @AfterEach
+  void removeSetup() {
+    String unit = "baton-run@" + group;
+    for (Machine node : cluster.nodes) {
+      cluster.type(
+          node,
+          """
+          journalctl -q -o cat -u %1$s -u baton-guide
+          systemctl disable --now %1$s
+          ! systemctl -q is-active baton-guide || systemctl stop baton-guide
+          [[ ! -e /etc/baton/%2$s.env ]] || baton run %2$s --uninstall
+          """
+              .formatted(unit, group));
+    }
+    cluster.type(desk, "baton group delete " + group + " --yes --timeout 1m\n");
+  }
+
+  @Test
+  void systemdUnit() {
+    group = "web";
+    pair.forEach(node -> cluster.on(node, "systemctl start nginx"));
+
+    cluster.type(desk, manual("guides/systemd-units", "Setting it up").blocks("sh").get(0));
+
+    awaitMembers(2);
+    awaitOutput(desk, "curl -fsS n1", "Welcome to nginx");
+    assertThat(cluster.on(pair.get(1), "systemctl show -P ActiveState nginx"))
+        .isEqualTo("inactive");
+    awaitStatusOk();
+
+    cluster.type(n1, manual("guides/systemd-units", "Giving the unit back").blocks("sh").get(0));
+
+    awaitOutput(desk, "curl -fsS n2", "Welcome to nginx");
+  }
+
+  @Test
+  void rollout() throws IOException {
+    group = "web";
+    cluster.type(desk, "baton bundle service web --ttl 10s\n");
+    for (Machine node : cluster.nodes) {
+      Files.writeString(
+          path(node, "/usr/local/bin/install-web"),
+          "#!/bin/sh\necho BATON_ROLLOUT=$1 >>/etc/baton/web.env; systemctl restart baton-run@web\n");
+      cluster.on(node, "chmod +x /usr/local/bin/install-web");
+      cluster.type(desk, "ssh root@" + node + " baton install - -- my-scheduler <web.bundle\n");
+    }
+    awaitMembers(3);
+    String script = manual("guides/rollouts", "Deploying to plain machines").blocks("sh").get(0);
+
+    cluster.type(desk, "RELEASE=v2\n" + script.replace("web-", "n"));
+
+    awaitMembers(3);
+    assertThat(cluster.on(desk, "baton members web -o wide").lines())
+        .filteredOn(line -> line.contains("v2"))
+        .hasSize(3);
+    awaitStatusOk();
+  }
+
+  @Test
+  void postgresql() {
+    group = "db";
+    for (Machine machine : cluster.all()) {
+      copyPackages(machine, "postgresql-15 postgresql-client-15 postgresql-common");
+      cluster.on(
+          machine,
+          """
+          useradd --system --user-group -m -d /var/lib/postgresql -s /bin/bash postgres
+          systemd-tmpfiles --create postgresql-common.conf
+          """);
+    }
+    List<String> steps = manual("guides/postgresql", "Setup").blocks("sh");
+
+    cluster.type(
+        desk,
+        onNodes(steps.get(0)).replace("/usr/lib/baton/current/recipes", "/opt/baton/recipes"));
+    cluster.nodes.forEach(node -> cluster.type(node, steps.get(1)));
+    String database = steps.get(2).replace("10.0.0.0/24", "10.77.0.0/16");
+    cluster.type(n1, "su - postgres -c 'bash -e' <<'STEPS'\n" + database + "STEPS\n");
+    cluster.nodes.forEach(node -> cluster.type(node, "systemctl enable --now baton-run@db\n"));
+
+    awaitOutput(desk, "baton status db | grep -c 'in sync'", "2");
+    String psql = "PGPASSWORD=APP_PASSWORD /usr/lib/postgresql/15/bin/";
+    String connect = manual("guides/postgresql", "Testing a failover").shellCommands().get(0);
+    cluster.type(desk, psql + onNodes(connect) + " -c 'CREATE TABLE t AS SELECT 4711'\n");
+    awaitStatusOk();
+
+    operateDatabase(psql + "psql -h 127.0.0.1 -U app -c 'TABLE t' -p ");
+  }
+
+  /** Runs the table of databases.md, except for the command for a member that is gone. */
+  private void operateDatabase(String query) {
+    for (String line : manual("guides/databases", "Operating a database group").code()) {
+      if (line.startsWith("baton proxy db")) {
+        cluster.type(desk, "systemd-run -E BATON_CREDENTIALS " + line + "\n");
+      } else if (line.matches("baton (?!forget)\\w+ db.*")) {
+        cluster.type(desk, onNodes(line) + "\n");
+        awaitStatusOk();
+      }
+    }
+    awaitOutput(desk, query + 6432, "4711");
+    awaitOutput(desk, query + 6433, "4711");
+    cluster.on(desk, "systemctl stop 'run-*.service'");
+  }
+
+  @Test
+  void redis() {
+    group = "cache";
+    Page guide = manual("guides/redis", "Setup");
+    cluster.type(desk, "cd /opt/baton; " + guide.shellCommands().get(0) + "\n");
+    cluster.type(desk, "baton bundle service cache\n");
+    for (Machine node : pair) {
+      copyPackages(node, "redis-server redis-tools");
+      cluster.on(
+          node,
+          """
+          useradd --system --user-group redis
+          install -d -o redis /var/lib/redis /var/log/redis; chown -R redis /etc/redis
+          systemctl disable --now redis-server
+          printf 'bind 0.0.0.0\\nrequirepass secret\\n' >>/etc/redis/redis.conf
+          """);
+      // The bundle supplies the endpoints, and the credentials that a secured cluster needs.
+      cluster.type(desk, "ssh root@" + node + " baton install - --user redis <cache.bundle\n");
+      cluster.type(
+          node,
+          "systemd-run -u baton-guide --uid redis -p EnvironmentFile=/etc/baton/cache.env "
+              + guide.shellCommands().get(1).replace("r1:", node + ":")
+              + "\n");
+      awaitOutput(desk, "baton wait cache", "n1");
+    }
+
+    awaitMembers(2);
+    String cli = "REDISCLI_AUTH=secret redis-cli ";
+    awaitOutput(n1, cli + "set key 4711", "OK");
+    awaitOutput(pair.get(1), cli + "get key", "4711");
+    awaitStatusOk();
+  }
+
+  private static String onNodes(String commands) {
+    return commands.replaceAll("\\bdb(\\d)", "n$1");
+  }
+
+  /** Copies installed packages and their libraries from the host. A machine cannot download. */
+  private static void copyPackages(Machine machine, String packages) {
+    String script =
+        """
+        files=$(dpkg -L %s | grep '^/' | grep -Ev '/share/(doc|man|locale)|/bitcode|llvmjit')
+        libraries=$(ldd $(grep /bin/ <<<"$files") 2>/dev/null | grep -o '=> /[^ ]*' | cut -c4- || true)
+        for file in $files $libraries; do [[ ! -f $file ]] || echo "$file"; done | sort -u |
+          sed 's,^/lib/,/usr/lib/,' | tar -chT - 2>/dev/null | tar -x --skip-old-files -C %s
+        """;
+    Artifacts.shell(desk.directory(), script.formatted(packages, path(machine, "/")));
+  }
+
+  private void awaitMembers(int count) {
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(
+            () ->
+                assertThat(cluster.query("members " + group, ".[].readiness"))
+                    .hasSize(count)
+                    .containsOnly("READY"));
+  }
+
+  /** A slow disk is the test machine's fault, not the setup's. */
+  private static void awaitStatusOk() {
+    String check = "baton status --check --ignore disk-slow --timeout 1m";
+    awaitOutput(desk, check + "; echo exited with 0", "exited with 0");
+  }
+
+  /** Repeats the commands until their output contains the text. They stop at the first error. */
+  private static void awaitOutput(Machine machine, String commands, String text) {
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofSeconds(2))
+        .untilAsserted(
+            () -> {
+              String output = machine.tryRun(cluster.command(machine, commands)).output();
+              System.out.printf("--- on %s: %s%n%s%n", machine, commands, output);
+              assertThat(output).contains(text);
+            });
+  }
+}
