@@ -11,12 +11,17 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.Filter;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +36,18 @@ final class HostResolver extends NameResolver.Factory {
   /** The age at which a lookup is no longer shared, in case an {@link Error} has ended it. */
   private static final long LOOKUP_LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(15);
 
+  /** gRPC's channels log every failed lookup here. The field keeps the logger's filter alive. */
+  private static final Logger CHANNEL_LOG =
+      Logger.getLogger(Status.class.getPackageName() + ".internal.ManagedChannelImpl");
+
+  static {
+    Filter earlier = CHANNEL_LOG.getFilter();
+    CHANNEL_LOG.setFilter(
+        record -> !isRepetition(record) && (earlier == null || earlier.isLoggable(record)));
+  }
+
   private final HostPort endpoint;
+  private final AtomicBoolean failureReported = new AtomicBoolean();
   private List<InetAddress> addresses = List.of();
   private int turn;
   private @Nullable CompletableFuture<Boolean> lookup;
@@ -97,6 +113,30 @@ final class HostResolver extends NameResolver.Factory {
     return preferred;
   }
 
+  private static boolean isRepetition(LogRecord record) {
+    return record.getParameters() != null
+        && Arrays.stream(record.getParameters())
+            .anyMatch(
+                each ->
+                    each instanceof Status status
+                        && status.getCause() instanceof NotFound failure
+                        && failure.repeated);
+  }
+
+  /**
+   * A failed lookup, which is logged once and without a stack trace. Behind a forwarded port, the
+   * name that a coordinator advertises never resolves, although the client works.
+   */
+  private static final class NotFound extends UnknownHostException {
+    private final boolean repeated;
+
+    NotFound(Throwable failure, boolean repeated) {
+      super(failure.getMessage());
+      this.repeated = repeated;
+      setStackTrace(new StackTraceElement[0]);
+    }
+  }
+
   /** The resolver of one channel. Its state belongs to the channel's synchronization context. */
   private final class Resolver extends NameResolver {
     private final NameResolver.Args args;
@@ -149,7 +189,10 @@ final class HostResolver extends NameResolver.Factory {
               : StatusOr.fromStatus(
                   Status.UNAVAILABLE
                       .withDescription("Unable to resolve host " + endpoint.host())
-                      .withCause(failure));
+                      .withCause(
+                          failure instanceof UnknownHostException
+                              ? new NotFound(failure, failureReported.getAndSet(true))
+                              : failure));
       var unused =
           listener.onResult2(
               NameResolver.ResolutionResult.newBuilder().setAddressesOrError(result).build());
