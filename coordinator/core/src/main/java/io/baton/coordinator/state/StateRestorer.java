@@ -149,8 +149,7 @@ public final class StateRestorer {
       if (!groupInfo.spec().mode().hasSlotPerMember()) {
         group.slots().values().stream()
             .filter(slot -> slot.index() < groupInfo.spec().slots())
-            .forEach(
-                slot -> kept.add(freed(old, slot).withHome(HomeZones.afterRestore(group, slot))));
+            .forEach(slot -> kept.add(restored(old, group, slot)));
       }
     }
     old.pendingDelays().stream().filter(delay -> survivesRestore(old, delay)).forEach(kept::add);
@@ -210,6 +209,20 @@ public final class StateRestorer {
     Group group = old.group(delay.group());
     return KEPT_DELAY_KINDS.contains(delay.kind())
         && !(delay.kind() == PendingDelay.Kind.PAUSE && group != null && needsPause(old, group));
+  }
+
+  /**
+   * A slot that has never been held stays so, or a group for jobs and locks would count as down. It
+   * may have had a holder since the backup, which matters only if an operator chooses the next one.
+   */
+  private static Slot restored(ClusterState old, Group group, Slot slot) {
+    boolean staysUnused =
+        slot.lease() == null
+            && slot.handover() == null
+            && group.info().spec().failover().kind() == FailoverPolicy.Kind.AUTOMATIC
+            && !HomeZones.applyTo(group)
+            && old.cluster().has(Feature.RESTORE_KEEPS_UNUSED_SLOTS);
+    return staysUnused ? slot : freed(old, slot).withHome(HomeZones.afterRestore(group, slot));
   }
 
   /**

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.lock.LockCommand;
 import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -69,6 +71,38 @@ final class StateRestorerTest {
     cluster.accept(new OperatorCommand.Failover("orders", 0, "a", false, false));
 
     assertThat(cluster.holder("orders")).isEqualTo("a");
+  }
+
+  @Test
+  void aGroupThatOnlyTakesLocksStillNeedsNoActiveMember() {
+    old.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FIFTH, "0.5.0"));
+    old.create("batch");
+    old.create("orders");
+    old.member("a");
+    long session = old.open("cron");
+    long joined =
+        old.join(JoinBuilder.of(session, "batch", "cron").withReadiness(MemberReadiness.SYNCING));
+    old.accept(new LockCommand.Acquire(session, "batch", joined, 1, "backup", 1, 0, false));
+    assertThat(old.state().isJobsOnly(old.group("batch"))).isTrue();
+
+    ClusterState restored = StateRestorer.seed(old.state(), old.nextMillis());
+
+    assertThat(restored.isJobsOnly(restored.requireGroup("batch"))).isTrue();
+    assertThat(restored.isJobsOnly(restored.requireGroup("orders"))).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"failover=manual", "set.CROSS_ZONE_FAILOVER=2"})
+  void aManualGroupWaitsForAnOperatorEvenIfItWasFirstUsedAfterTheBackup(String setting) {
+    old.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FIFTH, "0.5.0"));
+    old.create("orders", SpecWords.spec(new ScenarioWords(setting), GroupSpec.DEFAULT));
+    StateFixture cluster = new StateFixture(StateRestorer.seed(old.state(), old.nextMillis()));
+    cluster.accept(TestCommands.restore("c", NOW, List.of()));
+
+    joinInZone(cluster, "east");
+    endAllDelays(cluster);
+
+    assertThat(cluster.holder("orders")).isEmpty();
   }
 
   @ParameterizedTest

@@ -117,6 +117,7 @@ public enum Feature {
       5,
       "Planned moves that avoid members that cannot work, and return the role if the "
           + "successor fails. [Rollouts](../guides/rollouts.md)."),
+  RESTORE_KEEPS_UNUSED_SLOTS(5, "Groups for jobs and locks that are not down after a restore."),
   PLACEMENT_BY_AGE(5, "At most two handovers when all members are replaced one by one.");
 
   private final int level;
