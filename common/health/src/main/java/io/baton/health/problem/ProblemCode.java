@@ -199,7 +199,7 @@ public enum ProblemCode {
   EVEN_NUMBER(Area.COORDINATORS, Severity.WARNING),
   /**
    * Only one voter is left, as after a restore with {@code --alone}. Its configuration lists three
-   * or more coordinators, or the cluster has had that many.
+   * or more coordinators.
    */
   NO_REDUNDANCY(Area.COORDINATORS, Severity.WARNING),
   /** The cluster was set up with one coordinator, so it tolerates no failure. */

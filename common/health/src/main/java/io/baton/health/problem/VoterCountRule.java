@@ -19,16 +19,19 @@ final class VoterCountRule {
               report ->
                   report.hasSetup()
                       && report.getCoordinatorId().equals(facts.status().getLeaderId()))
-          .forEach(report -> found.accept(alone(report, facts.status().getRetiredCoordinators())));
+          .forEach(report -> found.accept(alone(report)));
     } else if (voters > 0 && voters % 2 == 0) {
       found.accept(even(voters));
     }
   }
 
-  private static Problem alone(CoordinatorCondition report, int retired) {
-    int intended = Math.max(report.getSetup().getConfiguredCoordinators(), 1 + retired);
+  /**
+   * The configuration tells whether more were intended. Removed coordinators do not, because a
+   * single one may have been replaced, and only a running one can be removed from a pair.
+   */
+  private static Problem alone(CoordinatorCondition report) {
     String id = report.getCoordinatorId();
-    return intended >= REDUNDANT
+    return report.getSetup().getConfiguredCoordinators() >= REDUNDANT
         ? Problem.of(
             ProblemCode.NO_REDUNDANCY,
             "",

@@ -14,15 +14,11 @@ class CoordinatorSetupProblemsTest {
       GetStatusResponse.newBuilder().setLeaderId("n1").setFeatureLevel(5).setAtMillis(1);
 
   @Test
-  void oneCoordinatorIsAProblemOnlyIfTheClusterWasRestoredAloneOrShrunk() {
+  void oneCoordinatorIsAProblemOnlyIfItIsConfiguredForMore() {
     CoordinatorSetup.Builder setup = start(1).getSetupBuilder();
     assertThat(listed()).containsExactly("NOTE single-coordinator");
 
     setup.setConfiguredCoordinators(3);
-    assertThat(listed()).containsExactly("WARNING no-redundancy");
-
-    setup.setConfiguredCoordinators(1);
-    status.setRetiredCoordinators(2);
     assertThat(listed()).containsExactly("WARNING no-redundancy");
   }
 

@@ -118,8 +118,6 @@ public final class ClusterQueries {
             .addAllAbsentZones(DrainCodec.absent(state, Name.Type.ZONE, ""))
             .setFeatureLevel(state.cluster().featureLevel())
             .setGroupsOfOldCopy(countRolledBackGroups(state, scope))
-            .setRetiredCoordinators(
-                (int) state.coordinators().values().stream().filter(each -> each.retired()).count())
             .setLatestLevel(FeatureLevel.LATEST);
     if (request.getLocal() && log.leaderId().isEmpty()) {
       status.setKnownAtMillis(view.knownAtMillis());
