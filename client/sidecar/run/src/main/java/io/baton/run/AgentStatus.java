@@ -23,7 +23,7 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   private final Runnable onFinished;
   private final Map<MemberWarning, String> warnings = new EnumMap<>(MemberWarning.class);
   private @Nullable Agent agent;
-  private volatile @Nullable Candidacy candidacy;
+  private volatile @Nullable TakeoverReporter takeover;
   private volatile String defect = "";
   private Readiness readiness = Readiness.SYNCING;
   private String reason = "baton run is starting";
@@ -42,19 +42,19 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   /** Sets the agent. This must be called before anything is reported. */
   synchronized void attach(Agent started) {
     agent = started;
-    candidacy = new Candidacy(Takeover.of(started, group));
+    takeover = new TakeoverReporter(Takeover.of(started, group));
     started.observe((name, active) -> onActiveMembersChanged());
     // The agent's default reason speaks of the Java API.
     publish();
   }
 
-  public Candidacy candidacy() {
-    return Objects.requireNonNull(candidacy, "the agent has not started");
+  public TakeoverReporter takeover() {
+    return Objects.requireNonNull(takeover, "the agent has not started");
   }
 
   @Override
   public boolean isOnTrial() {
-    return candidacy().isOnTrial();
+    return takeover().isOnTrial();
   }
 
   private synchronized void onActiveMembersChanged() {
@@ -209,9 +209,10 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   }
 
   private synchronized void publish() {
-    candidacy()
+    takeover()
         .set(
-            Candidacy.Reason.START_FAILED, warnings.getOrDefault(MemberWarning.COMMAND_BROKEN, ""));
+            TakeoverReporter.Reason.START_FAILED,
+            warnings.getOrDefault(MemberWarning.COMMAND_BROKEN, ""));
     if (withheld) {
       agent().group(group).setReadiness(Readiness.SYNCING, "checking that the group suits --ip");
     } else if (!programProblem.isEmpty()) {

@@ -40,7 +40,7 @@ final class StandbyCheck implements Runnable {
   public void run() {
     if (holdsLease.getAsBoolean()) {
       due = MonotonicDeadline.after(Duration.ZERO);
-      status.candidacy().set(Candidacy.Reason.CHECK_FAILED, "");
+      status.takeover().set(TakeoverReporter.Reason.CHECK_FAILED, "");
     } else if (due.hasPassed()) {
       try {
         report(findProblem());
@@ -54,7 +54,7 @@ final class StandbyCheck implements Runnable {
   /** A promotion during the check makes its result meaningless. */
   private void report(String problem) {
     if (!holdsLease.getAsBoolean()
-        && status.candidacy().set(Candidacy.Reason.CHECK_FAILED, problem)) {
+        && status.takeover().set(TakeoverReporter.Reason.CHECK_FAILED, problem)) {
       status.log(
           problem.isEmpty()
               ? "the standby's checks pass again"

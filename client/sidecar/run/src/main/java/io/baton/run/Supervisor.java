@@ -274,7 +274,7 @@ public final class Supervisor implements AutoCloseable {
     schedulePeriodically(ONE_SECOND, () -> guard.lastingStartFailure().ifPresent(status::abort));
     schedulePeriodically(systemd.interval(), this::reportLiveness);
     // The first results must reach the coordinators no later than the readiness.
-    runNowAndEverySecond(() -> status.candidacy().updateSurvivalTime(settings));
+    runNowAndEverySecond(() -> status.takeover().updateSurvivalTime(settings));
     runNowAndEverySecond(this::probeStart);
     runNowAndEverySecond(new StandbyCheck(settings, command, guard, status, this::holdsLease));
     command.ifPresentOrElse(Workload::start, status::ready);
@@ -307,7 +307,9 @@ public final class Supervisor implements AutoCloseable {
   private void probeStart() {
     try {
       String problem = commandHoldsLease() || probe.isEmpty() ? "" : probe.get().findProblem();
-      status.candidacy().set(Candidacy.Reason.PROGRAM_UNUSABLE, commandHoldsLease() ? "" : problem);
+      status
+          .takeover()
+          .set(TakeoverReporter.Reason.PROGRAM_UNUSABLE, commandHoldsLease() ? "" : problem);
       if (problem.isEmpty() || commandHoldsLease()) {
         problem = addresses.map(AddressKeeper::findProblem).orElse("");
       }

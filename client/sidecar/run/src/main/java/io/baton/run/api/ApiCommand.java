@@ -9,7 +9,6 @@ import io.baton.agent.Lease;
 import io.baton.files.internal.MetadataKeys;
 import io.baton.health.MemberWarning;
 import io.baton.run.AgentStatus;
-import io.baton.run.Candidacy;
 import io.baton.run.CommandKeeper;
 import io.baton.run.CommandMetrics;
 import io.baton.run.DelegatedWork;
@@ -18,6 +17,7 @@ import io.baton.run.MonotonicDeadline;
 import io.baton.run.RestartPolicy;
 import io.baton.run.RunSettings;
 import io.baton.run.SupervisedCommand;
+import io.baton.run.TakeoverReporter;
 import io.baton.run.Workload;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
@@ -87,7 +87,7 @@ public final class ApiCommand implements Workload {
     /** The role's work gets as many tries on this member as a command does. */
     @Override
     public synchronized void onRoleFailed(String reason) {
-      status.candidacy().suspendConfirmation();
+      status.takeover().suspendConfirmation();
       if (failures.nextDelayNanos(System.nanoTime()).isEmpty() || status.isOnTrial()) {
         status.log("giving up the lease, because the active work keeps failing: " + reason);
         status.giveUpLease(reason);
@@ -96,13 +96,13 @@ public final class ApiCommand implements Workload {
 
     @Override
     public void onRoleGranted() {
-      status.candidacy().resumeConfirmation();
+      status.takeover().resumeConfirmation();
     }
 
     @Override
     public void onRoleDemand(boolean wanted) {
       String detail = wanted ? "" : "no process of the command asks for the role";
-      status.candidacy().set(Candidacy.Reason.ROLE_NOT_REQUESTED, detail);
+      status.takeover().set(TakeoverReporter.Reason.ROLE_NOT_REQUESTED, detail);
     }
 
     @Override

@@ -89,7 +89,7 @@ final class UnitKeeper {
 
   void startUnits() throws IOException, InterruptedException {
     metrics.onStart();
-    status.candidacy().suspendConfirmation();
+    status.takeover().suspendConfirmation();
     units.start(limits());
     crashes.activated();
   }
@@ -254,9 +254,9 @@ final class UnitKeeper {
         respondTo(finding.get());
         // A crashed unit is only "activating" while it waits for its own Restart=.
         if (settled) {
-          status.candidacy().resumeConfirmation();
+          status.takeover().resumeConfirmation();
         } else {
-          status.candidacy().suspendConfirmation();
+          status.takeover().suspendConfirmation();
         }
       }
     }

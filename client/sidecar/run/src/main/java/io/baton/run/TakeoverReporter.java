@@ -12,7 +12,7 @@ import java.util.TreeMap;
  *
  * <p>A warm standby whose command is stopped has no obstacle, because a promotion starts it.
  */
-public final class Candidacy {
+public final class TakeoverReporter {
   private static final Duration SURVIVAL_TIME = Duration.ofSeconds(2);
 
   /** The reasons against a takeover. The first one that applies is reported. */
@@ -28,7 +28,7 @@ public final class Candidacy {
   private Duration survivalTime = Duration.ZERO;
   private boolean working = true;
 
-  Candidacy(Takeover takeover) {
+  TakeoverReporter(Takeover takeover) {
     this.takeover = takeover;
   }
 
