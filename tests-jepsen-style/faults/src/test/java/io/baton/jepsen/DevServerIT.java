@@ -25,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -195,13 +196,46 @@ final class DevServerIT {
   }
 
   @Test
+  void aProxyKeepsItsRouteAndFailsItsLivenessWhenItsClusterIsReplaced() throws Exception {
+    ChildProcess server = realServer("first");
+    int listen = FreePorts.one();
+    String http = "127.0.0.1:" + FreePorts.one();
+    Path log = directory.resolve("proxy.log");
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    try (ServerSocket service = new ServerSocket(0, 10, loopback);
+        Agent agent =
+            member("jobs", "a")
+                .createGroup(Map.of())
+                .address("127.0.0.1:" + service.getLocalPort())
+                .start()) {
+      assertThat(agent.group().awaitActive(TIMEOUT)).isPresent();
+      start(
+          log, "proxy", "jobs", "--listen", "127.0.0.1:" + listen, "--http", http, "-e", endpoint);
+      Await.until("the proxy", TIMEOUT, () -> read(log).contains("proxying"));
+      Await.until("its view", TIMEOUT, () -> passes(http, "/ready"));
+
+      server.kill9();
+      realServer("second");
+
+      Await.until("the advice", TIMEOUT, () -> read(log).contains("only a restart helps"));
+      assertThat(passes(http, "/live")).isFalse();
+      service.setSoTimeout((int) TIMEOUT.toMillis());
+      try (Socket client = new Socket(loopback, listen);
+          Socket forwarded = service.accept()) {
+        client.getOutputStream().write(7);
+        assertThat(forwarded.getInputStream().read()).isEqualTo(7);
+      }
+    }
+  }
+
+  @Test
   void sidecarsAndWatchesExitWhenTheirClusterIsReplaced() throws Exception {
     ChildProcess server = realServer("first");
     Map<String, String> signsOfAView =
         Map.of(
-            "proxy jobs --listen 127.0.0.1:" + FreePorts.consecutive(1),
+            "proxy jobs --exit-if-broken --listen 127.0.0.1:" + FreePorts.consecutive(1),
             "there is no group",
-            "lb haproxy jobs --socket " + directory.resolve("absent"),
+            "lb haproxy jobs --exit-if-broken --socket " + directory.resolve("absent"),
             "does not exist",
             "watch jobs --snapshot -o json --timeout 90s",
             "\"revision\"");

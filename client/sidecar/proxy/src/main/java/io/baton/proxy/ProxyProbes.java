@@ -4,14 +4,18 @@ import io.baton.agent.watch.GroupWatch;
 import io.baton.http.ProbePort;
 import io.baton.metrics.MeterGroup;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /** The probes and metrics of a proxy. */
 final class ProxyProbes implements ProbePort.Subject {
   private final ProxyListener listener;
   private final ConnectionRouter router;
   private final GroupWatch watch;
+  private final BooleanSupplier broken;
 
-  ProxyProbes(ProxyListener listener, ConnectionRouter router, GroupWatch watch) {
+  ProxyProbes(
+      ProxyListener listener, ConnectionRouter router, GroupWatch watch, BooleanSupplier broken) {
+    this.broken = broken;
     this.listener = listener;
     this.router = router;
     this.watch = watch;
@@ -19,10 +23,10 @@ final class ProxyProbes implements ProbePort.Subject {
 
   @Override
   public String liveness() {
-    if (watch.isBroken()) {
-      return "broken";
+    if (!listener.isOpen()) {
+      return "not listening";
     }
-    return listener.isOpen() ? ProbePort.OK : "not listening";
+    return broken.getAsBoolean() ? "broken" : ProbePort.OK;
   }
 
   @Override

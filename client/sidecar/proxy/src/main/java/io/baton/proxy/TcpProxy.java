@@ -156,7 +156,7 @@ public final class TcpProxy implements AutoCloseable {
    * @throws IOException if the port cannot be opened
    */
   public void serveStatus(InetSocketAddress bind, Consumer<String> log) throws IOException {
-    statusPort = new ProbePort(bind, new ProxyProbes(port, router, watch), log);
+    statusPort = new ProbePort(bind, new ProxyProbes(port, router, watch, this::isBroken), log);
   }
 
   /** Returns the number of open connections, to clients and to members. */

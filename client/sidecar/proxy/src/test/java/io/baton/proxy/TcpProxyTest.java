@@ -8,12 +8,16 @@ import static org.awaitility.Awaitility.await;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.watch.GroupListener;
 import io.baton.agent.watch.GroupSnapshot;
+import io.baton.testing.FreePorts;
 import io.baton.testing.Tier;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -230,7 +234,12 @@ final class TcpProxyTest {
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     try (TcpProxy failing = new TcpProxy(listener -> watch, passives, any, TIMEOUT, 100)) {
+      int http = FreePorts.one();
+      failing.serveStatus(new InetSocketAddress(any.getAddress(), http), line -> {});
       await().atMost(TIMEOUT).until(failing::isBroken);
+      URLConnection live =
+          URI.create("http://127.0.0.1:" + http + "/live").toURL().openConnection();
+      assertThat(((HttpURLConnection) live).getResponseCode()).isEqualTo(503);
     }
     assertThat(proxy.isBroken()).isFalse();
   }

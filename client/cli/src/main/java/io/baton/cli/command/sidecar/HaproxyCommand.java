@@ -2,12 +2,12 @@ package io.baton.cli.command.sidecar;
 
 import io.baton.balancers.HaproxyBalancer;
 import io.baton.cli.command.CliContext;
-import io.baton.cli.command.LongRunningCommand;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -46,6 +46,8 @@ public final class HaproxyCommand implements Callable<Integer> {
               + " connections from before a reload.")
   String masterSocket = "";
 
+  @Mixin SidecarLoop loop = new SidecarLoop();
+
   public HaproxyCommand(CliContext context) {
     this.context = context;
   }
@@ -59,7 +61,7 @@ public final class HaproxyCommand implements Callable<Integer> {
             socket,
             masterSocket,
             backend.isEmpty() ? group : backend)) {
-      LongRunningCommand.run(context, haproxy::problem, haproxy::isBroken);
+      loop.run(context, haproxy::problem, haproxy::isBroken);
     } catch (IllegalArgumentException invalid) {
       throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
     }

@@ -1,7 +1,6 @@
 package io.baton.cli.command.sidecar;
 
 import io.baton.cli.command.CliContext;
-import io.baton.cli.command.LongRunningCommand;
 import io.baton.kubernetes.KubernetesRouter;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -66,6 +66,8 @@ public final class KubernetesCommand implements Callable<Integer> {
           "Serve /live, /ready and /metrics on this address. Use :PORT for all interfaces.")
   String http = "";
 
+  @Mixin SidecarLoop loop = new SidecarLoop();
+
   public KubernetesCommand(CliContext context) {
     this.context = context;
   }
@@ -88,7 +90,7 @@ public final class KubernetesCommand implements Callable<Integer> {
         int port = kubernetes.serve(bind.get().resolve(), context::notice);
         context.notice("serving probes and metrics on port " + port);
       }
-      LongRunningCommand.run(context, kubernetes::problem, kubernetes::isBroken);
+      loop.run(context, kubernetes::problem, kubernetes::isBroken);
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.FAILED, "--http: " + e.getMessage());
     } catch (IllegalArgumentException invalid) {

@@ -1,7 +1,6 @@
 package io.baton.cli.command.sidecar;
 
 import io.baton.cli.command.CliContext;
-import io.baton.cli.command.LongRunningCommand;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
@@ -18,6 +17,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -109,6 +109,8 @@ public final class ProxyCommand implements Callable<Integer> {
           "Serve /live, /ready and /metrics on this address. Use :PORT for all interfaces.")
   String http = "";
 
+  @Mixin SidecarLoop loop = new SidecarLoop();
+
   public ProxyCommand(CliContext context) {
     this.context = context;
   }
@@ -168,7 +170,7 @@ public final class ProxyCommand implements Callable<Integer> {
             maxConnections)) {
       status.ifPresent(address -> serveStatus(proxy, address));
       context.notice("proxying " + listen + " to the " + members + " of " + group);
-      LongRunningCommand.run(context, proxy::problem, proxy::isBroken);
+      loop.run(context, proxy::problem, proxy::isBroken);
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.FAILED, "--listen: " + e.getMessage());
     }
