@@ -45,7 +45,7 @@ final class SelfObservationIT {
     OperatorShell.at(cluster, 0)
         .run("baton recover --config baton.yaml --to recovered.backup --alone --yes");
     cluster.start(0);
-    cluster.awaitServing();
+    cluster.awaitServing(0, Duration.ofMinutes(2));
 
     assertThat(testbed.shell().run("baton status --check --timeout 1m || echo exit=$?"))
         .contains("n1 is the only voter left", "exit=10");

@@ -31,15 +31,14 @@ final class TakeoverIT extends ApiTestBase {
   }
 
   @Test
-  void aBrokenSuccessorReturnsTheRoleAlthoughItsRestartsOutlastTheConfirmationTime()
-      throws Exception {
+  void aBrokenSuccessorReturnsTheRoleAtItsFirstFailure() throws Exception {
     member("a").startActive(IDLE);
     member("b").startReady(BROKEN);
 
     CommandResult drain = baton("drain", GROUP, "a");
 
     assertThat(drain.exitCode()).as(drain.output()).isNotZero();
-    assertThat(text("starts")).as(drain.output()).hasLineCount(4);
+    assertThat(text("starts")).as(drain.output()).hasLineCount(1);
     group().awaitActive("a");
     assertThat(view("b").getObstacle()).isEqualTo(Obstacle.OBSTACLE_CANNOT_START);
   }

@@ -39,7 +39,7 @@ final class UnitKindsIT {
 
   @BeforeAll
   static void adoptTheUnits(Testbed testbed) throws Exception {
-    web = new UnitGroup(testbed, "--ttl 45s --demote-deadline 3m --flap-budget 10");
+    web = new UnitGroup(testbed, "--ttl 45s --demote-deadline 3m");
     guest = web.boot("a");
     guest.write(
         UNITS + "address.service",
