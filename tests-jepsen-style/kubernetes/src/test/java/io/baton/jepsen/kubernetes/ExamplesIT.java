@@ -105,6 +105,7 @@ final class ExamplesIT extends ChartFixture {
   private static void assertPortsReach(ActiveRole role) {
     String node = role.requirePod().getStatus().getHostIP();
     assertThat(shell(CURL + node + ":30080")).isEqualTo(role.response());
-    assertThat(shell(CURL + "cold.cold.svc:7080/metrics")).contains("baton_");
+    // The application would serve any path, whereas a secured agent asks for a certificate.
+    assertThat(shell(CURL + "cold.cold.svc:7080/metrics")).contains("client certificate");
   }
 }
