@@ -163,12 +163,16 @@ public final class GroupMembership {
     moveDeadline(context.durations().deadline(sentAt, grantedTtlMillis));
   }
 
-  /** Counts an earlier acknowledgement again, from the send time of its extension. */
+  /**
+   * Counts an earlier acknowledgement again, from the send time of its extension. If its limit cuts
+   * the extension short, the next one is due that much sooner, in case a newer ticket arrives.
+   */
   void extend(long sentAt, Extendable confirmed) {
     if (!ended && confirmed.joinRevision() == joinRevision) {
       long extended = context.durations().deadline(sentAt, confirmed.ttlMillis());
-      expectNextAfter(sentAt, confirmed.ttlMillis(), true);
-      moveDeadline(Math.min(extended, confirmed.limit()));
+      long cut = Math.max(0, extended - confirmed.limit());
+      expectNextAfter(sentAt - cut, confirmed.ttlMillis(), true);
+      moveDeadline(extended - cut);
     }
   }
 

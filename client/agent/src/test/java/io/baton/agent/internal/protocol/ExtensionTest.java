@@ -1,4 +1,5 @@
 package io.baton.agent.internal.protocol;
+import java.util.SplittableRandom;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -77,6 +78,20 @@ class ExtensionTest {
       script.advance(100);
     }
     assertThat(script.millis() - acknowledged).isEqualTo(60_000 - 600 - 1_000);
+  }
+
+  @Test
+  void aTicketThatArrivesLateIsExtendedBeforeTheLimitOfTheEarlierOne() {
+    CoreContext context =
+        new CoreContext(script, new LeaseDurations(0), new SplittableRandom(1), false, false, true);
+    GroupMembership membership = new GroupMembership("g", 1, 10_000, context, new UsedEpochs());
+    membership.renew(0, 10_000, new Ticket(40, 1, 20_000), true);
+
+    membership.extend(17_000 * MILLI, membership.extendable());
+    membership.renew(8_000 * MILLI, 10_000, new Ticket(41, 1, 20_000), true);
+
+    assertThat(membership.deadline()).isEqualTo(18_800 * MILLI);
+    assertThat(membership.extensionDueAt()).isLessThan(17_000 * MILLI);
   }
 
   @Test
