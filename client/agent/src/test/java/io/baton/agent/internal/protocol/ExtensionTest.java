@@ -1,5 +1,4 @@
 package io.baton.agent.internal.protocol;
-import java.util.SplittableRandom;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +6,7 @@ import io.baton.agent.internal.protocol.extension.ExtensionRequest;
 import io.baton.agent.internal.protocol.extension.Ticket;
 import io.baton.agent.internal.protocol.stream.Connections;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
