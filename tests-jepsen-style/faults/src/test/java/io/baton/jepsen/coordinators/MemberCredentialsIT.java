@@ -89,7 +89,7 @@ final class MemberCredentialsIT {
     assertThat(problems.awaitProblem("member-refused web shop").text()).contains("has expired");
 
     admin.run(ending.remedy().command());
-    problems.awaitNone("");
+    problems.awaitOnly("single-coordinator");
     assertThat(group.group().getLeasesList()).extracting(Lease::getEpoch).containsExactly(epoch);
     assertThat(cluster.countInLog(0, "join web as a")).isOne();
   }

@@ -11,6 +11,7 @@ import io.baton.jepsen.testbed.Testbed;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.awaitility.core.ThrowingRunnable;
 
 /** The cluster's problems, as every display derives them from the leader's status. */
 record ProblemList(Testbed testbed) {
@@ -45,13 +46,21 @@ record ProblemList(Testbed testbed) {
         .orElseThrow();
   }
 
-  /**
-   * Waits until no label starts with the prefix. That must happen sooner than a refusal ages out.
-   */
+  /** Waits until no label starts with the prefix. */
   void awaitNone(String prefix) {
+    awaitEnd(() -> assertThat(labels()).noneMatch(label -> label.startsWith(prefix)));
+  }
+
+  /** Waits until all problems but the one with that label have ended. */
+  void awaitOnly(String label) {
+    awaitEnd(() -> assertThat(labels()).containsExactly(label));
+  }
+
+  /** A problem must end sooner than a refusal ages out. */
+  private static void awaitEnd(ThrowingRunnable assertion) {
     await()
         .atMost(Duration.ofSeconds(90))
         .pollInterval(Duration.ofMillis(500))
-        .untilAsserted(() -> assertThat(labels()).noneMatch(label -> label.startsWith(prefix)));
+        .untilAsserted(assertion);
   }
 }
