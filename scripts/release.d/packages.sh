@@ -12,6 +12,9 @@ set_version() {
   version=${version/%SNAPSHOT/$(date -u -d "@$SOURCE_DATE_EPOCH" +%Y%m%d%H%M%S).${1:0:7}}
 }
 
+# Prints the version with a "g" before a snapshot's hash, because semantic versioning forbids a numeric part with a leading zero.
+semantic_version() { sed -E 's/(-[0-9]{14}\.)/\1g/' <<<"$version"; }
+
 # reproducible_tar ARGUMENT...: runs tar so that the output does not depend on the files' owners, timestamps or order.
 reproducible_tar() {
   tar --format=gnu --sort=name "--mtime=@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner \
@@ -25,9 +28,8 @@ make_archive() {
 
 # set_chart_version DISTRIBUTION: makes the chart refer to this release's image. Releases before 0.3.0 have no chart.
 set_chart_version() {
-  local file=$1/helm/baton/Chart.yaml chart_version=$version
-  # Semantic versioning forbids a leading zero in a numeric part, which a snapshot's hash could be.
-  [[ ! $version =~ -[0-9]{14}\. ]] || chart_version=${version%.*}.g${version##*.}
+  local file=$1/helm/baton/Chart.yaml chart_version
+  chart_version=$(semantic_version)
   [[ ! -e $file ]] || sed -i "/^#/d; s/^version: .*/version: $chart_version/; s/^appVersion: .*/appVersion: $version/" "$file"
 }
 

@@ -4,8 +4,8 @@
 //		return migrate(ctx, grant.Epoch)
 //	})
 //
-// Copy this file into your project. With BATON_LOCAL=1 and no BATON_SOCKET, every request is
-// granted immediately, which is for development only.
+// Import baton.example/baton, or copy this file. With BATON_LOCAL=1 and no BATON_SOCKET, every
+// request is granted immediately, which is for development only.
 package baton
 
 import (

@@ -3,8 +3,8 @@
  *
  *     await baton.lock("schema", ({ epoch, signal }) => migrate(epoch, signal));
  *
- * Copy this file into your project. Durations are in milliseconds. With BATON_LOCAL=1 and no
- * BATON_SOCKET, every request is granted immediately, which is for development only.
+ * Install the package baton-client, or copy this file. Durations are in milliseconds. With
+ * BATON_LOCAL=1 and no BATON_SOCKET, every request is granted immediately, for development only.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { subscribe } from "node:diagnostics_channel";
@@ -172,17 +172,18 @@ async function hold(path, query, work, { signal, wait, heartbeat = 10_000 }) {
   }
 }
 
-/**
- * What one call of a work function has started, and has neither exited nor been exempted.
- *
- * @typedef {import("node:child_process").ChildProcess} Child
- * @typedef {Child | import("node:worker_threads").Worker} Helper
- * @typedef {object} Started
- * @property {Set<Helper>} helpers
- * @property {boolean} open
- * @property {boolean} hadChildren
- * @property {number} killedAt when the first killed subprocess exited, which orphans its children
- */
+/** @import { ChildProcess } from "node:child_process" */
+/** @import { Worker } from "node:worker_threads" */
+
+/** What one call of a work function has started, and has neither exited nor been exempted. */
+class Started {
+  /** @type {Set<ChildProcess | Worker>} */
+  helpers = new Set();
+  open = true;
+  hadChildren = false;
+  /** When the first killed subprocess exited, which orphans its children. */
+  killedAt = Infinity;
+}
 
 /** @type {AsyncLocalStorage<Started[]>} */
 const enclosingWork = new AsyncLocalStorage();
@@ -191,7 +192,7 @@ const openWork = () => enclosingWork.getStore()?.filter((started) => started.ope
 subscribe("child_process", (/** @type {any} */ message) => track(message.process));
 subscribe("worker_threads", (/** @type {any} */ message) => track(message.worker));
 
-/** @param {Helper} helper */
+/** @param {ChildProcess | Worker} helper */
 function track(helper) {
   for (const started of openWork()) {
     const { ref, unref } = helper;
@@ -225,8 +226,7 @@ function track(helper) {
  * @param {(after: number) => Promise<unknown>} drain ends the processes that have been orphaned
  */
 async function runToEnd(work, grant, drain) {
-  /** @type {Started} */
-  const started = { helpers: new Set(), open: true, hadChildren: false, killedAt: Infinity };
+  const started = new Started();
   const grantedAt = performance.now();
   /** @type {number | undefined} */
   let cancelledAt;
@@ -254,14 +254,21 @@ async function runToEnd(work, grant, drain) {
   }
 }
 
-/** @param {Helper} helper @param {boolean} cancelled whether all of the work was cancelled */
+/**
+ * @param {ChildProcess | Worker} helper
+ * @param {boolean} cancelled whether all of the work was cancelled
+ */
 function isLeftOver(helper, cancelled) {
   if (!("kill" in helper)) return cancelled && helper.threadId !== -1;
   const running = helper.pid !== undefined && helper.exitCode === null && !helper.signalCode;
   return running && (cancelled || helper.killed);
 }
 
-/** A thread has no graceful stop, so it may finish. @param {Helper} helper @param {boolean} lost */
+/**
+ * A thread has no graceful stop, so it may finish.
+ *
+ * @param {ChildProcess | Worker} helper @param {boolean} lost
+ */
 function stop(helper, lost) {
   if (!("kill" in helper)) {
     if (lost) helper.terminate();

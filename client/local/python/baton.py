@@ -1,14 +1,18 @@
-"""Client of the local API of `baton run --api`, for Python 3.11 and later.
+"""Client of the local API of `baton run --api`, for Python 3.9 and later.
 
     with baton.lock("schema") as grant:  # or: async with
         migrate(grant.epoch)
 
-Copy this file into your project. Durations are in seconds. With BATON_LOCAL=1 and no
-BATON_SOCKET, every request is granted immediately, which is for development only.
+Install the package baton-client, or copy this file. Durations are in seconds. With BATON_LOCAL=1
+and no BATON_SOCKET, every request is granted immediately, which is for development only.
 """
+
+from __future__ import annotations
 
 import asyncio
 import atexit
+import builtins
+import concurrent.futures
 import functools
 import json
 import logging
@@ -16,15 +20,16 @@ import os
 import signal
 import socket
 import subprocess
+import sys
 import threading
 import time
 from collections.abc import Awaitable, Callable, Generator, Iterator
 from concurrent.futures import Future, InvalidStateError, ProcessPoolExecutor, ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
-from datetime import UTC, datetime
+from datetime import datetime, timezone
 from http.client import HTTPException, HTTPResponse
-from typing import Any, Self
+from typing import Any
 from urllib.parse import quote, urlencode
 from weakref import WeakSet
 
@@ -33,8 +38,8 @@ HEARTBEAT = 10.0
 
 _EXIT_TIMEOUT = 10.0
 _sockets: set[socket.socket] = set()
-_grants: set["Grant"] = set()
-_open_blocks: ContextVar[tuple["_Started", ...]] = ContextVar("baton", default=())
+_grants: set[Grant] = set()
+_open_blocks: ContextVar[tuple[_Started, ...]] = ContextVar("baton", default=())
 _exiting = False
 _while_active_called_at: float | None = None
 _work_began = False
@@ -61,11 +66,15 @@ class Lost(Error):
 
 _CANCELLATIONS = (
     asyncio.CancelledError,
-    BaseExceptionGroup,  # A task group has cancelled its other tasks.
+    getattr(builtins, "BaseExceptionGroup", Lost),  # A task group has cancelled its other tasks.
     KeyboardInterrupt,
     Lost,
     TimeoutError,
     subprocess.TimeoutExpired,
+    # Before Python 3.11, these differ from TimeoutError.
+    asyncio.TimeoutError,
+    concurrent.futures.TimeoutError,
+    socket.timeout,
 )
 
 
@@ -99,7 +108,7 @@ class Grant:
         self._granted_at = 0.0
         self._interrupted_at: float | None = None
 
-    def __enter__(self) -> Self:
+    def __enter__(self) -> Grant:
         with self._waiting():
             self._granted.result()
         self._started.begin()
@@ -118,27 +127,21 @@ class Grant:
         if (not self._release(failure) or failure is lost) and error is None:
             raise lost
 
-    async def __aenter__(self) -> Self:
+    async def __aenter__(self) -> Grant:
         with self._waiting():
             await asyncio.wrap_future(self._granted)
-        self._loop = loop = asyncio.get_running_loop()
-        self._scope = await asyncio.timeout(None).__aenter__()
-
-        def cancel(_: object) -> None:
-            with suppress(RuntimeError):  # The block has ended.
-                self._scope.reschedule(loop.time())
-
-        asyncio.wrap_future(self._interrupted).add_done_callback(cancel)
+        self._loop = asyncio.get_running_loop()
+        self._scope = _CancelScope()
+        asyncio.wrap_future(self._interrupted).add_done_callback(self._scope.cancel)
         self._started.begin()
         return self
 
     async def __aexit__(self, kind: Any, error: BaseException | None, trace: Any) -> None:
         try:
-            await self._scope.__aexit__(kind, error, trace)
-        except TimeoutError:
-            raise Lost("lost", f"{self._path} has ended") from None
+            if self._scope.close(error):
+                raise Lost("lost", f"{self._path} has ended") from None
         finally:
-            self._started.end(cancelled=self._scope.expired() or isinstance(error, _CANCELLATIONS))
+            self._started.end(cancelled=self._scope.cancelled or isinstance(error, _CANCELLATIONS))
             # The caller may stop the remaining work only when the exception has reached it.
             in_background = error is not None and self._started.is_running()
             self._loop = None
@@ -166,6 +169,7 @@ class Grant:
         """Sends the request. If the caller gives up, a grant that was on its way is released."""
         if _exiting:
             raise Lost("lost", "the process is exiting")
+        self._pid = os.getpid()  # The parent of a forked worker may have created this object.
         self._granted.set_running_or_notify_cancel()
         if _socket_path():
             self._connection = _send("POST", self._path, **self._query)
@@ -208,7 +212,8 @@ class Grant:
 
     def _accept(self, granted: dict[str, Any]) -> None:
         self.epoch, self.slot = granted["epoch"], granted.get("slot")
-        self.due = datetime.fromtimestamp(granted["due"] / 1000, UTC) if "due" in granted else None
+        due = granted.get("due")
+        self.due = None if due is None else datetime.fromtimestamp(due / 1000, timezone.utc)
         self.attempt = granted.get("attempt")
         self._granted_at = time.monotonic()
         self._granted.set_result(None)
@@ -247,6 +252,84 @@ class Grant:
         finally:
             _grants.discard(self)
             self._released.set()
+
+
+class _Reusable(Grant):
+    """Requests a new grant for each block, so that threads and tasks can share it like a lock.
+
+    Its attributes are those of the caller's open block, or else of the latest one.
+    """
+
+    def __init__(self, path: str, wait: float | None, heartbeat: float, **query: object) -> None:
+        self._new = functools.partial(Grant, path, wait, heartbeat, **query)
+        self._latest = self._new()
+        self._unused = [self._latest]
+        self._open: dict[Grant, object] = {}
+
+    def __getattr__(self, name: str) -> Any:
+        if name.startswith("_"):
+            raise AttributeError(name)
+        return getattr(self._of_caller(), name)
+
+    def __enter__(self) -> Grant:
+        return self._add(self._next().__enter__())
+
+    def __exit__(self, kind: object, error: BaseException | None, trace: object) -> None:
+        self._remove().__exit__(kind, error, trace)
+
+    async def __aenter__(self) -> Grant:
+        return self._add(await self._next().__aenter__())
+
+    async def __aexit__(self, kind: Any, error: BaseException | None, trace: Any) -> None:
+        await self._remove().__aexit__(kind, error, trace)
+
+    def _next(self) -> Grant:
+        with suppress(IndexError):
+            return self._unused.pop()
+        return self._new()
+
+    def _add(self, grant: Grant) -> Grant:
+        self._latest, self._open[grant] = grant, _caller()
+        return grant
+
+    def _remove(self) -> Grant:
+        grant = self._of_caller()
+        del self._open[grant]
+        return grant
+
+    def _of_caller(self) -> Grant:
+        """A framework may end a block on another thread than it began it."""
+        caller, blocks = _caller(), self._open.copy()
+        own = [grant for grant, owner in blocks.items() if owner == caller]
+        return (own or list(blocks) or [self._latest])[-1]
+
+
+def _caller() -> object:
+    with suppress(RuntimeError):  # This thread runs no event loop.
+        return asyncio.current_task()
+    return threading.get_ident()
+
+
+class _CancelScope:
+    """Cancels one block of the current task. `asyncio.timeout` would need Python 3.11."""
+
+    def __init__(self) -> None:
+        self.cancelled = False
+        self._task = asyncio.current_task()
+        if sys.version_info >= (3, 11) and self._task:
+            self._earlier_requests = self._task.cancelling()
+
+    def cancel(self, _: object) -> None:
+        if self._task:
+            self.cancelled = self._task.cancel()
+
+    def close(self, error: BaseException | None) -> bool:
+        """Returns whether the error is this scope's cancellation, and nobody else's."""
+        task, self._task = self._task, None
+        own = self.cancelled
+        if sys.version_info >= (3, 11) and own and task:
+            own = task.uncancel() <= self._earlier_requests
+        return own and isinstance(error, asyncio.CancelledError)
 
 
 class _Started:
@@ -348,12 +431,15 @@ def active(
     heartbeat: float = HEARTBEAT,
 ) -> Grant:
     """Holds the active role, or one slot. Only one caller in the member gets it, unless shared."""
-    return Grant("/v1/active", wait, heartbeat, slot=slot, shared="true" if shared else None)
+    return _Reusable("/v1/active", wait, heartbeat, slot=slot, shared="true" if shared else None)
 
 
 def lock(name: str, *, wait: float | None = None, heartbeat: float = HEARTBEAT) -> Grant:
-    """Holds a lock of the group. It is not reentrant. Raises Refused once `wait` has passed."""
-    return Grant(f"/v1/locks/{quote(name, safe='')}", wait, heartbeat)
+    """Holds a lock of the group. Raises Refused once `wait` has passed.
+
+    Like a `threading.Lock`, the result can be used many times, and is not reentrant.
+    """
+    return _Reusable(f"/v1/locks/{quote(name, safe='')}", wait, heartbeat)
 
 
 def once(
@@ -370,7 +456,7 @@ def once(
     """
     millis = None if due is None else round(due.timestamp() * 1000)
     path = f"/v1/jobs/{quote(name, safe='')}"
-    return Grant(path, wait, heartbeat, every=_duration(every), due=millis)
+    return _Reusable(path, wait, heartbeat, every=_duration(every), due=millis)
 
 
 def while_active(
@@ -404,18 +490,23 @@ async def async_while_active(
     heartbeat: float = HEARTBEAT,
 ) -> None:
     """Like `while_active`, but runs until it is cancelled. `work` is cancelled when it must end."""
-    _socket_path()
-    while not _exiting:
+
+    async def attempt() -> None:
         with _attempt(slot, heartbeat) as grant:
             async with grant:
                 await work(grant)
+
+    _socket_path()
+    while not _exiting:
+        # Before Python 3.11, only gather() remembers a cancellation that coincides with Baton's.
+        await asyncio.gather(attempt())
         await asyncio.sleep(1)
 
 
 @contextmanager
 def _attempt(slot: int | None, heartbeat: float) -> Iterator[Grant]:
     """Yields a request for the role, whose failure is reported and logged instead of raised."""
-    grant = active(slot=slot, heartbeat=heartbeat)
+    grant = Grant("/v1/active", None, heartbeat, slot=slot)
     grant._reports_failure = True
     try:
         with suppress(Lost):

@@ -2,8 +2,8 @@
 
     baton run jobs --api -- celery -A tasks beat --scheduler baton_celery:Scheduler
 
-Copy this file and baton.py into your project. Beat runs on every member. Baton's record of each
-job replaces the schedule file, which would be stale after a failover.
+Install the package baton-client, or copy this file and baton.py. Beat runs on every member.
+Baton's record of each job replaces the schedule file, which would be stale after a failover.
 """
 
 from contextlib import suppress

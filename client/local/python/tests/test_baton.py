@@ -50,6 +50,28 @@ class BlockingTest(unittest.TestCase):
         with baton.lock("py/a+b") as second:
             self.assertGreater(second.epoch, first.epoch)
 
+    def test_threads_share_one_lock_object(self) -> None:
+        lock, epochs = baton.lock("py-shared", wait=TIMEOUT), list[int]()
+
+        def hold(_: int) -> None:
+            with lock as grant:
+                self.assertEqual((lock.epoch, lock.lost.is_set()), (grant.epoch, False))
+                epochs.append(grant.epoch)
+
+        with ThreadPoolExecutor(3) as pool:
+            list(pool.map(hold, range(9)))
+        self.assertEqual((len(epochs), epochs), (9, sorted(set(epochs))))
+
+    def test_a_worker_releases_a_lock_object_that_its_parent_has_created(self) -> None:
+        result = python(
+            "import baton, os\n"
+            "lock = baton.lock('py-preload')\n"
+            "if os.fork(): os._exit(os.waitstatus_to_exitcode(os.wait()[1]))\n"
+            "with lock: pass\n"
+            "with baton.lock('py-preload', wait=0): pass"
+        )
+        self.assertEqual(result.returncode, 0, result.stderr)
+
     def test_a_due_time_runs_once(self) -> None:
         due = now()
         with baton.once("py-succeeds", due=due) as run:

@@ -6,6 +6,7 @@ import static io.baton.testing.Prerequisite.given;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Something that a test {@link Requires}, with the way to detect and to install it. */
@@ -94,6 +95,13 @@ public enum Need {
                   "redis-py=6",
                   "gevent=26.4.0"))),
 
+  /** The oldest Python that the client supports, in the cache's directory {@code python-3.9}. */
+  PYTHON_3_9(
+      Prerequisite.of(
+          () -> Files.exists(Checkout.cache().resolve("python-3.9/bin/python")),
+          () ->
+              Prerequisite.installFromConda(Checkout.cache().resolve("python-3.9"), "python=3.9"))),
+
   /** Go in the cache's directory {@code go}. */
   GO(
       Prerequisite.of(
@@ -102,6 +110,13 @@ public enum Need {
 
   NODE(debian("node", "nodejs")),
 
+  /** npm, and the TypeScript compiler in the cache's directory {@code typescript}. */
+  TYPESCRIPT(
+      debian("npm", "npm"),
+      Prerequisite.of(
+          () -> Files.exists(Checkout.cache().resolve("typescript/package-lock.json")),
+          () -> installFromNpm("typescript", "typescript@5.9.3"))),
+
   /** Debian's Flask and Django, and Fastify and Express in the cache's directory {@code npm}. */
   WEB_FRAMEWORKS(
       debian("/usr/lib/python3/dist-packages/flask", "python3-flask"),
@@ -109,17 +124,7 @@ public enum Need {
       debian("npm", "npm"),
       Prerequisite.of(
           () -> Files.exists(Checkout.cache().resolve("npm/package-lock.json")),
-          () ->
-              Programs.run(
-                  Checkout.root(),
-                  List.of(
-                      "npm",
-                      "install",
-                      "--prefix=" + Checkout.cache().resolve("npm"),
-                      "--ignore-scripts",
-                      "--no-audit",
-                      "fastify@5.12.10",
-                      "express@5.3.0")))),
+          () -> installFromNpm("npm", "fastify@5.12.10", "express@5.3.0"))),
 
   POSTGRES(debian("pg_ctlcluster", "postgresql")),
 
@@ -211,5 +216,13 @@ public enum Need {
    */
   public void install() {
     prerequisites.stream().filter(Prerequisite::isInstallable).forEach(Prerequisite::install);
+  }
+
+  private static void installFromNpm(String directory, String... packages) {
+    List<String> command =
+        new ArrayList<>(List.of("npm", "install", "--ignore-scripts", "--no-audit"));
+    command.add("--prefix=" + Checkout.cache().resolve(directory));
+    command.addAll(List.of(packages));
+    Programs.run(Checkout.root(), command);
   }
 }

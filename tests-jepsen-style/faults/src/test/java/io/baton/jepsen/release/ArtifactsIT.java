@@ -42,9 +42,9 @@ final class ArtifactsIT {
   @Test
   void theChecksumsCoverEveryFile() {
     assertThat(shell(BuiltRelease.directory(), "sha256sum -c SHA256SUMS").lines())
-        .hasSize(6)
+        .hasSize(8)
         .containsExactlyInAnyOrderElementsOf(
-            shell(BuiltRelease.directory(), "ls -I SHA256SUMS -I maven")
+            shell(BuiltRelease.directory(), "ls -I SHA256SUMS -I maven -I go")
                 .lines()
                 .map(name -> name + ": OK")
                 .toList());

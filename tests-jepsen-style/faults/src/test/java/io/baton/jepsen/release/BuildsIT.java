@@ -47,6 +47,8 @@ final class BuildsIT {
     Path again = directory.resolve("again");
 
     assertThat(again.resolve("SHA256SUMS")).hasSameTextualContentAs(Artifacts.file("SHA256SUMS"));
+    assertThat(Artifacts.hashes(again, "go"))
+        .isEqualTo(Artifacts.hashes(BuiltRelease.directory(), "go"));
     assertThat(libraries(again)).hasSameElementsAs(libraries(BuiltRelease.directory()));
   }
 

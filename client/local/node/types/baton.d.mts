@@ -1,0 +1,177 @@
+/**
+ * Holds the active role, or one slot. Only one caller in the member gets it, unless it is shared.
+ *
+ * @template T @param {Work<T>} work @param {RoleOptions} [options]
+ */
+export function active<T>(work: Work<T>, options?: RoleOptions): Promise<T>;
+/**
+ * Holds a lock of the group. It is not reentrant.
+ *
+ * @template T @param {string} name @param {Work<T>} work @param {Options} [options]
+ */
+export function lock<T>(name: string, work: Work<T>, options?: Options): Promise<T>;
+/**
+ * Claims `due`, or the current period of `every`. Rejects with {@link Refused} if another caller
+ * has. The run succeeds only if the work does not throw, and ends before `lost` aborts.
+ *
+ * @template T @param {string} name @param {{ every?: number, due?: Date }} time
+ * @param {Work<T>} work @param {Options} [options]
+ */
+export function once<T>(name: string, time: {
+    every?: number;
+    due?: Date;
+}, work: Work<T>, options?: Options): Promise<T>;
+/**
+ * Calls the work whenever this process gets the active role, until `options.signal` aborts.
+ * Rejects if the work throws before it is asked to end.
+ *
+ * @param {Work<unknown>} work @param {Omit<RoleOptions, "wait">} [options]
+ */
+export function whileActive(work: Work<unknown>, options?: Omit<RoleOptions, "wait">): Promise<void>;
+/**
+ * Yields the member's role and the group's members: now, and after each change.
+ *
+ * @param {{ signal?: AbortSignal }} [options] @returns {AsyncGenerator<Status, void>}
+ */
+export function watch({ signal }?: {
+    signal?: AbortSignal;
+}): AsyncGenerator<Status, void>;
+/** Reports whether this member can be active. @param {boolean} ready @param {string} [reason] */
+export function setReady(ready: boolean, reason?: string): Promise<void>;
+/**
+ * The active role, a lock or a job run. It is held until the work's promise settles. An abort
+ * ends only the work's wait, so the grant is then kept until the work's worker threads and its
+ * subprocesses, which get SIGTERM, have exited. `unref()` exempts one that the program shares.
+ * Baton kills a holder that stops too late.
+ *
+ * @typedef {object} Grant
+ * @property {number} epoch the fencing token
+ * @property {number} [slot]
+ * @property {Date} [due]
+ * @property {number} [attempt]
+ * @property {AbortSignal} ending asks the work to finish
+ * @property {AbortSignal} lost asks the work to stop immediately
+ * @property {AbortSignal} signal aborts with the caller's signal, with `lost`, and for the role
+ *   with `ending`
+ *
+ * @typedef {object} Options
+ * @property {AbortSignal} [signal] cancels the wait, and the work
+ * @property {number} [wait] the longest wait before a {@link Refused}; unlimited by default
+ * @property {number} [heartbeat] Baton kills a holder whose event loop is blocked for this long;
+ *   10 s by default
+ *
+ * @typedef {Options & { slot?: number, shared?: boolean }} RoleOptions
+ * @typedef {{ id: string, role: string, address: string, readiness: string }} Member
+ * @typedef {{ group: string, member: string, role: "active" | "passive", connected: boolean,
+ *   slots: { slot: number, epoch: number }[], members: Member[] }} Status
+ * @typedef {Record<string, string | number | boolean | undefined>} Query
+ */
+/** @template T @typedef {(grant: Grant) => T | Promise<T>} Work */
+/** A failed request. `code` is the API's error code, such as "unavailable". */
+export class BatonError extends Error {
+    /** @param {string} code @param {string} message @param {unknown} [cause] */
+    constructor(code: string, message: string, cause?: unknown);
+    code: string;
+}
+/** The member is not active, the lock is busy, or the due time was already run. */
+export class Refused extends BatonError {
+}
+/** The grant ended before the work did. The result of a run did not count. */
+export class Lost extends BatonError {
+}
+/**
+ * The active role, a lock or a job run. It is held until the work's promise settles. An abort
+ * ends only the work's wait, so the grant is then kept until the work's worker threads and its
+ * subprocesses, which get SIGTERM, have exited. `unref()` exempts one that the program shares.
+ * Baton kills a holder that stops too late.
+ */
+export type Grant = {
+    /**
+     * the fencing token
+     */
+    epoch: number;
+    slot?: number | undefined;
+    due?: Date | undefined;
+    attempt?: number | undefined;
+    /**
+     * asks the work to finish
+     */
+    ending: AbortSignal;
+    /**
+     * asks the work to stop immediately
+     */
+    lost: AbortSignal;
+    /**
+     * aborts with the caller's signal, with `lost`, and for the role
+     * with `ending`
+     */
+    signal: AbortSignal;
+};
+/**
+ * The active role, a lock or a job run. It is held until the work's promise settles. An abort
+ * ends only the work's wait, so the grant is then kept until the work's worker threads and its
+ * subprocesses, which get SIGTERM, have exited. `unref()` exempts one that the program shares.
+ * Baton kills a holder that stops too late.
+ */
+export type Options = {
+    /**
+     * cancels the wait, and the work
+     */
+    signal?: AbortSignal | undefined;
+    /**
+     * the longest wait before a {@link Refused}; unlimited by default
+     */
+    wait?: number | undefined;
+    /**
+     * Baton kills a holder whose event loop is blocked for this long;
+     * 10 s by default
+     */
+    heartbeat?: number | undefined;
+};
+/**
+ * The active role, a lock or a job run. It is held until the work's promise settles. An abort
+ * ends only the work's wait, so the grant is then kept until the work's worker threads and its
+ * subprocesses, which get SIGTERM, have exited. `unref()` exempts one that the program shares.
+ * Baton kills a holder that stops too late.
+ */
+export type RoleOptions = Options & {
+    slot?: number;
+    shared?: boolean;
+};
+/**
+ * The active role, a lock or a job run. It is held until the work's promise settles. An abort
+ * ends only the work's wait, so the grant is then kept until the work's worker threads and its
+ * subprocesses, which get SIGTERM, have exited. `unref()` exempts one that the program shares.
+ * Baton kills a holder that stops too late.
+ */
+export type Member = {
+    id: string;
+    role: string;
+    address: string;
+    readiness: string;
+};
+/**
+ * The active role, a lock or a job run. It is held until the work's promise settles. An abort
+ * ends only the work's wait, so the grant is then kept until the work's worker threads and its
+ * subprocesses, which get SIGTERM, have exited. `unref()` exempts one that the program shares.
+ * Baton kills a holder that stops too late.
+ */
+export type Status = {
+    group: string;
+    member: string;
+    role: "active" | "passive";
+    connected: boolean;
+    slots: {
+        slot: number;
+        epoch: number;
+    }[];
+    members: Member[];
+};
+/**
+ * The active role, a lock or a job run. It is held until the work's promise settles. An abort
+ * ends only the work's wait, so the grant is then kept until the work's worker threads and its
+ * subprocesses, which get SIGTERM, have exited. `unref()` exempts one that the program shares.
+ * Baton kills a holder that stops too late.
+ */
+export type Query = Record<string, string | number | boolean | undefined>;
+export type Work<T> = (grant: Grant) => T | Promise<T>;
