@@ -2,9 +2,12 @@ package io.baton.agent;
 
 import io.baton.agent.job.Jobs;
 import io.baton.agent.lock.Locks;
+import io.baton.agent.watch.GroupUpdate;
+import io.baton.agent.watch.GroupWatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * An agent's membership in one group. Get it from {@link Agent#group()}, or by name if the agent
@@ -21,7 +24,8 @@ import java.util.Optional;
  *   <li>Leader election: {@link #runWhileActive} for a loop, {@link #runIfActive(LeaseTask)} for a
  *       timer, and {@link #resign()} to step down.
  *   <li>Distributed locks and scheduled jobs, in any role: {@link #locks} and {@link #jobs}.
- *   <li>Discovery: {@link #activeMember}, or {@link #ownerOf} in a sharded group.
+ *   <li>Discovery: {@link #subscribe(Consumer)} for all members and their changes, {@link
+ *       #activeMember}, or {@link #ownerOf} in a sharded group.
  *   <li>Health: {@link #ready}, {@link #syncing} and {@link #unhealthy}.
  * </ul>
  *
@@ -290,8 +294,35 @@ public interface GroupHandle {
   Jobs jobs();
 
   /**
+   * Follows the group's members and holders. The subscriber gets the whole group first, and then an
+   * update after each change, and whenever the view becomes stale or {@linkplain
+   * GroupUpdate#isCurrent current} again. The view never goes back to an older state.
+   *
+   * <p>Calls are made one at a time, on a thread of the agent. They may block without delaying
+   * renewals or other subscribers; the changes of that time arrive in one update. If a call throws,
+   * the exception is logged, and the next update repeats that call's changes.
+   *
+   * <p>A subscription uses the agent's connections. Without one, the agent receives nothing about
+   * passive members.
+   *
+   * @param subscriber the receiver of the updates
+   * @return the watch, which also has the latest snapshot. Closing it, or the agent, cancels the
+   *     subscription
+   * @throws IllegalStateException if the agent is closed
+   */
+  default GroupWatch subscribe(Consumer<GroupUpdate> subscriber) {
+    throw new UnsupportedOperationException("subscribe");
+  }
+
+  /** Calls {@link #subscribe(Consumer)} for a caller that only reads {@link GroupWatch#latest}. */
+  default GroupWatch subscribe() {
+    return subscribe(update -> {});
+  }
+
+  /**
    * Returns the group's active members, ordered by slot, according to the agent's latest view of
-   * the group.
+   * the group. Unlike a {@linkplain #subscribe(Consumer) subscription}, this view does not tell if
+   * it is stale.
    */
   List<ActiveMember> activeMembers();
 

@@ -27,9 +27,10 @@ import java.util.concurrent.CompletableFuture;
  * agent.passivate(Cause.RESIGNED); // calls onPassive
  * }</pre>
  *
- * <p>Listeners and observers are called on the thread that changes the role, and their exceptions
- * reach the test. The agent's {@linkplain GroupHandle#locks locks} work in any role, among the
- * threads that use this agent. Their first use starts daemon threads, which {@link #close} stops.
+ * <p>Listeners, observers and subscribers are called on the thread that changes the role, and their
+ * exceptions reach the test. The agent's {@linkplain GroupHandle#locks locks} work in any role,
+ * among the threads that use this agent. Their first use starts daemon threads, which {@link
+ * #close} stops.
  *
  * <p>As with a real agent, {@code onPassive} waits for running tasks after {@link
  * GroupHandle#resign}, {@link GroupHandle#fail} and {@link #close}, and may then be called on the
@@ -240,6 +241,7 @@ public final class FakeAgent extends AbstractAgent {
     jobs.close();
     var unused = locks.close();
     role.close();
+    group.closeWatches();
   }
 
   /**
@@ -249,7 +251,8 @@ public final class FakeAgent extends AbstractAgent {
   @Override
   public CompletableFuture<Void> closeAsync(Duration interruptAfter) {
     jobs.close();
-    return CompletableFuture.allOf(locks.close(), role.closeAsync(interruptAfter));
+    return CompletableFuture.allOf(locks.close(), role.closeAsync(interruptAfter))
+        .thenRun(group::closeWatches);
   }
 
   @Override

@@ -9,13 +9,19 @@ import io.baton.agent.LeaseTask;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.health.ProgressRules;
+import io.baton.agent.internal.watch.SingleMemberWatch;
 import io.baton.agent.job.Jobs;
 import io.baton.agent.lock.Locks;
+import io.baton.agent.watch.GroupMember;
+import io.baton.agent.watch.GroupUpdate;
+import io.baton.agent.watch.GroupWatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The handle of a {@link FakeAgent}'s group. It records what the service reports. Thread-safe. */
@@ -26,7 +32,9 @@ final class FakeGroup implements GroupHandle {
   private final Locks locks;
   private final Jobs jobs;
   private volatile @Nullable Set<String> loops;
+  private final List<SingleMemberWatch> watches = new CopyOnWriteArrayList<>();
   private volatile long position;
+  private boolean observesRole;
   private Readiness readiness = Readiness.SYNCING;
   private String readinessReason = "";
 
@@ -116,9 +124,47 @@ final class FakeGroup implements GroupHandle {
   }
 
   @Override
-  public synchronized void setReadiness(Readiness value, String reason) {
-    readiness = value;
-    readinessReason = reason;
+  public void setReadiness(Readiness value, String reason) {
+    synchronized (this) {
+      readiness = value;
+      readinessReason = reason;
+    }
+    updateWatches();
+  }
+
+  @Override
+  public GroupWatch subscribe(Consumer<GroupUpdate> subscriber) {
+    SingleMemberWatch watch =
+        new SingleMemberWatch(name, subscriber, Runnable::run, watches::remove);
+    synchronized (role) {
+      if (role.isClosed()) {
+        throw new IllegalStateException("the agent is closed");
+      }
+      if (!observesRole) {
+        observesRole = true;
+        role.observe(this::updateWatches);
+      }
+      watches.add(watch);
+      updateWatches();
+    }
+    return watch;
+  }
+
+  /** Calls the subscribers under the role's monitor, like the listeners. */
+  private void updateWatches() {
+    if (!watches.isEmpty()) {
+      synchronized (role) {
+        watches.forEach(watch -> watch.update(asMember(), activeMembers()));
+      }
+    }
+  }
+
+  private synchronized GroupMember asMember() {
+    return new GroupMember(member, "", Map.of(), readiness, readinessReason, false, "", "");
+  }
+
+  void closeWatches() {
+    watches.forEach(GroupWatch::close);
   }
 
   long position() {

@@ -235,9 +235,10 @@ public final class TestCluster implements AutoCloseable {
 
   /**
    * Drops all messages between the member and the cluster until {@link #heal} is called. Neither
-   * side is notified.
+   * side is notified. The member's subscriptions report a stale view after 3 s of real time.
    */
   public void partition(String member) {
+    Optional.ofNullable(machines.get(member)).ifPresent(each -> each.agents().setPartitioned(true));
     coordinator.updateNetwork(network -> network.partition(member));
   }
 
@@ -269,6 +270,8 @@ public final class TestCluster implements AutoCloseable {
   public void heal(String member) {
     Optional.ofNullable(machines.get(member)).ifPresent(machine -> machine.clock().resume());
     coordinator.updateNetwork(network -> network.heal(member));
+    Optional.ofNullable(machines.get(member))
+        .ifPresent(each -> each.agents().setPartitioned(false));
   }
 
   /**

@@ -23,13 +23,18 @@ import io.baton.agent.job.RunResult.Status;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LockLostException;
 import io.baton.agent.lock.LocksUnavailableException;
+import io.baton.agent.watch.GroupMember;
+import io.baton.agent.watch.GroupUpdate;
+import io.baton.agent.watch.GroupWatch;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -233,6 +238,46 @@ final class AgentContractTest {
       assertThat(agent.group().leases()).containsExactly(lease);
       awaitThat(
           () -> agent.group().activeMember().filter(m -> m.epoch() == lease.epoch()).isPresent());
+    }
+
+    @Test
+    void aSubscriberFollowsTheMemberAndItsRoleUntilItIsCancelled() throws Exception {
+      List<GroupUpdate> updates = new CopyOnWriteArrayList<>();
+      GroupWatch cancelled = agent.group().subscribe(updates::add);
+      GroupWatch kept = agent.group().subscribe();
+      awaitThat(() -> updates.stream().anyMatch(update -> !update.joined().isEmpty()));
+
+      Lease lease = activate();
+
+      awaitThat(() -> updates.get(updates.size() - 1).snapshot().ownerOf(0).isPresent());
+      GroupUpdate last = updates.get(updates.size() - 1);
+      assertThat(last.snapshot().ownerOf(0).orElseThrow().epoch()).isEqualTo(lease.epoch());
+      assertThat(last.changedSlots()).containsExactly(0);
+      assertThat(last.joinRevisionOf("a")).isPresent();
+      assertThat(updates).flatMap(GroupUpdate::joined).map(GroupMember::id).containsExactly("a");
+
+      cancelled.close();
+      agent.group().unhealthy("no disk");
+
+      awaitThat(
+          () ->
+              kept.latest().members().values().stream()
+                  .anyMatch(each -> each.readinessDetail().equals("no disk")));
+      assertThat(updates)
+          .flatMap(GroupUpdate::updated)
+          .noneMatch(each -> each.readiness() == Readiness.UNHEALTHY);
+      assertThat(cancelled.isConnected()).isFalse();
+    }
+
+    @Test
+    void closingEndsTheSubscriptions() {
+      GroupWatch watch = agent.group().subscribe();
+      awaitThat(watch::isConnected);
+
+      agent.close();
+
+      assertThat(watch.isConnected()).isFalse();
+      assertThatThrownBy(agent.group()::subscribe).hasMessage("the agent is closed");
     }
 
     @Test

@@ -91,6 +91,25 @@ final class DevServerIT {
   }
 
   @Test
+  void aSubscriptionFollowsItsAgentToARestartedServer() throws Exception {
+    ChildProcess server = devServer();
+    try (Agent agent = member("jobs", "a").start();
+        GroupWatch watch = agent.group().subscribe()) {
+      Await.until("a holder", TIMEOUT, () -> watch.ownerOf(0).isPresent());
+      long first = watch.ownerOf(0).orElseThrow().epoch();
+
+      server.kill9();
+      devServer();
+
+      Await.until(
+          "the new lease",
+          TIMEOUT,
+          () -> watch.ownerOf(0).filter(holder -> holder.epoch() > first).isPresent());
+      assertThat(watch.isBroken()).isFalse();
+    }
+  }
+
+  @Test
   void aShardListenerGetsAShardedGroup() throws Exception {
     devServer();
     try (Agent agent = member("orders", "a").shards(IDLE).start()) {

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Maintains a view of a group for a process that is not one of its members, such as a router, a
- * sidecar or a client.
+ * Maintains a view of a group. A member gets one from {@link
+ * io.baton.agent.GroupHandle#subscribe()}. Any other process, such as a router, builds its own:
  *
  * <pre>{@code
  * try (GroupWatch orders =

@@ -6,6 +6,7 @@ import io.baton.agent.runtime.AgentRuntime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Configures and opens a {@link GroupWatch}. Not thread-safe. */
@@ -13,6 +14,7 @@ public final class GroupWatchBuilder {
   private final List<String> endpoints = new ArrayList<>();
   private String group = "";
   private GroupListener listener = snapshot -> {};
+  private @Nullable Consumer<GroupUpdate> subscriber;
   private @Nullable AgentRuntime runtime;
 
   GroupWatchBuilder() {}
@@ -42,6 +44,15 @@ public final class GroupWatchBuilder {
   }
 
   /**
+   * Sets a receiver of the group's changes, which is called like a {@linkplain
+   * io.baton.agent.GroupHandle#subscribe(Consumer) member's subscriber}. By default there is none.
+   */
+  public GroupWatchBuilder subscriber(Consumer<GroupUpdate> receiver) {
+    subscriber = receiver;
+    return this;
+  }
+
+  /**
    * Sets a runtime whose threads and connections the watch shares. The caller is responsible for
    * closing it. By default the watch has its own runtime.
    */
@@ -58,6 +69,7 @@ public final class GroupWatchBuilder {
    *     setting
    */
   public GroupWatch open() {
-    return RunningGroupWatch.open(new WatchSettings(endpoints, group, listener, runtime));
+    return RunningGroupWatch.open(
+        new WatchSettings(endpoints, group, listener, subscriber, runtime));
   }
 }

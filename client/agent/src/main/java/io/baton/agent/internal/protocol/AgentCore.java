@@ -545,6 +545,11 @@ public final class AgentCore {
     return stream.coordinators();
   }
 
+  /** Returns the id of the agent's cluster, or an empty string before its first session. */
+  public String clusterId() {
+    return session.clusterId();
+  }
+
   /** Returns the session id, or 0 if there is no session. */
   public long session() {
     return session.id();

@@ -96,6 +96,7 @@ public final class AgentEngine {
   private final AgentMeters meters;
   private final MemberPorts ports;
   private final WitnessLink witness;
+  private final GroupSubscriptions subscriptions;
   private final ErrorRecovery recovery;
   private final Consumer<KnownLeader> hintListener = this::onLeaderHint;
   private Set<String> coordinators = Set.of();
@@ -120,6 +121,7 @@ public final class AgentEngine {
     this.locksFailFast = settings.locksFailFast();
     this.local = settings.isLocal();
     this.housekeeping = new SerialExecutor(runtime.blocking(), runtime.log());
+    this.subscriptions = new GroupSubscriptions(runtime, housekeeping);
     String incarnation = directory == null ? UUID.randomUUID().toString() : directory.incarnation();
     List<MemberConfig> members = new ArrayList<>();
     for (GroupSettings group : settings.groups()) {
@@ -289,6 +291,7 @@ public final class AgentEngine {
     }
     listenToCoordinators();
     witness.afterInput(core, coordinators);
+    subscriptions.afterInput(core.clusterId());
     afterInput.run();
   }
 
@@ -459,6 +462,19 @@ public final class AgentEngine {
     return groupRuntimes;
   }
 
+  GroupSubscriptions subscriptions() {
+    return subscriptions;
+  }
+
+  /** Returns the configured and the discovered coordinators. */
+  synchronized List<String> coordinators() {
+    return List.copyOf(core.coordinators());
+  }
+
+  boolean isLocal() {
+    return local;
+  }
+
   public AgentClock clock() {
     return runtime.clock();
   }
@@ -618,6 +634,7 @@ public final class AgentEngine {
       stopped = true;
     }
     housekeeping.execute(() -> runtime.leaderWatches().unsubscribe(hintListener));
+    subscriptions.close();
     witness.close();
     replicas.values().forEach(ReplicaDriver::close);
     effects.stop();

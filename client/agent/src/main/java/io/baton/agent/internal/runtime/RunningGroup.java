@@ -12,10 +12,14 @@ import io.baton.agent.internal.lock.ClusterJobStore;
 import io.baton.agent.internal.lock.GroupLocks;
 import io.baton.agent.job.Jobs;
 import io.baton.agent.lock.Locks;
+import io.baton.agent.watch.GroupUpdate;
+import io.baton.agent.watch.GroupWatch;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link GroupHandle} by delegating to an {@link AgentEngine}. Thread-safe. */
@@ -184,6 +188,19 @@ final class RunningGroup implements GroupHandle {
       jobs = created;
     }
     return jobs;
+  }
+
+  @Override
+  public GroupWatch subscribe(Consumer<GroupUpdate> subscriber) {
+    Objects.requireNonNull(subscriber, "subscriber");
+    List<String> coordinators;
+    synchronized (engine) {
+      if (engine.isLocal()) {
+        return engine.subscriptions().openLocal(runtime, subscriber);
+      }
+      coordinators = engine.coordinators();
+    }
+    return engine.subscriptions().open(name, coordinators, subscriber);
   }
 
   @Override

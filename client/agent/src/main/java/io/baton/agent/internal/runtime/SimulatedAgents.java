@@ -24,6 +24,11 @@ public final class SimulatedAgents {
     this.runtime = runtime;
   }
 
+  /** Cuts the agents' subscriptions off, which the coordinator cannot attribute to a member. */
+  public void setPartitioned(boolean partitioned) {
+    runtime.engines().forEach(engine -> engine.subscriptions().setSuspended(partitioned));
+  }
+
   /** Performs whatever is due without waiting for the watchdog, and sends keepalives. */
   public void renew() {
     runtime.engines().forEach(engine -> engine.drive(AgentCore::renewNow));

@@ -11,7 +11,9 @@ import io.baton.proto.v1.PresentMember;
 import io.baton.proto.v1.WatchGroupResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,6 +116,13 @@ final class GroupViewAssembler {
     members.forEach((id, member) -> present.put(id, member(member)));
     int slots = outline == null ? 0 : outline.getSlots();
     return new GroupSnapshot(group, revision, outline != null, slots, active, present, releasing);
+  }
+
+  /** Returns the revision at which each member of the snapshot joined. */
+  Map<String, Long> joinRevisions() {
+    return members.values().stream()
+        .collect(
+            Collectors.toUnmodifiableMap(PresentMember::getId, PresentMember::getJoinRevision));
   }
 
   private static ActiveMember active(ActiveSlot slot, PresentMember holder) {

@@ -12,6 +12,11 @@ public final class KnownCluster {
     return id;
   }
 
+  /** Binds the watches to the given cluster, in place of any earlier one. */
+  synchronized void bind(String clusterId) {
+    id = clusterId;
+  }
+
   /**
    * Returns whether updates from the given cluster are accepted, and binds to it if it is the
    * first. A cluster that has not been bootstrapped yet has an empty id.

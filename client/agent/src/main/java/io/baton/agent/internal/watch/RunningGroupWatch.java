@@ -4,7 +4,6 @@ import io.baton.agent.internal.grpc.InboundCodec;
 import io.baton.agent.internal.protocol.Backoff;
 import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.stream.ClusterReplacement;
-import io.baton.agent.internal.runtime.LatestValueMailbox;
 import io.baton.agent.internal.runtime.SharedRuntime;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.agent.watch.GroupSnapshot;
@@ -48,7 +47,8 @@ public final class RunningGroupWatch implements GroupWatch {
   private final WatchSettings settings;
   private final SharedRuntime runtime;
   private final KnownCluster cluster;
-  private final LatestValueMailbox<Runnable> mailbox;
+  private final @Nullable WatchOwner owner;
+  private final WatchNotifier notifier;
   private final AddressSelector selector;
   private final ClusterReplacement replacement;
   private final Consumer<KnownLeader> hintListener = this::onHint;
@@ -90,21 +90,23 @@ public final class RunningGroupWatch implements GroupWatch {
 
   private boolean confirmed;
   private boolean closed;
+
+  /** Whether the watch has no stream, because its owner has no cluster. */
+  private volatile boolean paused;
+
   private volatile GroupSnapshot latest;
   private volatile @Nullable String problem;
 
   private RunningGroupWatch(
-      WatchSettings settings, SharedRuntime runtime, KnownCluster cluster, String home) {
+      WatchSettings settings, KnownCluster cluster, String home, @Nullable WatchOwner owner) {
+    SharedRuntime shared = settings.runtime();
+    this.owner = owner;
+    this.paused = owner != null;
     this.home = home;
     this.settings = settings;
-    this.runtime = runtime;
+    this.runtime = shared == null ? new AgentRuntime() : shared;
     this.cluster = cluster;
-    this.mailbox =
-        new LatestValueMailbox<>(
-            "a listener",
-            (unused, notification) -> notification.run(),
-            runtime.observers(),
-            runtime.log());
+    this.notifier = new WatchNotifier(settings, runtime);
     this.selector =
         new AddressSelector(
             settings.endpoints(),
@@ -137,19 +139,53 @@ public final class RunningGroupWatch implements GroupWatch {
   }
 
   private static GroupWatch open(WatchSettings settings, KnownCluster cluster, String home) {
-    SharedRuntime shared = settings.runtime();
-    RunningGroupWatch watch =
-        new RunningGroupWatch(
-            settings, shared == null ? new AgentRuntime() : shared, cluster, home);
+    RunningGroupWatch watch = new RunningGroupWatch(settings, cluster, home, null);
     WatchWarmUp.runOnce(watch.runtime.blocking());
     watch.connect();
     return watch;
   }
 
+  /** Creates an agent's watch, which connects once {@link #followOwner} finds a cluster. */
+  public static RunningGroupWatch ownedBy(WatchOwner owner, WatchSettings settings) {
+    return new RunningGroupWatch(settings, new KnownCluster(), "", owner);
+  }
+
   // ------------------------------------------------------------------ the stream
 
+  /**
+   * Adopts the owner's cluster, which changes when a development server is restarted. The watch
+   * also does this periodically, so a call only saves time.
+   */
+  public synchronized void followOwner() {
+    String followed = paused ? "" : cluster.id();
+    String wanted = owner == null ? followed : owner.clusterId();
+    if (closed || wanted.equals(followed)) {
+      return;
+    }
+    endStream("the agent has changed its cluster");
+    paused = wanted.isEmpty();
+    if (!paused && !wanted.equals(cluster.id())) {
+      needsSnapshot = true;
+      highestRevision = 0;
+      selector.reset();
+      replacement.onOwnCluster();
+      cluster.bind(wanted);
+    }
+    connect();
+  }
+
+  private void endStream(String reason) {
+    ClientCall<?, ?> ended = call;
+    call = null;
+    confirmed = false;
+    assembler.discardBuffered();
+    if (ended != null) {
+      ended.cancel(reason, null);
+    }
+  }
+
   private synchronized void connect() {
-    if (!closed && call == null) {
+    if (!closed && !paused && call == null) {
       try {
         openStream(address.isEmpty() && !home.isEmpty() ? home : selector.any());
       } catch (Error e) {
@@ -228,8 +264,7 @@ public final class RunningGroupWatch implements GroupWatch {
     if (unpublished) {
       latest = assembler.snapshot();
       firstView.countDown();
-      GroupSnapshot view = latest;
-      mailbox.changed(view.group(), () -> settings.listener().changed(view));
+      notifier.onView(latest, assembler::joinRevisions);
       unpublished = false;
     }
   }
@@ -242,9 +277,13 @@ public final class RunningGroupWatch implements GroupWatch {
     if (closed) {
       return;
     }
-    mailbox.retry();
+    notifier.retry();
+    followOwner();
     followCoordinators();
     reportConnection();
+    if (paused) {
+      return;
+    }
     if (System.nanoTime() - lastReceivedNanos > STALL_TIMEOUT_NANOS / 2) {
       runtime.channels().check(route, 0);
       runtime.leaderWatches().check(0);
@@ -312,8 +351,7 @@ public final class RunningGroupWatch implements GroupWatch {
     } else {
       runtime.log().info(subject + " is connected to " + address);
     }
-    mailbox.changed(
-        settings.group() + " (connection)", () -> settings.listener().connectionChanged(!outage));
+    notifier.onConnection(!outage);
     outageReported = outage;
   }
 
@@ -400,7 +438,11 @@ public final class RunningGroupWatch implements GroupWatch {
 
   @Override
   public Optional<String> problem() {
-    String known = runtime.errors().problem().orElse(problem);
+    String known =
+        runtime
+            .errors()
+            .problem()
+            .orElse(paused ? "the agent has not reached a coordinator" : problem);
     GroupSnapshot current = latest;
     return known == null && current.revision() > 0 && !current.exists()
         ? Optional.of("there is no group " + settings.group())
@@ -414,15 +456,14 @@ public final class RunningGroupWatch implements GroupWatch {
         return;
       }
       closed = true;
-      confirmed = false;
       stallCheckTask.cancel(false);
-      if (call != null) {
-        call.cancel("closed", null);
-        call = null;
-      }
+      endStream("closed");
+    }
+    if (owner != null) {
+      owner.onClosed(this);
     }
     runtime.leaderWatches().unsubscribe(hintListener);
-    mailbox.close();
+    notifier.close();
     firstView.countDown();
     if (settings.runtime() == null) {
       runtime.close();

@@ -4,10 +4,12 @@ import io.baton.agent.Agent;
 import io.baton.agent.lock.Locks;
 import io.baton.agent.metrics.AgentMetrics;
 import io.baton.agent.runtime.AgentRuntime;
+import io.baton.agent.watch.GroupWatch;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.ExtendedProperties;
 import io.baton.spring.internal.GroupHandles;
+import io.baton.spring.internal.GroupUpdateEvents;
 import io.baton.spring.internal.LeaseGuard;
 import io.baton.spring.internal.TransactionFencing;
 import io.baton.spring.internal.config.AgentFactory;
@@ -212,6 +214,19 @@ public final class BatonAutoConfiguration {
   @ConditionalOnMissingBean
   Locks batonLocks(Agent agent, ConfiguredGroups groups) {
     return GroupHandles.of(agent, groups.defaultGroup().group()).locks();
+  }
+
+  @Bean(LivenessReporter.AGENTS_WATCH)
+  @Lazy
+  @ConditionalOnMissingBean
+  GroupWatch batonGroupWatch(Agent agent, ConfiguredGroups groups) {
+    return GroupHandles.of(agent, groups.defaultGroup().group()).subscribe();
+  }
+
+  @Bean
+  GroupUpdateEvents batonGroupUpdates(
+      Agent agent, ConfiguredGroups groups, ApplicationContext context) {
+    return new GroupUpdateEvents(agent, groups, context);
   }
 
   @Bean

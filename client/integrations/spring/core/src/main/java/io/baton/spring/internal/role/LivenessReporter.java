@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -20,6 +21,9 @@ import org.springframework.context.ApplicationListener;
  */
 public final class LivenessReporter
     implements ApplicationListener<ApplicationReadyEvent>, AutoCloseable {
+  /** The starter's lazy watch, which a lookup would open. It breaks only with its agent. */
+  public static final String AGENTS_WATCH = "batonGroupWatch";
+
   private static final long POLL_NANOS = 1_000_000_000;
 
   private final ApplicationContext context;
@@ -47,8 +51,11 @@ public final class LivenessReporter
 
   /** Omits mocks, because calls from another thread disturb their stubbing. */
   private <T> List<T> realBeans(Class<T> type) {
-    return context.getBeansOfType(type, false, false).values().stream()
+    return Stream.of(context.getBeanNamesForType(type, false, false))
+        .filter(name -> !name.equals(AGENTS_WATCH))
+        .map(context::getBean)
         .filter(bean -> bean.getClass().getName().startsWith("io.baton.agent.internal."))
+        .map(type::cast)
         .toList();
   }
 

@@ -1,0 +1,126 @@
+package io.baton.agent.internal.runtime;
+
+import io.baton.agent.internal.health.ReadinessEvaluator;
+import io.baton.agent.internal.watch.RunningGroupWatch;
+import io.baton.agent.internal.watch.SingleMemberWatch;
+import io.baton.agent.internal.watch.WatchOwner;
+import io.baton.agent.internal.watch.WatchSettings;
+import io.baton.agent.watch.GroupMember;
+import io.baton.agent.watch.GroupUpdate;
+import io.baton.agent.watch.GroupWatch;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * The watches that an agent runs for the subscribers of its groups. Each is a stream of its own on
+ * the agent's connections, so its flow control never delays a renewal. Thread-safe.
+ */
+final class GroupSubscriptions implements WatchOwner {
+  private final SharedRuntime runtime;
+  private final Executor housekeeping;
+  private final Map<GroupWatch, RunningGroupWatch> remote = new ConcurrentHashMap<>();
+
+  /** The watches of local mode, each with the action that brings it up to date. */
+  private final Map<GroupWatch, Runnable> local = new ConcurrentHashMap<>();
+
+  private volatile String clusterId = "";
+  private volatile boolean suspended;
+  private volatile boolean closed;
+
+  GroupSubscriptions(SharedRuntime runtime, Executor housekeeping) {
+    this.runtime = runtime;
+    this.housekeeping = housekeeping;
+  }
+
+  /** Opens a watch. This may load classes, so the caller must not hold the agent's lock. */
+  GroupWatch open(String group, List<String> coordinators, Consumer<GroupUpdate> subscriber) {
+    requireOpen();
+    RunningGroupWatch watch =
+        RunningGroupWatch.ownedBy(
+            this, new WatchSettings(coordinators, group, snapshot -> {}, subscriber, runtime));
+    remote.put(watch, watch);
+    watch.followOwner();
+    if (closed) {
+      watch.close();
+    }
+    return watch;
+  }
+
+  /** Opens a watch in local mode. Called under the agent's lock. */
+  GroupWatch openLocal(GroupRuntime group, Consumer<GroupUpdate> subscriber) {
+    requireOpen();
+    String name = group.settings().group();
+    LatestValueMailbox<Runnable> calls =
+        new LatestValueMailbox<>(
+            "a listener", (unused, call) -> call.run(), runtime.observers(), runtime.log());
+    SingleMemberWatch watch =
+        new SingleMemberWatch(name, subscriber, call -> calls.changed(name, call), this::onClosed);
+    Runnable update = () -> watch.update(memberOf(group), group.membersView().active());
+    local.put(watch, update);
+    update.run();
+    return watch;
+  }
+
+  private static GroupMember memberOf(GroupRuntime group) {
+    GroupSettings settings = group.settings();
+    ReadinessEvaluator.Result readiness = group.readinessEvaluator().evaluate();
+    return new GroupMember(
+        settings.member(),
+        settings.address(),
+        settings.metadata(),
+        readiness.readiness(),
+        readiness.detail(),
+        false,
+        settings.site().host(),
+        settings.site().zone());
+  }
+
+  private void requireOpen() {
+    if (closed) {
+      throw new IllegalStateException("the agent is closed");
+    }
+  }
+
+  /** Follows the agent's state. Called under the agent's lock, after each input. */
+  void afterInput(String cluster) {
+    if (!cluster.equals(clusterId)) {
+      clusterId = cluster;
+      if (!remote.isEmpty()) {
+        housekeeping.execute(this::updateStreams);
+      }
+    }
+    if (!local.isEmpty()) {
+      local.values().forEach(Runnable::run);
+    }
+  }
+
+  /** Ends the watches' streams, or lets them connect again. */
+  void setSuspended(boolean value) {
+    suspended = value;
+    updateStreams();
+  }
+
+  private void updateStreams() {
+    remote.values().forEach(RunningGroupWatch::followOwner);
+  }
+
+  @Override
+  public String clusterId() {
+    return suspended ? "" : clusterId;
+  }
+
+  @Override
+  public void onClosed(GroupWatch watch) {
+    remote.remove(watch);
+    local.remove(watch);
+  }
+
+  void close() {
+    closed = true;
+    remote.keySet().forEach(GroupWatch::close);
+    local.keySet().forEach(GroupWatch::close);
+  }
+}
