@@ -296,7 +296,8 @@ public interface GroupHandle {
   /**
    * Follows the group's members and holders. The subscriber gets the whole group first, and then an
    * update after each change, and whenever the view becomes stale or {@linkplain
-   * GroupUpdate#isCurrent current} again. The view never goes back to an older state.
+   * GroupUpdate#isCurrent current} again. The view never goes back to an older state, unless the
+   * agent moves to another cluster, such as a restarted development server.
    *
    * <p>Calls are made one at a time, on a thread of the agent. They may block without delaying
    * renewals or other subscribers; the changes of that time arrive in one update. If a call throws,
