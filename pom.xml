@@ -78,6 +78,7 @@
     <mariadb.version>3.5.11</mariadb.version>
     <micrometer.version>1.17.2</micrometer.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.15</postgresql.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -350,6 +351,11 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.pcollections</groupId>
+        <artifactId>pcollections</artifactId>
+        <version>${pcollections.version}</version>
       </dependency>
 
       <!-- Transitive dependencies that arrive in several versions, pinned for dependencyConvergence. -->

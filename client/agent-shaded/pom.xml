@@ -132,6 +132,12 @@
                   </includes>
                 </filter>
                 <filter>
+                  <artifact>org.pcollections:*</artifact>
+                  <excludes>
+                    <exclude>%regex[(?!org/).*]</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <artifact>com.google.*:*</artifact>
                   <excludes>
                     <exclude>%regex[(?!com/).*]</exclude>
@@ -208,6 +214,10 @@
                 <relocation>
                   <pattern>io.perfmark</pattern>
                   <shadedPattern>io.baton.agent.shaded.io.perfmark</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.pcollections</pattern>
+                  <shadedPattern>io.baton.agent.shaded.org.pcollections</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>com.google</pattern>

@@ -43,7 +43,7 @@ class PublishedJarIT {
   private static final Path POM = Path.of(System.getProperty("baton.agent.pom"));
   private static final Pattern UNRELOCATED =
       Pattern.compile(
-          "(?<![/.])(?:com/google|io/grpc|io/netty|io/perfmark|io/baton/proto|io/baton/metrics)/\\w+");
+          "(?<![/.])(?:com/google|io/grpc|io/netty|io/perfmark|org/pcollections|io/baton/proto|io/baton/metrics)/\\w+");
 
   /** Optional classes that the libraries look for, and the names of events and attribute keys. */
   private static final Pattern OPTIONAL =

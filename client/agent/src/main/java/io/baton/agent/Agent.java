@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,14 +61,41 @@ public interface Agent extends AutoCloseable {
   }
 
   /**
-   * Returns the names of the agent's groups, in the order in which they were added to the builder.
+   * Returns the names of the agent's current groups, in the order in which they were added to the
+   * builder or joined. The set does not change afterwards.
    */
   Set<String> groups();
 
   /**
-   * Returns the handle of the agent's only group.
+   * Joins another group, on the agent's session and without affecting its other groups. Returns
+   * immediately; the agent joins in the background, and retries as for any other group.
    *
-   * @throws IllegalStateException if the agent belongs to several groups
+   * <pre>{@code
+   * GroupHandle tenant = agent.join("tenant-42", group -> group
+   *     .createGroup(Map.of())
+   *     .listener(billing)
+   *     .readiness(Readiness.READY));
+   * // later
+   * tenant.leave();
+   * }</pre>
+   *
+   * @param name the group's name
+   * @param settings configures the membership, on the calling thread
+   * @return the handle of the new membership
+   * @throws InvalidSettingException if a setting has a value that no coordinator would accept
+   * @throws IllegalStateException if the agent belongs to the group, or its work there has yet to
+   *     stop for {@link GroupHandle#leave}, or if the agent is shutting down
+   */
+  default GroupHandle join(String name, Consumer<GroupBuilder> settings) {
+    throw new UnsupportedOperationException("join");
+  }
+
+  /**
+   * Returns the handle of the agent's only group. If the agent was built with one group, this is
+   * that group for as long as the agent belongs to it, whichever others it {@linkplain #join
+   * joins}.
+   *
+   * @throws IllegalStateException if there is no such group
    */
   default GroupHandle group() {
     return group(onlyGroup());
@@ -107,8 +135,9 @@ public interface Agent extends AutoCloseable {
 
   /**
    * Returns whether the {@linkplain AgentBuilder#rollout(String) rollout ID} makes {@code /ready}
-   * fail in any group. A service that has a readiness probe of its own must fail that probe too,
-   * but must still call {@link GroupHandle#ready}, or it gets no trial. Always false without an ID.
+   * fail in any group that the agent was built with. A service that has a readiness probe of its
+   * own must fail that probe too, but must still call {@link GroupHandle#ready}, or it gets no
+   * trial. Always false without an ID.
    */
   default boolean isRolloutBlocked() {
     return false;

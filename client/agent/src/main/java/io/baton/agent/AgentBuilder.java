@@ -2,15 +2,16 @@ package io.baton.agent;
 
 import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
-import io.baton.agent.internal.grpc.GroupSpecCodec;
-import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.identity.HostName;
 import io.baton.agent.internal.port.PeerSettings;
 import io.baton.agent.internal.runtime.AgentSettings;
 import io.baton.agent.internal.runtime.ExternalSwitch;
 import io.baton.agent.internal.runtime.GroupSettings;
-import io.baton.agent.internal.runtime.ListenerAdapter;
 import io.baton.agent.internal.runtime.RunningAgent;
+import io.baton.agent.internal.settings.GroupDefaults;
+import io.baton.agent.internal.settings.GroupDefinition;
+import io.baton.agent.internal.settings.RolloutSettings;
+import io.baton.agent.internal.settings.SettingRules;
 import io.baton.agent.internal.witness.WitnessSettings;
 import io.baton.agent.replication.ReplicatedService;
 import io.baton.agent.runtime.AgentRuntime;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 public final class AgentBuilder {
   private final List<String> endpoints = new ArrayList<>();
   private final List<GroupDefinition> groups = new ArrayList<>();
+  private String defaultMember = "";
   private boolean local;
   private @Nullable Path stateDirectory;
   private boolean detectDeadPredecessors = true;
@@ -110,7 +111,7 @@ public final class AgentBuilder {
 
   /**
    * Adds a group to join. The per-group settings that follow apply to this group. At least one
-   * group is required.
+   * group is required, unless there is a {@link #defaultMember}.
    *
    * @param name the group's name
    */
@@ -126,7 +127,7 @@ public final class AgentBuilder {
    * @param id 1 to 63 characters of a-z, 0-9, '.', '_' and '-', starting with a letter or digit
    */
   public AgentBuilder member(String id) {
-    group().member = id;
+    group().member(id);
     return this;
   }
 
@@ -157,14 +158,7 @@ public final class AgentBuilder {
    *     baton.strict-create-group=false}, or {@code BATON_STRICT_CREATE_GROUP=false}
    */
   public AgentBuilder createGroup(Map<String, String> settings) {
-    GroupDefinition group = group();
-    Map<String, String> copy = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
-    try {
-      GroupSpecCodec.validate(copy);
-    } catch (IllegalArgumentException e) {
-      throw new InvalidSettingException("createGroup", String.valueOf(e.getMessage()), group.name);
-    }
-    group.createGroup = copy;
+    group().createGroup(settings);
     return this;
   }
 
@@ -173,7 +167,8 @@ public final class AgentBuilder {
    * this replaces any earlier one.
    */
   public AgentBuilder listener(RoleListener listener) {
-    return listener(listener, ListenerAdapter.of(listener), false);
+    group().listener(listener);
+    return this;
   }
 
   /**
@@ -181,7 +176,8 @@ public final class AgentBuilder {
    * listener, so this replaces any earlier one.
    */
   public AgentBuilder listener(AsyncRoleListener listener) {
-    return listener(listener, ListenerAdapter.of(listener), false);
+    group().listener(listener);
+    return this;
   }
 
   /**
@@ -189,7 +185,8 @@ public final class AgentBuilder {
    * has one listener, so this replaces any earlier one.
    */
   public AgentBuilder shards(ShardListener listener) {
-    return listener(listener, ListenerAdapter.of(listener), true);
+    group().shards(listener);
+    return this;
   }
 
   /**
@@ -197,13 +194,37 @@ public final class AgentBuilder {
    * revoked. A group has one listener, so this replaces any earlier one.
    */
   public AgentBuilder shards(AsyncShardListener listener) {
-    return listener(listener, listener, true);
+    group().shards(listener);
+    return this;
   }
 
-  private AgentBuilder listener(Object original, AsyncShardListener listener, boolean batched) {
-    group().roleWork = original instanceof OptionalRoleWork optional ? optional : () -> true;
-    group().listener = listener;
-    group().batched = batched;
+  /**
+   * Runs the task for each slot that the member gets in a sharded group, on a thread of its own.
+   * This is {@link GroupHandle#runWhileActive} for slots:
+   *
+   * <pre>{@code
+   * builder.group("orders").runPerSlot(lease -> {
+   *   try (Partition partition = Partition.open(lease.slot(), lease.epoch())) {
+   *     while (lease.isValid()) {
+   *       partition.processNext();
+   *     }
+   *   }
+   * });
+   * }</pre>
+   *
+   * <p>The agent interrupts the thread as soon as the lease ends or its release is requested. No
+   * other member gets the slot until the task has returned or the lease has expired. Slots start
+   * and stop independently, so a slow one delays no other.
+   *
+   * <p>If the task throws, or returns although it was not asked to stop, its slot fails and is
+   * tried again, first on other members. The member keeps its other slots.
+   *
+   * <p>If the group also has a listener, a slot's task runs between the listener's calls for that
+   * slot. In {@linkplain #local(boolean) local mode}, the member gets the {@code slots} of {@link
+   * #createGroup}, or else 16.
+   */
+  public AgentBuilder runPerSlot(ActiveTask task) {
+    group().runPerSlot(task);
     return this;
   }
 
@@ -214,7 +235,7 @@ public final class AgentBuilder {
    * @param address the address in any format, up to 512 characters; empty by default
    */
   public AgentBuilder address(String address) {
-    group().address = address;
+    group().address(address);
     return this;
   }
 
@@ -223,7 +244,7 @@ public final class AgentBuilder {
    * keys and values may have 4,096 characters in total.
    */
   public AgentBuilder metadata(String key, String value) {
-    group().metadata.put(key, value);
+    group().metadata(key, value);
     return this;
   }
 
@@ -234,7 +255,7 @@ public final class AgentBuilder {
    * @param weight the weight, from 1 to 1000; the default is 1
    */
   public AgentBuilder weight(int weight) {
-    group().weight = weight;
+    group().weight(weight);
     return this;
   }
 
@@ -245,7 +266,7 @@ public final class AgentBuilder {
    * threads.
    */
   public AgentBuilder readiness(Readiness readiness) {
-    group().readiness = readiness;
+    group().readiness(readiness);
     return this;
   }
 
@@ -267,7 +288,7 @@ public final class AgentBuilder {
    * @param settings the check's interval, timeout and thresholds
    */
   public AgentBuilder check(String name, Check check, CheckSettings settings) {
-    group().checks.add(new HealthSettings.NamedCheck(name, check, settings));
+    group().check(name, check, settings);
     return this;
   }
 
@@ -281,7 +302,7 @@ public final class AgentBuilder {
    * that is passive or stopping is READY regardless of its checks.
    */
   public AgentBuilder checksWhileActive(boolean enabled) {
-    group().checksWhileActive = enabled;
+    group().checksWhileActive(enabled);
     return this;
   }
 
@@ -294,7 +315,7 @@ public final class AgentBuilder {
    * @param condition is evaluated by each such call, so it must be thread-safe and must not block
    */
   public AgentBuilder ownsSlotsOnlyIf(BooleanSupplier condition) {
-    group().ownershipCondition = Objects.requireNonNull(condition, "condition");
+    group().ownsSlotsOnlyIf(condition);
     return this;
   }
 
@@ -306,7 +327,7 @@ public final class AgentBuilder {
    * privileges of this process.
    */
   public AgentBuilder allowSpecCommands(boolean allow) {
-    group().allowSpecCommands = allow;
+    group().allowSpecCommands(allow);
     return this;
   }
 
@@ -318,7 +339,7 @@ public final class AgentBuilder {
    *     runs it
    */
   public AgentBuilder specCommandRunner(Function<List<String>, Check> runner) {
-    group().commandRunner = runner;
+    group().specCommandRunner(runner);
     return this;
   }
 
@@ -332,11 +353,7 @@ public final class AgentBuilder {
    * @throws InvalidSettingException if {@code maxAge} is not positive
    */
   public AgentBuilder progress(String loop, Duration maxAge) {
-    if (maxAge.isNegative() || maxAge.isZero()) {
-      throw new InvalidSettingException(
-          "progress", "the maximum age of loop " + loop + " must be positive", group().name);
-    }
-    group().loopMaxAges.put(loop, maxAge);
+    group().progress(loop, maxAge);
     return this;
   }
 
@@ -345,7 +362,7 @@ public final class AgentBuilder {
    * time the member has lost its membership. The member is SYNCING until the task has succeeded.
    */
   public AgentBuilder onResync(Resync resync) {
-    group().resync = resync;
+    group().onResync(resync);
     return this;
   }
 
@@ -355,14 +372,18 @@ public final class AgentBuilder {
    * readiness follows the service's probe, so {@link GroupHandle#ready} need not be called.
    */
   public AgentBuilder replicatedService(ReplicatedService service) {
-    Duration interval = service.probeInterval();
-    if (interval.isNegative() || interval.isZero() || interval.compareTo(Duration.ofHours(1)) > 0) {
-      throw new InvalidSettingException(
-          "replicatedService",
-          "the probe interval must be positive and at most one hour",
-          group().name);
-    }
-    group().replicatedService = service;
+    group().replicatedService(service);
+    return this;
+  }
+
+  /**
+   * Sets the {@linkplain #member member id} for the groups that name none. The agent may then start
+   * without any group, and {@linkplain Agent#join join} its groups later. Otherwise a group that is
+   * joined later gets the id of the first group.
+   */
+  public AgentBuilder defaultMember(String id) {
+    SettingRules.defaultMember(id);
+    defaultMember = id;
     return this;
   }
 
@@ -471,9 +492,10 @@ public final class AgentBuilder {
    * </ul>
    *
    * <p>An agent with several groups serves paths such as {@code /groups/NAME/active}. Its {@code
-   * /live} and {@code /ready} cover all groups. The responses contain no secrets, and anyone who
-   * can connect receives the status code. If the process uses TLS, only authorized clients receive
-   * the body.
+   * /live} and {@code /ready} cover all groups. A group that is {@linkplain Agent#join joined
+   * later} has such paths too, but affects no other path except {@code /live}. The responses
+   * contain no secrets, and anyone who can connect receives the status code. If the process uses
+   * TLS, only authorized clients receive the body.
    *
    * @param bind the {@code host:port} to listen on
    */
@@ -675,7 +697,8 @@ public final class AgentBuilder {
    *     HTTP port cannot be opened
    */
   public Agent start() {
-    List<GroupSettings> settings = groupSettings();
+    GroupDefaults defaults = groupDefaults();
+    List<GroupSettings> settings = groupSettings(defaults);
     if (!local) {
       SettingRules.margin(margin);
     }
@@ -686,6 +709,7 @@ public final class AgentBuilder {
         new AgentSettings(
             local ? List.of() : SettingRules.endpoints(endpoints),
             settings,
+            defaultMember.isEmpty() ? defaults.withMember(settings.get(0).member()) : defaults,
             local ? null : stateDirectory,
             detectDeadPredecessors,
             witnessSettings(),
@@ -705,8 +729,8 @@ public final class AgentBuilder {
             runtime));
   }
 
-  private List<GroupSettings> groupSettings() {
-    if (groups.isEmpty()) {
+  private GroupDefaults groupDefaults() {
+    if (groups.isEmpty() && defaultMember.isEmpty()) {
       throw new InvalidSettingException(
           "group", "at least one group is required; name a group to join");
     }
@@ -717,13 +741,16 @@ public final class AgentBuilder {
         forOneCommand
             ? RolloutSettings.NONE
             : RolloutSettings.resolve(rolloutId, rolloutTrial, System.getenv());
-    List<GroupSettings> settings = new ArrayList<>();
+    return new GroupDefaults(defaultMember, reportedHost, zone, peerAddress, rollout);
+  }
+
+  private List<GroupSettings> groupSettings(GroupDefaults defaults) {
+    List<GroupSettings> settings = groups.stream().map(group -> group.settings(defaults)).toList();
     Set<String> names = new HashSet<>();
-    for (GroupDefinition group : groups) {
-      settings.add(group.settings(reportedHost, zone, peerAddress, rollout));
-      if (!names.add(group.name)) {
+    for (GroupSettings each : settings) {
+      if (!names.add(each.group())) {
         throw new InvalidSettingException(
-            "group", "'" + group.name + "' is named twice; remove one of them", group.name);
+            "group", "'" + each.group() + "' is named twice; remove one of them", each.group());
       }
     }
     return settings;

@@ -7,12 +7,13 @@ import io.baton.agent.watch.GroupWatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
  * An agent's membership in one group. Get it from {@link Agent#group()}, or by name if the agent
- * belongs to several groups. A handle needs no start and no close, and works for as long as its
- * agent is open.
+ * belongs to several groups. A handle needs no start and no close, and works until its agent is
+ * closed or {@linkplain #leave leaves} the group.
  *
  * <pre>{@code
  * GroupHandle group = agent.group();
@@ -141,7 +142,7 @@ public interface GroupHandle {
 
   /**
    * Runs the task on the calling thread each time the member becomes active, and blocks until the
-   * agent is closed.
+   * agent is closed or leaves the group. For a sharded group, use {@link AgentBuilder#runPerSlot}.
    *
    * <p>The agent interrupts the thread as soon as the lease ends or its release is requested. No
    * other member gets the lease until the task has returned or the lease has expired. If a handover
@@ -222,6 +223,32 @@ public interface GroupHandle {
    * @param reason a human-readable reason for the history; truncated to 512 characters
    */
   void fail(String reason);
+
+  /**
+   * Leaves the group as {@link Agent#close} does, while the agent keeps its other groups. The
+   * member takes no new work, leases or locks, waits for those that are in use, and hands over.
+   * Then its subscriptions, checks, jobs and metrics end, and the agent can {@linkplain Agent#join
+   * join} the group again. This handle stays passive for good.
+   *
+   * <p>Blocks until that is done, but no longer than the {@linkplain AgentBuilder#closeTimeout
+   * close timeout}, shortly before which the work is interrupted. Work that outlasts the timeout
+   * keeps its leases and locks until it stops. If no coordinator is connected, the agent ends the
+   * membership in the background. If called from a callback or task of this group, this method
+   * returns immediately. Leaving again has no effect.
+   */
+  default void leave() {
+    throw new UnsupportedOperationException("leave");
+  }
+
+  /**
+   * Begins to {@linkplain #leave leave} the group, and returns immediately.
+   *
+   * @param interruptAfter the time after which running tasks and callbacks are interrupted
+   * @return a future that completes when the agent has left
+   */
+  default CompletableFuture<Void> leaveAsync(Duration interruptAfter) {
+    throw new UnsupportedOperationException("leaveAsync");
+  }
 
   /** Reports {@link Readiness#READY}: the service can take a lease. */
   default void ready() {

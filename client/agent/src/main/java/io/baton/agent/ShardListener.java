@@ -4,7 +4,8 @@ import java.util.List;
 
 /**
  * Starts and stops a service's work when slots of a sharded group are assigned or revoked. Register
- * a listener with {@link AgentBuilder#shards(ShardListener)}.
+ * a listener with {@link AgentBuilder#shards(ShardListener)}. If each slot has its own work, {@link
+ * AgentBuilder#runPerSlot} is simpler, and a slow slot then delays no other.
  *
  * <p>Slots that change at the same time are passed in one call, and calls are made one at a time.
  * Each assigned slot is revoked exactly once, even if {@code onAssigned} threw. A call may block,
@@ -15,14 +16,16 @@ public interface ShardListener {
   /**
    * Starts serving the given slots, and returns once they are being served.
    *
-   * <p>The call must take less than the group's TTL. A slot that is revoked meanwhile cannot be
-   * stopped until this call has returned, so the agent interrupts the call when that slot's lease
-   * expires. If the call then throws, the agent releases the given slots, and the member is not a
-   * candidate for 1 s.
+   * <p>Each slot has the group's {@code promote-deadline}, counted from when the call reads its
+   * lease from the list, so start the slots as you iterate. A slot that is revoked meanwhile cannot
+   * be stopped until this call has returned, so the agent interrupts the call when that slot's
+   * lease expires. If the call then throws, the agent releases the given slots, and the member is
+   * not a candidate for 1 s.
    *
    * @param leases one lease per slot, already valid. Use its epoch to fence every write
    * @throws Exception if the slots cannot be served. The agent then releases all of them, and the
-   *     member is not a candidate for 1 s to 30 s
+   *     member is not a candidate for 1 s to 30 s. From feature level 5 on, each is then retried in
+   *     a call of its own, whose failure affects only that slot
    */
   void onAssigned(List<Lease> leases) throws Exception;
 

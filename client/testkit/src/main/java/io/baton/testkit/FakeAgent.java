@@ -1,25 +1,39 @@
 package io.baton.testkit;
 
 import io.baton.agent.ActiveObserver;
+import io.baton.agent.ActiveTask;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
+import io.baton.agent.GroupBuilder;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.Readiness;
 import io.baton.agent.RoleListener;
 import io.baton.agent.internal.runtime.AbstractAgent;
+import io.baton.agent.internal.runtime.GroupSettings;
+import io.baton.agent.internal.settings.GroupDefaults;
+import io.baton.agent.internal.settings.GroupDefinition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A fake {@link Agent} for unit tests. It is the only member of one active-passive group, and the
- * test sets its role.
+ * test sets its role. A group that the service {@linkplain #join joins} later has {@linkplain
+ * #joined a fake of its own}.
  *
  * <pre>{@code
  * FakeAgent agent = new FakeAgent("reports", "a").listener(service);
@@ -56,6 +70,10 @@ public final class FakeAgent extends AbstractAgent {
   private final FakeLocks locks;
   private final FakeJobs jobs;
   private final FakeGroup group;
+  private final String member;
+  private final Map<String, FakeAgent> joined = Collections.synchronizedMap(new LinkedHashMap<>());
+  private final List<ActiveObserver> observers = new CopyOnWriteArrayList<>();
+  private volatile boolean closing;
 
   /**
    * Creates a passive agent.
@@ -64,6 +82,7 @@ public final class FakeAgent extends AbstractAgent {
    * @param member its member id
    */
   public FakeAgent(String group, String member) {
+    this.member = member;
     this.role = new FakeRole(group);
     this.locks = new FakeLocks(group);
     this.jobs = new FakeJobs(Instant.now(), locks);
@@ -80,6 +99,42 @@ public final class FakeAgent extends AbstractAgent {
   public FakeAgent listener(RoleListener listener) {
     role.addListener(listener);
     return this;
+  }
+
+  /**
+   * Runs the task on a thread of its own each time the agent is activated, as {@link
+   * io.baton.agent.AgentBuilder#runPerSlot} does. The fake has only slot 0.
+   *
+   * @return this agent
+   */
+  public FakeAgent runPerSlot(ActiveTask task) {
+    Thread thread = new Thread(() -> runUntilClosed(task), "baton-" + group.name() + "-0");
+    thread.setDaemon(true);
+    thread.start();
+    return this;
+  }
+
+  private void runUntilClosed(ActiveTask task) {
+    while (!role.isClosed()) {
+      try {
+        role.runWhileActive(task);
+      } catch (InterruptedException e) {
+        // The task was interrupted by itself or by the test, which ends only its lease.
+      }
+    }
+  }
+
+  /**
+   * Returns the fake of a group that the service has {@linkplain #join joined}, to set its role.
+   *
+   * @throws IllegalArgumentException if the service has not joined that group, or has left it
+   */
+  public FakeAgent joined(String name) {
+    FakeAgent other = joined.get(name);
+    if (other == null || other.group.hasLeft()) {
+      throw new IllegalArgumentException("the agent does not belong to group " + name);
+    }
+    return other;
   }
 
   /**
@@ -181,15 +236,48 @@ public final class FakeAgent extends AbstractAgent {
 
   @Override
   public Set<String> groups() {
-    return Set.of(group.name());
+    Set<String> names = new LinkedHashSet<>();
+    all().forEach(each -> names.add(each.group.name()));
+    return Collections.unmodifiableSet(names);
+  }
+
+  /** Returns this fake and those of the joined groups, unless they have left. */
+  private List<FakeAgent> all() {
+    return Stream.concat(Stream.of(this), List.copyOf(joined.values()).stream())
+        .filter(each -> !each.group.hasLeft())
+        .toList();
+  }
+
+  @Override
+  public GroupHandle group() {
+    return group.hasLeft() ? super.group() : group;
   }
 
   @Override
   public GroupHandle group(String name) {
-    if (!name.equals(group.name())) {
-      throw new IllegalArgumentException("the agent does not belong to group " + name);
+    return name.equals(group.name()) && !group.hasLeft() ? group : joined(name).group;
+  }
+
+  /** The member is passive until the test activates the {@linkplain #joined group's fake}. */
+  @Override
+  public GroupHandle join(String name, Consumer<GroupBuilder> settings) {
+    GroupSettings configured = GroupDefinition.configure(name, settings, GroupDefaults.of(member));
+    FakeAgent other = new FakeAgent(name, configured.member());
+    synchronized (joined) {
+      if (closing || groups().contains(name)) {
+        throw new IllegalStateException(
+            "cannot join group "
+                + name
+                + (closing ? ": the agent is shutting down" : ": the agent belongs to it"));
+      }
+      joined.values().removeIf(each -> each.group.hasLeft());
+      joined.put(name, other);
     }
-    return group;
+    other.listener(new BlockingListener(configured.listener()));
+    other.group.setReadiness(configured.readiness(), "");
+    Optional.ofNullable(configured.slotTask()).ifPresent(other::runPerSlot);
+    observers.forEach(other::observe);
+    return other.group;
   }
 
   /** Returns the agent's jobs, whose manual clock starts at the time of the agent's creation. */
@@ -211,24 +299,32 @@ public final class FakeAgent extends AbstractAgent {
 
   @Override
   public void observe(ActiveObserver observer) {
-    role.observe(() -> observer.changed(group.name(), group.activeMembers()));
+    observers.add(observer);
+    for (FakeAgent each : all()) {
+      each.role.observe(() -> observer.changed(each.group.name(), each.group.activeMembers()));
+    }
   }
 
   @Override
   public boolean isConnected() {
-    return !locks.isClosed();
+    return !closing || all().stream().anyMatch(each -> !each.locks.isClosed());
   }
 
   @Override
   public Optional<String> problem() {
-    return group.problem();
+    return problems().stream().map(AgentProblem::message).reduce((one, next) -> one + "; " + next);
   }
 
   @Override
   public List<AgentProblem> problems() {
-    return problem()
-        .map(text -> new AgentProblem(ProblemCode.NOT_READY, group.name(), "", text))
-        .stream()
+    return all().stream()
+        .map(each -> each.group)
+        .flatMap(
+            each ->
+                each
+                    .problem()
+                    .map(text -> new AgentProblem(ProblemCode.NOT_READY, each.name(), "", text))
+                    .stream())
         .toList();
   }
 
@@ -238,10 +334,8 @@ public final class FakeAgent extends AbstractAgent {
    */
   @Override
   public void close() {
-    jobs.close();
-    var unused = locks.close();
-    role.close();
-    group.closeWatches();
+    closing = true;
+    all().forEach(each -> each.group.close());
   }
 
   /**
@@ -250,14 +344,16 @@ public final class FakeAgent extends AbstractAgent {
    */
   @Override
   public CompletableFuture<Void> closeAsync(Duration interruptAfter) {
-    jobs.close();
-    return CompletableFuture.allOf(locks.close(), role.closeAsync(interruptAfter))
-        .thenRun(group::closeWatches);
+    return shutDown(each -> each.group.closeAsync(interruptAfter));
   }
 
   @Override
   public CompletableFuture<Void> handOver(Duration interruptAfter) {
-    jobs.handOver();
-    return CompletableFuture.allOf(locks.handOver(interruptAfter), role.closeAsync(interruptAfter));
+    return shutDown(each -> each.group.handOver(interruptAfter));
+  }
+
+  private CompletableFuture<Void> shutDown(Function<FakeAgent, CompletableFuture<Void>> step) {
+    closing = true;
+    return CompletableFuture.allOf(all().stream().map(step).toArray(CompletableFuture[]::new));
   }
 }

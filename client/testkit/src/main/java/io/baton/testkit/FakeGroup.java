@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +30,9 @@ final class FakeGroup implements GroupHandle {
   private final String name;
   private final String member;
   private final FakeRole role;
-  private final Locks locks;
-  private final Jobs jobs;
+  private final FakeLocks locks;
+  private final FakeJobs jobs;
+  private volatile boolean left;
   private volatile @Nullable Set<String> loops;
   private final List<SingleMemberWatch> watches = new CopyOnWriteArrayList<>();
   private volatile long position;
@@ -38,7 +40,7 @@ final class FakeGroup implements GroupHandle {
   private Readiness readiness = Readiness.SYNCING;
   private String readinessReason = "";
 
-  FakeGroup(String name, String member, FakeRole role, Locks locks, Jobs jobs) {
+  FakeGroup(String name, String member, FakeRole role, FakeLocks locks, FakeJobs jobs) {
     this.name = name;
     this.member = member;
     this.role = role;
@@ -154,7 +156,7 @@ final class FakeGroup implements GroupHandle {
   private void updateWatches() {
     if (!watches.isEmpty()) {
       synchronized (role) {
-        watches.forEach(watch -> watch.update(asMember(), activeMembers()));
+        watches.forEach(watch -> watch.update(asMember(), 1, activeMembers()));
       }
     }
   }
@@ -163,7 +165,40 @@ final class FakeGroup implements GroupHandle {
     return new GroupMember(member, "", Map.of(), readiness, readinessReason, false, "", "");
   }
 
-  void closeWatches() {
+  @Override
+  public void leave() {
+    close();
+    left = true;
+  }
+
+  @Override
+  public CompletableFuture<Void> leaveAsync(Duration interruptAfter) {
+    return closeAsync(interruptAfter).thenRun(() -> left = true);
+  }
+
+  boolean hasLeft() {
+    return left;
+  }
+
+  void close() {
+    jobs.close();
+    var unused = locks.close();
+    role.close();
+    closeWatches();
+  }
+
+  CompletableFuture<Void> closeAsync(Duration interruptAfter) {
+    jobs.close();
+    return CompletableFuture.allOf(locks.close(), role.closeAsync(interruptAfter))
+        .thenRun(this::closeWatches);
+  }
+
+  CompletableFuture<Void> handOver(Duration interruptAfter) {
+    jobs.handOver();
+    return CompletableFuture.allOf(locks.handOver(interruptAfter), role.closeAsync(interruptAfter));
+  }
+
+  private void closeWatches() {
     watches.forEach(GroupWatch::close);
   }
 

@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -74,6 +75,11 @@ final class AgentContractTest {
     }
 
     @Override
+    void prepare(String group, TestGroup kind) {
+      cluster.createGroup(group, kind);
+    }
+
+    @Override
     void close() {
       cluster.close();
     }
@@ -110,6 +116,11 @@ final class AgentContractTest {
     void grant() {
       ((FakeAgent) agent).activate();
     }
+
+    @Override
+    void grant(GroupHandle joined) {
+      ((FakeAgent) agent).joined(joined.name()).activate();
+    }
   }
 
   abstract static class Contract implements RoleListener {
@@ -127,6 +138,13 @@ final class AgentContractTest {
     void grant() {
       agent.group().ready();
     }
+
+    void grant(GroupHandle joined) {
+      joined.ready();
+    }
+
+    /** Creates a group that the agent is about to join. */
+    void prepare(String group, TestGroup kind) {}
 
     void close() {
       agent.close();
@@ -267,6 +285,86 @@ final class AgentContractTest {
           .flatMap(GroupUpdate::updated)
           .noneMatch(each -> each.readiness() == Readiness.UNHEALTHY);
       assertThat(cancelled.isConnected()).isFalse();
+    }
+
+    @Test
+    void aGroupIsJoinedLeftAndJoinedAgainWithoutDisturbingTheRole() throws Exception {
+      Lease kept = activate();
+      prepare("tenant", TestGroup.activePassive());
+      for (int round = 0; round < 2; round++) {
+        GroupHandle tenant = agent.join("tenant", group -> group.listener(this));
+        grant(tenant);
+        Lease lease = tenant.awaitActive(TIMEOUT).orElseThrow();
+        GroupWatch watch = tenant.subscribe();
+        awaitThat(watch::isConnected);
+        assertThat(agent.groups()).containsExactly(GROUP, "tenant");
+        assertThat(agent.group("tenant").lease()).contains(lease);
+        assertThatIllegalStateException().isThrownBy(() -> agent.join("tenant", group -> {}));
+
+        tenant.leave();
+
+        assertThat(events.poll()).isEqualTo("passive CLOSING");
+        assertThat(lease.isHeld()).isFalse();
+        assertThat(watch.isConnected()).isFalse();
+        assertThat(tenant.awaitActive(Duration.ofDays(1))).isEmpty();
+        assertThat(agent.groups()).containsExactly(GROUP);
+        assertThatThrownBy(() -> tenant.locks().tryLock("any"))
+            .isInstanceOf(LocksUnavailableException.class);
+        tenant.leave();
+      }
+      assertThat(agent.group().lease()).contains(kept);
+      agent.close();
+      assertThatIllegalStateException().isThrownBy(() -> agent.join("tenant", group -> {}));
+    }
+
+    @Test
+    void leavingWaitsForATaskAndALock() throws Exception {
+      Lease lease = startTask();
+      GroupHandle group = agent.group();
+      HeldLock lock = group.locks().tryLock("export").orElseThrow();
+
+      CompletableFuture<Void> left = group.leaveAsync(TIMEOUT);
+
+      awaitThat(() -> lease.isReleaseRequested() && lock.isReleaseRequested());
+      mayReturn.countDown();
+      expect("returned", "passive CLOSING");
+      assertThat(lock.isValid()).isTrue();
+      assertThat(left).isNotDone();
+      lock.close();
+      left.get();
+      assertThat(agent.groups()).isEmpty();
+    }
+
+    @Test
+    void aTaskMayLeaveItsGroup() throws Exception {
+      activate();
+      GroupHandle group = agent.group();
+
+      group.runIfActive(
+          lease -> {
+            group.leave();
+            events.add("returned");
+          });
+
+      expect("returned", "passive CLOSING");
+    }
+
+    @Test
+    void leavingInterruptsTheTaskOfASlotAndWaitsForIt() throws Exception {
+      prepare("orders", TestGroup.sharded(1));
+      GroupHandle orders =
+          agent.join(
+              "orders",
+              group ->
+                  group
+                      .createGroup(Map.of("mode", "sharded", "slots", "1"))
+                      .runPerSlot(lease -> work()));
+      grant(orders);
+      expect("started");
+
+      orders.leave();
+
+      assertThat(events).containsExactly("interrupted");
     }
 
     @Test

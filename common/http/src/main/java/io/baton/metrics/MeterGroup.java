@@ -7,8 +7,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
@@ -30,7 +32,9 @@ public final class MeterGroup {
   private final MeterRegistry registry;
   private final Tags commonTags;
   private final List<Meter> registered = new ArrayList<>();
-  private final List<MeterGroup> children = new ArrayList<>();
+  private final List<Meter> histograms = new ArrayList<>();
+  private final Set<MeterGroup> children = new LinkedHashSet<>();
+  private volatile @Nullable MeterGroup parent;
 
   /** Strong references to the value suppliers, which Micrometer references only weakly. */
   private final List<DoubleSupplier> sources = new ArrayList<>();
@@ -53,6 +57,7 @@ public final class MeterGroup {
    */
   public synchronized MeterGroup child(String... labels) {
     MeterGroup child = detachedChild(labels);
+    child.parent = this;
     children.add(child);
     return child;
   }
@@ -94,10 +99,10 @@ public final class MeterGroup {
   }
 
   /**
-   * Registers a histogram. The name must end in {@code _seconds}. Histograms are never removed,
-   * because several recorders may feed one with the same name and labels.
+   * Registers a histogram. The name must end in {@code _seconds}. {@link #remove} keeps it, because
+   * several recorders may feed one with the same name and labels.
    */
-  public void histogram(
+  public synchronized void histogram(
       String name,
       String help,
       HistogramBuckets buckets,
@@ -109,6 +114,7 @@ public final class MeterGroup {
             .serviceLevelObjectives(buckets.bounds())
             .tags(commonTags.and(labels))
             .register(registry);
+    histograms.add(timer);
     recorder.attach(nanos -> timer.record(nanos, TimeUnit.NANOSECONDS));
   }
 
@@ -119,6 +125,21 @@ public final class MeterGroup {
     registered.forEach(registry::remove);
     registered.clear();
     sources.clear();
+  }
+
+  /** Removes the meters, including this group's histograms, because their subject is gone. */
+  public void discard() {
+    MeterGroup owner = parent;
+    if (owner != null) {
+      synchronized (owner) {
+        owner.children.remove(this);
+      }
+    }
+    synchronized (this) {
+      remove();
+      histograms.forEach(registry::remove);
+      histograms.clear();
+    }
   }
 
   /** Returns an enum constant as a label value, such as {@code session_expired}. */

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.pcollections.TreePMap;
 
 /**
  * The state of a group at one revision. Immutable.
@@ -31,9 +32,14 @@ public record GroupSnapshot(
     SortedMap<String, GroupMember> members,
     SortedMap<Integer, ActiveMember> releasing) {
   public GroupSnapshot {
-    actives = Collections.unmodifiableSortedMap(new TreeMap<>(actives));
-    members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
-    releasing = Collections.unmodifiableSortedMap(new TreeMap<>(releasing));
+    actives = immutable(actives);
+    members = immutable(members);
+    releasing = immutable(releasing);
+  }
+
+  /** Copies a map, unless it is one of a watch's persistent maps, which never change. */
+  private static <K, V> SortedMap<K, V> immutable(SortedMap<K, V> map) {
+    return Collections.unmodifiableSortedMap(map instanceof TreePMap ? map : new TreeMap<>(map));
   }
 
   /** Creates a snapshot in which no lease is being released. */

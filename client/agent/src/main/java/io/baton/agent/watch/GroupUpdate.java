@@ -2,12 +2,16 @@ package io.baton.agent.watch;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.pcollections.TreePMap;
 
 /**
  * What a subscriber learns about a group: its members and holders, how they differ from the
@@ -34,7 +38,8 @@ public final class GroupUpdate {
 
   private GroupUpdate(GroupSnapshot snapshot, Map<String, Long> joinRevisions, boolean current) {
     this.snapshot = snapshot;
-    this.joinRevisions = Map.copyOf(joinRevisions);
+    this.joinRevisions =
+        joinRevisions instanceof TreePMap ? joinRevisions : Map.copyOf(joinRevisions);
     this.current = current;
   }
 
@@ -51,39 +56,48 @@ public final class GroupUpdate {
    * @param isCurrent the new value of {@link #isCurrent}
    */
   public GroupUpdate next(GroupSnapshot state, Map<String, Long> revisions, boolean isCurrent) {
+    Set<String> members = new HashSet<>();
+    Set<Integer> slots = new HashSet<>();
+    for (GroupSnapshot side : List.of(snapshot, state)) {
+      members.addAll(side.members().keySet());
+      slots.addAll(side.actives().keySet());
+      slots.addAll(side.releasing().keySet());
+    }
+    return next(state, revisions, isCurrent, members, slots);
+  }
+
+  /**
+   * Like {@link #next(GroupSnapshot, Map, boolean)}, but compares only some members and slots.
+   *
+   * @param members the ids of all members that may have joined, changed or left
+   * @param slots all slots that may have changed
+   */
+  public GroupUpdate next(
+      GroupSnapshot state,
+      Map<String, Long> revisions,
+      boolean isCurrent,
+      Set<String> members,
+      Set<Integer> slots) {
     GroupUpdate next = new GroupUpdate(state, revisions, isCurrent);
-    for (GroupMember member : snapshot.members().values()) {
-      if (!hasSameMembership(next, member.id())) {
-        next.left.add(member);
-      }
-    }
-    for (GroupMember member : state.members().values()) {
-      if (!hasSameMembership(next, member.id())) {
-        next.joined.add(member);
-      } else if (!member.equals(snapshot.members().get(member.id()))) {
-        next.updated.add(member);
-      }
-    }
-    addDifferences(snapshot.actives(), state.actives(), next.changedSlots);
-    addDifferences(snapshot.releasing(), state.releasing(), next.changedSlots);
-    return next;
-  }
-
-  private boolean hasSameMembership(GroupUpdate other, String id) {
-    return snapshot.members().containsKey(id)
-        && other.snapshot.members().containsKey(id)
-        && joinRevisionOf(id).equals(other.joinRevisionOf(id));
-  }
-
-  private static <T> void addDifferences(
-      Map<Integer, T> before, Map<Integer, T> after, SortedSet<Integer> slots) {
-    for (Map<Integer, T> side : List.of(before, after)) {
-      for (Integer slot : side.keySet()) {
-        if (!Objects.equals(before.get(slot), after.get(slot))) {
-          slots.add(slot);
+    for (String id : new TreeSet<>(members)) {
+      GroupMember before = snapshot.members().get(id);
+      GroupMember after = state.members().get(id);
+      if (before != null && after != null && joinRevisionOf(id).equals(next.joinRevisionOf(id))) {
+        if (!after.equals(before)) {
+          next.updated.add(after);
         }
+      } else {
+        Optional.ofNullable(before).ifPresent(next.left::add);
+        Optional.ofNullable(after).ifPresent(next.joined::add);
       }
     }
+    for (Integer slot : slots) {
+      if (!Objects.equals(snapshot.actives().get(slot), state.actives().get(slot))
+          || !Objects.equals(snapshot.releasing().get(slot), state.releasing().get(slot))) {
+        next.changedSlots.add(slot);
+      }
+    }
+    return next;
   }
 
   /** Returns all members, with their addresses and metadata, and the holder of each slot. */

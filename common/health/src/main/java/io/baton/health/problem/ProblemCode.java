@@ -41,6 +41,11 @@ public enum ProblemCode {
   CRASH_LOOP(Area.GROUPS, Severity.WARNING),
   /** Some slots of a group have no active member. */
   SLOTS_UNFILLED(Area.GROUPS, Severity.WARNING),
+  /**
+   * A slot of a sharded group has failed more than once in a row. The problem ends when the slot
+   * has worked for a minute.
+   */
+  SLOT_FAILING(Area.GROUPS, Severity.WARNING),
   /** A member has used more than half of {@code promote-deadline} to become active. */
   PROMOTION_SLOW(Area.GROUPS, Severity.WARNING),
   /** A planned handover is waiting for the active member to finish its work. */

@@ -2,6 +2,7 @@ package io.baton.health.problem;
 
 import io.baton.health.GroupHealth;
 import io.baton.health.TakeoverText;
+import io.baton.proto.v1.FailingSlot;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Readiness;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.function.Consumer;
 
 /** Checks that every slot has an active member, and that another member could take over. */
 final class SlotRules {
+  private static final int MAX_LISTED_SLOTS = 8;
 
   private SlotRules() {}
 
@@ -22,6 +24,9 @@ final class SlotRules {
               Remedy.advice(
                   "start a member of " + group.name() + ", or use it for a job or a lock")));
       return;
+    }
+    if (group.group().getFailingSlotsCount() > 0) {
+      found.accept(failingSlots(group));
     }
     if (GroupHealth.isDown(group.group())) {
       found.accept(noActive(group));
@@ -47,6 +52,30 @@ final class SlotRules {
                   .formatted(group.name(), active, expected, starting(starting)),
               fillSlot(group)));
     }
+  }
+
+  private static Problem failingSlots(GroupFacts group) {
+    List<FailingSlot> all = group.group().getFailingSlotsList();
+    FailingSlot first = all.get(0);
+    List<String> others = all.stream().skip(1).map(each -> "" + each.getSlot()).toList();
+    return group.problem(
+        ProblemCode.SLOT_FAILING,
+        "",
+        "slot %d of %s has failed %d times, on %s%s%s"
+            .formatted(
+                first.getSlot(),
+                group.name(),
+                first.getFailures(),
+                GroupHealth.names(first.getMembersList()),
+                first.getDetail().isEmpty() ? "" : " (" + first.getDetail() + ")",
+                others.isEmpty() ? "" : "; " + others.size() + " more: " + listed(others)),
+        Remedy.advice("fix the cause in the service or the slot's data; Baton keeps retrying"));
+  }
+
+  private static String listed(List<String> slots) {
+    return slots.size() <= MAX_LISTED_SLOTS
+        ? String.join(", ", slots)
+        : String.join(", ", slots.subList(0, MAX_LISTED_SLOTS)) + ", ...";
   }
 
   private static Problem noActive(GroupFacts group) {

@@ -60,6 +60,25 @@ final class ConditionRulesTest {
   }
 
   @Test
+  void aFailingSlotIsNamedWithItsMembersAndItsError() {
+    Group.Builder group = status.getGroupsBuilder(0);
+    group
+        .addFailingSlotsBuilder()
+        .setSlot(7)
+        .setFailures(3)
+        .addMembers("a")
+        .addMembers("b")
+        .setDetail("corrupt");
+    group.addFailingSlotsBuilder().setSlot(9).setFailures(2);
+
+    assertThat(problems(Area.GROUPS))
+        .filteredOn(problem -> problem.code() == ProblemCode.SLOT_FAILING)
+        .singleElement()
+        .asString()
+        .contains("slot 7 of web has failed 3 times, on a", "(corrupt); 1 more: 9");
+  }
+
+  @Test
   void aBackupIsOverdueByItsCoordinatorsOwnClock() {
     CoordinatorCondition.Builder condition =
         status

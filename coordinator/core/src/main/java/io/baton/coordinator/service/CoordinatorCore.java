@@ -25,6 +25,7 @@ import io.baton.coordinator.service.session.GroupViewPublisher;
 import io.baton.coordinator.service.session.OpenRequest;
 import io.baton.coordinator.service.session.PendingTakeovers;
 import io.baton.coordinator.service.session.ToAgent;
+import io.baton.coordinator.service.watch.LogFollowing;
 import io.baton.coordinator.service.watch.WatchRegistry;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.Command;
@@ -71,6 +72,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   private final GroupViewPublisher views = new GroupViewPublisher();
   private final AgentStreamRegistry streams;
   private final WatchRegistry watches;
+  private final LogFollowing following;
   private final LeaderTracker leadership = new LeaderTracker();
   private final JournalPublisher journalPublisher;
   private ClusterState state;
@@ -131,7 +133,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             () -> state.cluster().featureLevel());
     this.journalPublisher = new JournalPublisher(ports.log(), ports.journal());
     this.expiryScanner =
-        new ExpiryScanner(timing, renewalTimes, () -> shortestTtl.millis(), this::slownessNanos);
+        new ExpiryScanner(timing, renewalTimes, () -> shortestTtl, this::slownessNanos);
     this.leaderTasks =
         new LeaderTasks(
             settings,
@@ -146,6 +148,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
                         "the leader lost contact with most of its sessions at once"),
             ports.journal());
     this.streams = new AgentStreamRegistry(new StreamCore(), views, takeovers);
+    this.following = new LogFollowing(() -> ports.log().status());
     this.watches = new WatchRegistry(ports.store());
     renewalTimes.adopt(loaded, clock.nanos());
     lockHoldTimes.adopt(loaded, clock.nanos());
@@ -548,7 +551,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   @Override
   public Subscription watchGroup(
       String group, long fromRevision, String clusterId, GroupSink sink) {
-    BooleanSupplier leaderKnown = () -> !leadership.hint().leaderId().isEmpty();
+    BooleanSupplier leaderKnown =
+        () -> !leadership.hint().leaderId().isEmpty() && following.keepsUp(ports.ticker().nanos());
     return watches.openGroup(
         group, fromRevision, clusterId, sink, leaderKnown, () -> state, ports.ticker().nanos());
   }

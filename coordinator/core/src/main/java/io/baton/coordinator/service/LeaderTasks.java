@@ -150,7 +150,7 @@ final class LeaderTasks {
    * they are due. The transfer and the next leader's grace period thus fit into the TTL.
    */
   private boolean mayExpire(ClusterState state, long nowNanos, long leaseNanos, long readyNanos) {
-    Set<Long> atRisk = expiryScanner.atRiskSessions(state, leaseNanos);
+    Set<Long> atRisk = expiryScanner.atRiskSessions(state, leaseNanos, massExpiryDetector::counts);
     long ttlNanos = state.cluster().defaultTtlMillis() * 1_000_000;
     return switch (massExpiryDetector.evaluate(
         atRisk, nowNanos, ttlNanos, leaseNanos - readyNanos)) {

@@ -218,6 +218,9 @@ public final class GroupChanges {
     if (delay.kind() == PendingDelay.Kind.FAILED_START) {
       changes.markAssignmentChanged(delay.number(), delay.group());
     }
+    if (delay.kind() == PendingDelay.Kind.SLOT_RECOVERY) {
+      new SlotFailureChanges(state, changes).onRecovered(delay.group(), (int) delay.number());
+    }
     if (delay.kind() == PendingDelay.Kind.CALM) {
       changes.updateOperatingState(delay.group(), OperatingState::withoutMemberFailures);
     }

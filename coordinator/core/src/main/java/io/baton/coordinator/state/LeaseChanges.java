@@ -33,6 +33,7 @@ final class LeaseChanges {
   private final ReplicationChanges replication;
   private final MoveChanges moves;
   private final RolloutChanges rollouts;
+  private final SlotFailureChanges slotFailures;
 
   LeaseChanges(
       ClusterState state,
@@ -49,6 +50,7 @@ final class LeaseChanges {
     this.replication = replication;
     this.moves = new MoveChanges(state, changes);
     this.rollouts = new RolloutChanges(state, changes);
+    this.slotFailures = new SlotFailureChanges(state, changes);
   }
 
   void leaseGranted(LeaseEvent.LeaseGranted event) {
@@ -100,6 +102,7 @@ final class LeaseChanges {
     if (started.works()) {
       onStartSucceeded(group, started);
     }
+    slotFailures.onLeaseStarted(started);
     failovers.endFinishedFailovers(group);
     agreements.onLeaseStarted(started);
     releases.onLeaseStarted(started);
@@ -189,9 +192,12 @@ final class LeaseChanges {
       changes.unsettleSession(lease.session());
       unsettleNewGroups(session);
     }
+    // A member is not blamed for a slot that had failed before it was granted.
+    boolean excused = slot.failures() != null && cause.isFailureOfWork();
     Member member = group.member(lease.member());
     if (member != null) {
-      boolean failed = member.session() == lease.session() && isFailedStart(lease, cause);
+      boolean failed =
+          !excused && member.session() == lease.session() && isFailedStart(lease, cause);
       changes.put(
           group,
           member.withYieldedRevision(
@@ -200,9 +206,12 @@ final class LeaseChanges {
         moves.onStartFailed(member);
       }
     }
-    rollouts.onLeaseEnded(group, lease, cause);
+    if (!excused) {
+      rollouts.onLeaseEnded(group, lease, cause);
+    }
     if (!removesSlot) {
       moves.onLeaseEnded(group, lease, cause, event.cause() == ChangeCause.STOPPED);
+      slotFailures.onLeaseEnded(group, lease);
     }
     countFailure(group, lease, cause);
     changes.markLeaseChanged(lease);

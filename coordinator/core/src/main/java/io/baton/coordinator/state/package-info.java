@@ -1,6 +1,10 @@
 /**
  * The replicated state machine, which takes a state and a command and produces events and the next
  * state. It uses no clock, I/O, threads or randomness.
+ *
+ * <p>Jobs, locks and replicas each have one package, so the lease code can be read alone. Some
+ * mutating methods must therefore be public, and a test, instead of the compiler, ensures that only
+ * events change the state.
  */
 @NullMarked
 package io.baton.coordinator.state;

@@ -8,6 +8,7 @@ import io.baton.coordinator.state.model.HomeZone;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.PlannedMove;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.model.SlotFailures;
 import io.baton.disk.v1.Noted;
 import io.baton.disk.v1.SlotImage;
 
@@ -44,6 +45,14 @@ final class SlotCodec {
     PlannedMove move = slot.move();
     if (move != null) {
       image.setMove(TakeoverCodec.encode(move));
+    }
+    SlotFailures failures = slot.failures();
+    if (failures != null) {
+      image.setFailures(
+          SlotImage.Failures.newBuilder()
+              .setCount(failures.count())
+              .addAllMembers(failures.members())
+              .setDetail(failures.detail()));
     }
     return image.setWithheldRevision(slot.withheldRevision()).build();
   }
@@ -129,7 +138,12 @@ final class SlotCodec {
         image.hasPlanned() ? decode(image.getPlanned()) : null,
         image.getWithheldRevision(),
         image.hasHome() ? decode(image.getHome()) : null,
-        image.hasMove() ? TakeoverCodec.decode(image.getMove()) : null);
+        image.hasMove() ? TakeoverCodec.decode(image.getMove()) : null,
+        image.hasFailures() ? decode(image.getFailures()) : null);
+  }
+
+  private static SlotFailures decode(SlotImage.Failures failures) {
+    return new SlotFailures(failures.getCount(), failures.getMembersList(), failures.getDetail());
   }
 
   private static HomeZone decode(SlotImage.HomeZone home) {

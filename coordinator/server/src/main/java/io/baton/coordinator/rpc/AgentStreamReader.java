@@ -108,6 +108,9 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
 
   private Runnable openTask(AgentMessage message) {
     OpenRequest open = AgentMessageCodec.open(message).withRelay(route.canUseRelay());
+    if (message.getOpen().getAcceptsViewChanges()) {
+      outbound.sendViewChanges();
+    }
     long seenRevision =
         FieldValidation.number("open.seen_revision", message.getOpen().getSeenRevision());
     return () ->

@@ -9,8 +9,10 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
 
@@ -21,8 +23,8 @@ import java.util.function.LongConsumer;
  * it is sent once the agent has caught up.
  *
  * <p>The core thread sends messages and owns {@code session}. Any thread may end the stream. All
- * other fields are guarded by this object's monitor, which is held only while a message is handed
- * to gRPC.
+ * other fields are guarded by this object's monitor, which is held only while a message is encoded
+ * and handed to gRPC.
  */
 final class AgentStreamWriter implements AgentStream {
   /**
@@ -36,6 +38,8 @@ final class AgentStreamWriter implements AgentStream {
   private final LongConsumer onWelcome;
   private long session;
   private final Map<String, CoordinatorMessage> heldViews = new LinkedHashMap<>();
+  private final Map<String, List<ToAgent.Active>> sentViews = new HashMap<>();
+  private boolean sendsViewChanges;
   private int unreadBytes;
   private boolean ended;
 
@@ -54,16 +58,18 @@ final class AgentStreamWriter implements AgentStream {
       session = welcome.session();
       onWelcome.accept(session);
     }
-    CoordinatorMessage wire = codec.encode(message);
     synchronized (this) {
       if (ended) {
         return;
       }
       sendHeldViews();
-      if (message instanceof ToAgent.GroupView view && !call.isReady()) {
-        heldViews.put(view.group(), wire);
+      if (message instanceof ToAgent.GroupView view
+          && (!call.isReady() || heldViews.containsKey(view.group()))) {
+        sentViews.remove(view.group());
+        heldViews.put(view.group(), codec.encode(view));
         return;
       }
+      CoordinatorMessage wire = encode(message);
       unreadBytes = call.isReady() ? 0 : unreadBytes + wire.getSerializedSize();
       if (unreadBytes <= MAX_UNREAD_BYTES) {
         call.onNext(wire);
@@ -71,6 +77,23 @@ final class AgentStreamWriter implements AgentStream {
       }
     }
     fail(GrpcErrors.overloaded());
+  }
+
+  private CoordinatorMessage encode(ToAgent message) {
+    if (message instanceof ToAgent.Assignment assignment && assignment.endedCause() != null) {
+      sentViews.remove(assignment.group());
+    } else if (message instanceof ToAgent.GroupView view && sendsViewChanges) {
+      List<ToAgent.Active> base = sentViews.put(view.group(), view.active());
+      if (base != null) {
+        return codec.encodeChanges(view, base);
+      }
+    }
+    return codec.encode(message);
+  }
+
+  /** Sends only the changes of a group's holders, once the agent has all of them. */
+  synchronized void sendViewChanges() {
+    sendsViewChanges = true;
   }
 
   /**

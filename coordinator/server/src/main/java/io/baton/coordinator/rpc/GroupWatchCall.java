@@ -11,6 +11,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 /** The gRPC call of one group watch. Owned by the core thread. */
 final class GroupWatchCall extends SubscribedCall<WatchGroupResponse>
     implements CoordinatorApi.GroupSink {
+  private final GroupViewCodec codec;
   private final String group;
   private final long fromRevision;
   private final String clusterId;
@@ -18,10 +19,12 @@ final class GroupWatchCall extends SubscribedCall<WatchGroupResponse>
   GroupWatchCall(
       ServerCallStreamObserver<WatchGroupResponse> call,
       CoreQueue core,
+      GroupViewCodec codec,
       String group,
       long fromRevision,
       String clusterId) {
     super(call, core);
+    this.codec = codec;
     this.group = group;
     this.fromRevision = fromRevision;
     this.clusterId = clusterId;
@@ -34,7 +37,7 @@ final class GroupWatchCall extends SubscribedCall<WatchGroupResponse>
 
   @Override
   public void deliver(GroupViewUpdate update) {
-    send(GroupViewCodec.encode(update));
+    send(codec.encodeOnce(update));
   }
 
   @Override

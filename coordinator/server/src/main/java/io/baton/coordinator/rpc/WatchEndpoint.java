@@ -3,6 +3,7 @@ package io.baton.coordinator.rpc;
 import io.baton.coordinator.rpc.auth.AuthInterceptor;
 import io.baton.coordinator.rpc.codec.EncodedEventCache;
 import io.baton.coordinator.rpc.codec.FieldValidation;
+import io.baton.coordinator.rpc.codec.GroupViewCodec;
 import io.baton.coordinator.rpc.codec.InvalidRequestException;
 import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.state.spec.StateLimits;
@@ -19,6 +20,7 @@ final class WatchEndpoint extends WatchServiceGrpc.WatchServiceImplBase {
   private final CoordinatorApi api;
   private final CoreQueue core;
   private final EncodedEventCache eventCache = new EncodedEventCache();
+  private final GroupViewCodec views = new GroupViewCodec();
 
   WatchEndpoint(CoordinatorApi api, CoreQueue core) {
     this.api = api;
@@ -51,7 +53,7 @@ final class WatchEndpoint extends WatchServiceGrpc.WatchServiceImplBase {
       String cluster =
           FieldValidation.text("cluster_id", request.getClusterId(), StateLimits.MAX_TEXT_CHARS);
       new GroupWatchCall(
-              (ServerCallStreamObserver<WatchGroupResponse>) out, core, group, from, cluster)
+              (ServerCallStreamObserver<WatchGroupResponse>) out, core, views, group, from, cluster)
           .start(api);
     } catch (InvalidRequestException invalid) {
       out.onError(GrpcErrors.of(invalid));

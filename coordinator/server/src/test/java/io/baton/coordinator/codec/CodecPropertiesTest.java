@@ -27,6 +27,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.model.SlotFailures;
 import io.baton.coordinator.state.model.StoredResponse;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -188,7 +189,8 @@ class CodecPropertiesTest {
             records.of(Slot.Planned.class),
             7,
             records.of(HomeZone.class),
-            null);
+            null,
+            records.of(SlotFailures.class));
 
     assertThat(EntityCodec.decode(EntityCodec.encode(slot))).isEqualTo(slot);
   }

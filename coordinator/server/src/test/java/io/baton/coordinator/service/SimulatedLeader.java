@@ -12,6 +12,7 @@ import io.baton.coordinator.service.expiry.HistoryRetentionScanner;
 import io.baton.coordinator.service.expiry.LeaseTiming;
 import io.baton.coordinator.service.expiry.LockHoldTimes;
 import io.baton.coordinator.service.expiry.RenewalTimes;
+import io.baton.coordinator.service.expiry.ShortestTtl;
 import io.baton.coordinator.service.port.EventJournal;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.ClusterCommand;
@@ -80,10 +81,11 @@ final class SimulatedLeader implements AutoCloseable {
     holdTimes = new LockHoldTimes(this::wallMillis);
     renewalTimes.adopt(state, leaseNanos);
     holdTimes.adopt(state, leaseNanos);
+    ShortestTtl shortestTtl = new ShortestTtl(state);
     tasks =
         new LeaderTasks(
             new CoreSettings("test", "n1", 600, 10),
-            new ExpiryScanner(new LeaseTiming(10), renewalTimes, () -> 5_000, () -> 0),
+            new ExpiryScanner(new LeaseTiming(10), renewalTimes, () -> shortestTtl, () -> 0),
             new HistoryRetentionScanner(this::wallMillis),
             holdTimes,
             (command, handler) -> {

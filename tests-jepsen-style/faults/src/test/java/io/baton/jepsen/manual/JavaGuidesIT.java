@@ -53,6 +53,19 @@ final class JavaGuidesIT extends JavaGuideTestBase {
   }
 
   @Test
+  void twoMembersShareTheSlots() throws Exception {
+    project.compile("Orders", block("java", "Sharded groups", "java"));
+    String command = guide("java").section("Getting started").shellCommands().get(2);
+
+    project.start("a", substitute(command, "Scheduler a &", "Orders a"));
+    project.awaitOutput("slot 47 under epoch", "a");
+    project.start("b", substitute(command, "Scheduler a &", "Orders b"));
+
+    project.awaitOutput("slot \\d+ under epoch", "b");
+    awaitStatusOkWithTwoMembers();
+  }
+
+  @Test
   void groupsAreCreatedFromAFile() throws Exception {
     String heading = "Creating and changing groups";
     Files.writeString(

@@ -222,7 +222,8 @@ public final class InboundCodec {
         assignedLease.getRevokedAtRevision() == 0 ? null : cause(assignedLease.getRevokeCause()),
         assignedLease.getReleaseRequestedAtRevision() == 0
             ? null
-            : cause(assignedLease.getReleaseCause()));
+            : cause(assignedLease.getReleaseCause()),
+        assignedLease.getRetry());
   }
 
   private static Cause cause(io.baton.proto.v1.Cause cause) {

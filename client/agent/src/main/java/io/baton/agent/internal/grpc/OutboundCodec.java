@@ -45,7 +45,8 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
                 .setSession(message.session())
                 .setClusterId(message.clusterId())
                 .setSeenRevision(message.seenRevision())
-                .setForOneCommand(message.forOneCommand()))
+                .setForOneCommand(message.forOneCommand())
+                .setAcceptsViewChanges(true))
         .build();
   }
 
@@ -80,7 +81,7 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
                         .setZone(member.site().zone())
                         .setWeight(member.site().weight())
                         .setPeerAddress(member.site().peerAddress()))
-                .setSharesOut(member.batched())
+                .setSharesOut(member.batched() || member.slotTasks())
                 .setStoppedEpoch(message.stoppedEpoch())
                 .setRunsChecks(true)
                 .setHandlesReleaseRequests(true))

@@ -26,6 +26,7 @@ public final class LocalCoordinator {
 
   private final Map<String, LocalGroup> groups = new LinkedHashMap<>();
   private final LocalLocks locks = new LocalLocks();
+  private long lastEpochOfLeftGroups;
 
   /** Handles a message from the agent, and returns the responses in order. */
   public List<InboundMessage> receive(OutboundMessage message, long nowNanos, long wallMillis) {
@@ -78,7 +79,8 @@ public final class LocalCoordinator {
       String name = message.member().group();
       LocalGroup group =
           groups.computeIfAbsent(
-              name, any -> new LocalGroup(message.member(), message.readiness()));
+              name,
+              any -> new LocalGroup(message.member(), message.readiness(), lastEpochOfLeftGroups));
       return List.of(
           group.assignment(),
           new InboundMessage.JoinAnswer(
@@ -106,8 +108,12 @@ public final class LocalCoordinator {
 
     @Override
     public List<InboundMessage> leave(OutboundMessage.Leave message) {
-      groups.remove(message.group());
-      return List.of();
+      LocalGroup group = groups.remove(message.group());
+      if (group == null) {
+        return List.of();
+      }
+      lastEpochOfLeftGroups = Math.max(lastEpochOfLeftGroups, group.lastEpoch());
+      return List.of(group.end());
     }
 
     @Override

@@ -5,6 +5,7 @@ import static io.baton.agent.internal.local.LocalCoordinator.SESSION;
 import static io.baton.agent.internal.local.LocalCoordinator.TTL_MILLIS;
 
 import io.baton.agent.ActiveMember;
+import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.InboundMessage;
@@ -13,8 +14,11 @@ import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.protocol.takeover.Standing;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/** A group with one slot and one member, which is granted the lease whenever it is READY. */
+/** A group with one member, which is granted every free slot whenever it is READY. */
 final class LocalGroup {
   private static final long JOIN_REVISION = 1;
 
@@ -23,32 +27,60 @@ final class LocalGroup {
 
   private static final long DEMOTE_MILLIS = 10_000;
 
-  private final MemberConfig member;
-  private long epoch;
-  private boolean granted;
-  private boolean started;
+  /** As in a group that a development server creates. */
+  private static final int DEFAULT_SHARDS = 16;
 
-  LocalGroup(MemberConfig member, Readiness readiness) {
+  private final MemberConfig member;
+  private final int slots;
+  private final SortedMap<Integer, ActiveMember> holders = new TreeMap<>();
+  private long lastEpoch;
+
+  /**
+   * Creates the group.
+   *
+   * @param lastEpoch the epoch after which the group's epochs begin
+   */
+  LocalGroup(MemberConfig member, Readiness readiness, long lastEpoch) {
     this.member = member;
+    this.slots = member.slotTasks() ? declaredSlots(member) : 1;
+    this.lastEpoch = lastEpoch;
     grantIfReady(readiness);
+  }
+
+  private static int declaredSlots(MemberConfig member) {
+    String declared = member.createGroup() == null ? null : member.createGroup().get("slots");
+    return declared == null ? DEFAULT_SHARDS : Integer.parseInt(declared.strip());
+  }
+
+  long lastEpoch() {
+    return lastEpoch;
   }
 
   /** Applies the member's report, and returns whether the assignment or the view has changed. */
   boolean apply(OutboundMessage.Report report) {
     InboundMessage.GroupView before = view();
-    OutboundMessage.SlotEpoch lease = new OutboundMessage.SlotEpoch(0, epoch);
-    started |= report.started().contains(lease);
-    granted &= !report.stopped().contains(lease);
+    for (OutboundMessage.SlotEpoch lease : report.started()) {
+      holders.replace(lease.slot(), holder(lease, false), holder(lease, true));
+    }
+    for (OutboundMessage.SlotEpoch lease : report.stopped()) {
+      holders.computeIfPresent(
+          lease.slot(), (slot, held) -> held.epoch() == lease.epoch() ? null : held);
+    }
     grantIfReady(report.readiness());
     return !view().equals(before);
   }
 
   private void grantIfReady(Readiness readiness) {
-    if (!granted && readiness == Readiness.READY) {
-      epoch++;
-      granted = true;
-      started = false;
+    for (int slot = 0; readiness == Readiness.READY && slot < slots; slot++) {
+      if (!holders.containsKey(slot)) {
+        holders.put(slot, holder(new OutboundMessage.SlotEpoch(slot, ++lastEpoch), false));
+      }
     }
+  }
+
+  private ActiveMember holder(OutboundMessage.SlotEpoch lease, boolean started) {
+    return new ActiveMember(
+        lease.slot(), lease.epoch(), member.member(), member.address(), member.metadata(), started);
   }
 
   InboundMessage.Coverage coverage() {
@@ -56,6 +88,16 @@ final class LocalGroup {
   }
 
   InboundMessage.Assignment assignment() {
+    return assignment(null);
+  }
+
+  /** Returns the assignment that confirms that the member has left. */
+  InboundMessage.Assignment end() {
+    holders.clear();
+    return assignment(Cause.CLOSING);
+  }
+
+  private InboundMessage.Assignment assignment(@Nullable Cause ended) {
     return new InboundMessage.Assignment(
         SESSION,
         REVISION,
@@ -64,21 +106,21 @@ final class LocalGroup {
         new InboundMessage.Timing(TTL_MILLIS, 0, PROMOTE_MILLIS, DEMOTE_MILLIS),
         CoordinatorLossPolicy.STOP,
         InboundMessage.Peers.NONE,
-        granted ? List.of(new InboundMessage.AssignedLease(0, epoch, null)) : List.of(),
-        null,
+        holders.values().stream()
+            .map(held -> new InboundMessage.AssignedLease(held.slot(), held.epoch(), null))
+            .toList(),
+        ended,
         List.of(),
         true,
         ReplicationView.EMPTY,
         null,
         List.of(),
-        1,
+        slots,
         Standing.CLEAR);
   }
 
   InboundMessage.GroupView view() {
-    ActiveMember holder =
-        new ActiveMember(0, epoch, member.member(), member.address(), member.metadata(), started);
     return new InboundMessage.GroupView(
-        SESSION, REVISION, member.group(), 1, granted ? List.of(holder) : List.of());
+        SESSION, REVISION, member.group(), slots, List.copyOf(holders.values()));
   }
 }

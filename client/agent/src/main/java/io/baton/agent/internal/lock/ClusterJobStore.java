@@ -7,7 +7,7 @@ import io.baton.agent.internal.protocol.job.JobRequest;
 import io.baton.agent.internal.protocol.job.JobResult;
 import io.baton.agent.internal.protocol.job.JobStatus;
 import io.baton.agent.internal.protocol.lock.LockClaim;
-import io.baton.agent.internal.runtime.AgentEngine;
+import io.baton.agent.internal.runtime.GroupEngine;
 import io.baton.agent.job.Job;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -26,12 +26,10 @@ public final class ClusterJobStore implements JobStore {
           ProblemCode.UNSUPPORTED,
           "the leader runs a version that does not support jobs; upgrade the coordinators");
 
-  private final AgentEngine engine;
-  private final String group;
+  private final GroupEngine engine;
 
-  public ClusterJobStore(AgentEngine engine, String group) {
+  public ClusterJobStore(GroupEngine engine) {
     this.engine = engine;
-    this.group = group;
   }
 
   @Override
@@ -41,7 +39,7 @@ public final class ClusterJobStore implements JobStore {
     }
     long maxRunNanos = job.maxRunTime().map(LockGrant::nanos).orElse(Long.MAX_VALUE);
     LockGrant grant =
-        new LockGrant(engine, group, LockClaim.Terms.ofJob(job.name(), request, maxRunNanos));
+        new LockGrant(engine, LockClaim.Terms.ofJob(job.name(), request, maxRunNanos));
     LockClaim claim = grant.claim();
     boolean granted = false;
     try {
@@ -52,7 +50,7 @@ public final class ClusterJobStore implements JobStore {
       JobStatus status = claim.jobStatus();
       LockClaim.Refusal refusal = claim.refusal();
       if (status == null && phase == LockClaim.Phase.HELD) {
-        engine.claimResponded(group, UNSUPPORTED);
+        engine.claimResponded(UNSUPPORTED);
         return new Response(null, null, UNSUPPORTED);
       }
       grant.reportResponse();

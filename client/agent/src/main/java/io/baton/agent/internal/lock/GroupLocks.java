@@ -4,7 +4,7 @@ import io.baton.agent.AgentProblem;
 import io.baton.agent.Grant;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.lock.LockClaim;
-import io.baton.agent.internal.runtime.AgentEngine;
+import io.baton.agent.internal.runtime.GroupEngine;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LockRequest;
 import io.baton.agent.lock.Locks;
@@ -22,13 +22,11 @@ public final class GroupLocks implements Locks {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
   private static final long SHUTDOWN_POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final AgentEngine engine;
-  private final String group;
+  private final GroupEngine engine;
   private final ThreadLocks threadLocks = new ThreadLocks(this);
 
-  public GroupLocks(AgentEngine engine, String group) {
+  public GroupLocks(GroupEngine engine) {
     this.engine = engine;
-    this.group = group;
   }
 
   /**
@@ -49,7 +47,7 @@ public final class GroupLocks implements Locks {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      LockGrant grant = new LockGrant(engine, group, request);
+      LockGrant grant = new LockGrant(engine, request);
       if (awaitGrant(grant, startNanos, timeoutNanos)) {
         try {
           return Optional.of(grant);
@@ -169,6 +167,6 @@ public final class GroupLocks implements Locks {
 
   @Override
   public Optional<Grant> heldByCurrentThread(String name) {
-    return LockGrant.ofCurrentThread(engine, group, name).map(grant -> grant);
+    return LockGrant.ofCurrentThread(engine, name).map(grant -> grant);
   }
 }

@@ -3,8 +3,9 @@ package io.baton.agent.internal.lock;
 import io.baton.agent.AgentProblem;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.internal.protocol.lock.LockClaim;
+import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
-import io.baton.agent.internal.runtime.AgentEngine;
+import io.baton.agent.internal.runtime.GroupEngine;
 import io.baton.agent.internal.runtime.TaskGate;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LockLostException;
@@ -33,17 +34,16 @@ final class LockGrant implements HeldLock {
   private static final ThreadLocal<Set<LockGrant>> SUBMITTED =
       ThreadLocal.withInitial(() -> Collections.newSetFromMap(new WeakHashMap<>()));
 
-  private final AgentEngine engine;
+  private final GroupEngine engine;
   private final String group;
   private final Semaphore changes = new Semaphore(0);
   private final AtomicBoolean released = new AtomicBoolean();
   private final LockClaim claim;
 
   /** Submits a claim for the lock. */
-  LockGrant(AgentEngine engine, String group, LockRequest request) {
+  LockGrant(GroupEngine engine, LockRequest request) {
     this(
         engine,
-        group,
         new LockClaim.Terms(
             request.name(),
             request.permits(),
@@ -52,13 +52,13 @@ final class LockGrant implements HeldLock {
             !request.waitTimeout().isZero()));
   }
 
-  LockGrant(AgentEngine engine, String group, LockClaim.Terms terms) {
+  LockGrant(GroupEngine engine, LockClaim.Terms terms) {
     this.engine = engine;
-    this.group = group;
+    this.group = engine.name();
     AtomicReference<LockClaim> submitted = new AtomicReference<>();
     try {
       engine.drive((core, now) -> submitted.set(core.claim(now, group, terms, changes::release)));
-      this.claim = Objects.requireNonNull(submitted.get());
+      this.claim = Objects.requireNonNullElseGet(submitted.get(), () -> LockClaims.refuse(terms));
       SUBMITTED.get().add(this);
     } catch (Error e) {
       LockClaim lost = submitted.get();
@@ -71,11 +71,9 @@ final class LockGrant implements HeldLock {
   }
 
   /** Returns a valid grant of the lock that the calling thread has claimed. */
-  static Optional<LockGrant> ofCurrentThread(AgentEngine engine, String group, String name) {
+  static Optional<LockGrant> ofCurrentThread(GroupEngine engine, String name) {
     return SUBMITTED.get().stream()
-        .filter(
-            each ->
-                each.engine.equals(engine) && each.group.equals(group) && each.name().equals(name))
+        .filter(each -> each.engine.equals(engine) && each.name().equals(name))
         .filter(each -> !each.released.get() && each.isValid())
         .findAny();
   }
@@ -121,15 +119,18 @@ final class LockGrant implements HeldLock {
   long responseTimeLeft(long startNanos) {
     return RESPONSE_TIMEOUT_NANOS
         - Math.max(
-            System.nanoTime() - startNanos, engine.locksFailFast() ? engine.outageNanos(group) : 0);
+            System.nanoTime() - startNanos, engine.locksFailFast() ? engine.outageNanos() : 0);
   }
 
   /** Returns why the claim was not granted. */
   AgentProblem failure() {
+    if (engine.isLeaving()) {
+      return new AgentProblem(ProblemCode.CLOSED, "the agent has left group " + group);
+    }
     LockClaim.Refusal refusal = engine.isClosing() ? LockClaim.Refusal.CLOSED : claim.refusal();
     if (refusal == null) {
       return engine
-          .membershipProblem(group)
+          .membershipProblem()
           .orElse(new AgentProblem(ProblemCode.UNAVAILABLE, "no coordinator has responded"));
     }
     AgentProblem problem = refusal.problem();
@@ -143,8 +144,7 @@ final class LockGrant implements HeldLock {
    * send the same error for both, and an assignment shows only whether level 3 has been reached.
    */
   private ProblemCode preconditionCode() {
-    boolean belowLevel3 =
-        engine.assignment(group).filter(each -> !each.acceptsReleasing()).isPresent();
+    boolean belowLevel3 = engine.assignment().filter(each -> !each.acceptsReleasing()).isPresent();
     if (!belowLevel3) {
       return ProblemCode.UNAVAILABLE;
     }
@@ -154,7 +154,7 @@ final class LockGrant implements HeldLock {
   /** Lists the claim's rejection among the agent's problems, or clears an earlier rejection. */
   void reportResponse() {
     LockClaim.Refusal refusal = claim.refusal();
-    engine.claimResponded(group, refusal == null || refusal.taken() ? null : failure());
+    engine.claimResponded(refusal == null || refusal.taken() ? null : failure());
   }
 
   /** Returns whether the lock has reached its maximum hold time. */
@@ -221,7 +221,7 @@ final class LockGrant implements HeldLock {
         new SupervisedWork(claim, haltWhenStuck, () -> gate.interruptAll(this), unreported::get);
     TaskGate.Task task = gate.enter(this);
     try {
-      if (!engine.driveAndGet((core, now) -> core.supervise(now, group, supervised))) {
+      if (!engine.driveAndGet((core, now) -> core.supervise(now, group, supervised), false)) {
         throw new LockLostException(name(), epoch());
       }
       T result = work.call();
@@ -258,7 +258,8 @@ final class LockGrant implements HeldLock {
     LockRequest checked = LockRequest.of(name()).holdTimes(atMost, atLeast);
     return engine.driveAndGet(
         (core, now) ->
-            core.extend(now, group, claim, nanos(checked.atMost()), nanos(checked.atLeast())));
+            core.extend(now, group, claim, nanos(checked.atMost()), nanos(checked.atLeast())),
+        false);
   }
 
   @Override

@@ -7,7 +7,6 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -38,17 +37,29 @@ public final class RoleEndpoints {
    */
   private static final String DRAINING = "draining=404";
 
-  private final Set<String> groups;
-  private final Function<String, RoleSnapshot> snapshots;
+  private final Set<String> configured;
+  private final Groups groups;
+
+  /** The current state of an agent's groups. */
+  public interface Groups {
+    Set<String> names();
+
+    /** Returns the state of the member in a group, or empty if the agent is not in that group. */
+    Optional<RoleSnapshot> snapshot(String group);
+
+    /** Returns whether the process needs a restart. */
+    boolean isBroken();
+  }
 
   /**
    * Creates the endpoints.
    *
-   * @param snapshots returns the current state of the member in a group
+   * @param configured the groups that the agent was built with. Paths without a group refer to
+   *     them, so that joining another group cannot take the process out of a load balancer
    */
-  public RoleEndpoints(Set<String> groups, Function<String, RoleSnapshot> snapshots) {
+  public RoleEndpoints(Set<String> configured, Groups groups) {
+    this.configured = configured;
     this.groups = groups;
-    this.snapshots = snapshots;
   }
 
   JsonResponse respond(String method, URI uri) {
@@ -60,33 +71,38 @@ public final class RoleEndpoints {
     if (group.isPresent()) {
       int end = path.indexOf('/', GROUPS.length());
       path = end < 0 ? "/role" : path.substring(end);
-    } else if (groups.size() == 1) {
-      group = groups.stream().findFirst();
     } else if (PROCESS_PAGES.contains(path)) {
-      return respondForAllGroups(path);
+      return respondForProcess(path);
+    } else if (configured.size() == 1) {
+      group = configured.stream().findFirst();
     }
     boolean draining = List.of(String.valueOf(uri.getQuery()).split("&", -1)).contains(DRAINING);
     String page = path;
     return group
-        .filter(groups::contains)
-        .map(name -> respond(page, draining, snapshots.apply(name)))
+        .flatMap(groups::snapshot)
+        .map(snapshot -> respond(page, draining, snapshot))
         .orElseGet(this::groupRequired);
   }
 
   /** Returns the response of the first group that fails the probe, or else of the first group. */
-  private JsonResponse respondForAllGroups(String page) {
-    return groups.stream()
-        .map(name -> respond(page, false, snapshots.apply(name)))
-        .reduce((first, next) -> first.status() == OK && next.status() != OK ? next : first)
-        .orElseThrow();
+  private JsonResponse respondForProcess(String page) {
+    return (page.startsWith("/live") ? groups.names() : configured)
+        .stream()
+            .flatMap(name -> groups.snapshot(name).stream())
+            .map(snapshot -> respond(page, false, snapshot))
+            .reduce((first, next) -> first.status() == OK && next.status() != OK ? next : first)
+            .orElseGet(
+                () ->
+                    health(
+                        groups.isBroken() ? Optional.of("the agent is broken") : Optional.empty()));
   }
 
   /** Returns the groups whose state the given page reveals. */
   Set<String> groupsOn(URI page) {
     return groupInPath(String.valueOf(page.getPath()))
-        .filter(groups::contains)
+        .filter(groups.names()::contains)
         .map(Set::of)
-        .orElse(groups);
+        .orElseGet(groups::names);
   }
 
   private static Optional<String> groupInPath(String path) {
@@ -97,7 +113,8 @@ public final class RoleEndpoints {
 
   private JsonResponse groupRequired() {
     return new JsonResponse(
-        NOT_FOUND, "{\"error\":\"name a group\",\"groups\":" + JsonStrings.strings(groups) + "}\n");
+        NOT_FOUND,
+        "{\"error\":\"name a group\",\"groups\":" + JsonStrings.strings(groups.names()) + "}\n");
   }
 
   private static JsonResponse respond(String page, boolean draining, RoleSnapshot snapshot) {

@@ -50,7 +50,7 @@ public final class AgentCore {
   private final GroupStates groups;
   private final MessageHandler messages;
   private final ExtensionRequests extensions;
-  private final JoinAttempts.Ids joinIds = new JoinAttempts.Ids();
+  private final RequestIds requestIds = new RequestIds();
   private int suspensions;
   private int unmeasuredSuspensions;
   private boolean running;
@@ -190,7 +190,11 @@ public final class AgentCore {
    * @param millis the duration of the promise, or 0 if the member refused
    */
   public void onPromiseResponse(AgentInstant at, String group, long number, long millis) {
-    beginInput(at, group).onPromiseResponse(number, millis, at);
+    beginInput(at);
+    GroupMemberState member = groups.visit(group, at.nanos());
+    if (member != null) {
+      member.onPromiseResponse(number, millis, at);
+    }
     evaluate();
   }
 
@@ -206,13 +210,13 @@ public final class AgentCore {
       long epoch,
       CallbackType callback,
       @Nullable String error) {
-    beginInput(at, group).onCallbackReturned(slot, epoch, callback, error, at.nanos());
+    beginInput(at, group).supervisor().onCallbackReturned(slot, epoch, callback, error, at.nanos());
     evaluate();
   }
 
   /** Handles the return of an {@code onPassive} that had to stop the service by force. */
   public void onStoppedByForce(AgentInstant at, String group, int slot, long epoch, String reason) {
-    beginInput(at, group).stoppedByForce(slot, epoch, reason, at.nanos());
+    beginInput(at, group).supervisor().stoppedByForce(slot, epoch, reason, at.nanos());
     evaluate();
   }
 
@@ -282,19 +286,25 @@ public final class AgentCore {
    *     exponentially
    */
   public void resign(AgentInstant at, String group, boolean failed, String detail) {
-    beginInput(at, group).resign(failed, detail, at.nanos());
+    beginInput(at, group).supervisor().resign(failed, detail, at.nanos());
     evaluate();
   }
 
   /** Releases only the lease with the given epoch. Does nothing if that lease has ended. */
   public void resign(AgentInstant at, String group, long epoch, boolean failed, String detail) {
-    beginInput(at, group).resign(epoch, failed, detail, at.nanos());
+    beginInput(at, group).supervisor().resign(epoch, failed, detail, at.nanos());
     evaluate();
   }
 
   /** Ends the leases held in a group immediately, and reports that the service has failed. */
   public void fail(AgentInstant at, String group, String reason) {
-    beginInput(at, group).fail(reason, at.nanos());
+    beginInput(at, group).supervisor().fail(reason, at.nanos());
+    evaluate();
+  }
+
+  /** Ends one lease immediately, and reports that its slot's task has failed. */
+  public void failSlot(AgentInstant at, LeaseLifecycle lease, String reason) {
+    beginInput(at, lease.group()).supervisor().failSlot(lease, reason, at.nanos());
     evaluate();
   }
 
@@ -359,6 +369,32 @@ public final class AgentCore {
       member(group).claims().release(claim);
     }
     evaluate();
+  }
+
+  /** Joins a group that the agent does not belong to. The shutdown must not have begun. */
+  public void join(AgentInstant at, MemberConfig config) {
+    beginInput(at);
+    // An earlier membership of this process may have given promises, as a predecessor may have.
+    messages.onAdded(groups.add(config)).onProcessStart(at.nanos());
+    evaluate();
+  }
+
+  /**
+   * Begins to leave a group. Its leases and locks are renewed until their work has stopped, and
+   * {@link CoreEffects#groupLeft} follows.
+   *
+   * @param interruptAfterNanos the time after which running work is interrupted
+   */
+  public void leave(AgentInstant at, String group, long interruptAfterNanos) {
+    groups.beginLeaving(beginInput(at, group), at.nanos(), at.nanos() + interruptAfterNanos);
+    evaluate();
+  }
+
+  /** Begins to leave a group within the close timeout, and returns that timeout. */
+  public long leaveAsIfClosing(AgentInstant at, String group) {
+    long timeout = shutdown.timeoutFor(demoteNanos(group));
+    leave(at, group, ShutdownTiming.interruptAfter(timeout));
+    return timeout;
   }
 
   /**
@@ -500,6 +536,11 @@ public final class AgentCore {
     return member(group).isDrained();
   }
 
+  /** Returns whether the coordinators have yet to end the membership in a group that was left. */
+  public boolean isDeparting(String group) {
+    return groups.isDeparting(group);
+  }
+
   /** Returns whether the agent has a current membership in the group. */
   public boolean isJoined(String group) {
     return member(group).current() != null;
@@ -626,10 +667,13 @@ public final class AgentCore {
     long at = now.nanos();
     groups.forEachMarked(
         member -> {
-          context.effects().evaluating(member.config().group());
+          if (!member.isDetached()) {
+            context.effects().evaluating(member.config().group());
+          }
           member.evaluate(at);
         });
-    groups.marked().forEach(member -> member.requestPromises(now, session.clusterId()));
+    groups.advanceDepartures(messages::onLeft);
+    groups.marked().forEach(member -> member.requestPromises(now, session.clusterId(), requestIds));
     if (!shutdown.finished()) {
       evaluateSession(at);
     }
@@ -690,7 +734,7 @@ public final class AgentCore {
    */
   private void sendPendingFor(GroupMemberState member, long at) {
     try {
-      member.sendPending(now, joinIds, stream::send);
+      member.sendPending(now, requestIds, stream::send);
     } catch (RuntimeException | Error e) {
       member.onNewStream(at);
       throw e;

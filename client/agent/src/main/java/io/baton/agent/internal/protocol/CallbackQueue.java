@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Schedules the calls to one group's listener: one at a time, in pairs, and stops before starts. A
  * call covers one lease or, in batch mode, all leases that wait for the same call. Leases with a
  * frozen deadline are stopped before those that are released gracefully, and never in the same
- * call.
+ * call. A slot that has failed recently is started alone, so that it cannot fail the others.
  */
 final class CallbackQueue {
   /** The order of a call's leases. It allows a binary search, because there may be thousands. */
@@ -24,6 +24,11 @@ final class CallbackQueue {
   private List<LeaseLifecycle> running = List.of();
   private CallbackType runningType = CallbackType.ON_ACTIVE;
   private boolean interrupted;
+
+  /** The leases of the latest {@code onActive}, and when it began. */
+  private List<LeaseLifecycle> lastStarted = List.of();
+
+  private long lastStartAt;
 
   CallbackQueue(CoreEffects effects, boolean batched) {
     this.effects = effects;
@@ -67,6 +72,26 @@ final class CallbackQueue {
     return runningType == CallbackType.ON_PASSIVE
         && !isIdle()
         && running.get(0).isReleaseRequested();
+  }
+
+  /**
+   * Returns the promote deadline of a lease, allowing for the other slots. Each slot of a call has
+   * the full time, from when the listener turns to it. A lease that waits for the start of other
+   * slots has the full time after theirs.
+   */
+  long promoteDeadline(LeaseLifecycle lease, long promoteNanos) {
+    boolean waitsForOthers =
+        lease.phase() == Phase.WAITING
+            && !isIdle()
+            && !isReleasing()
+            && lastStarted.stream().anyMatch(other -> other.slot() != lease.slot());
+    if (!waitsForOthers && !(isStarting(lease) && running.size() > 1)) {
+      return lease.promoteBy();
+    }
+    long progressAt = Math.max(lastStartAt, effects.lastStartProgress(lease));
+    long deadline =
+        Math.min(progressAt + promoteNanos, lastStartAt + lastStarted.size() * promoteNanos);
+    return waitsForOthers ? deadline + promoteNanos : deadline;
   }
 
   /** Returns whether the running call, or the last one if none is running, was interrupted. */
@@ -119,7 +144,14 @@ final class CallbackQueue {
     if (starting.isEmpty()) {
       return;
     }
-    dispatch(starting, CallbackType.ON_ACTIVE, () -> effects.runOnActive(running));
+    LeaseLifecycle oldest = starting.get(0);
+    starting.removeIf(LeaseLifecycle::isRetry);
+    dispatch(
+        starting.isEmpty() ? List.of(oldest) : starting,
+        CallbackType.ON_ACTIVE,
+        () -> effects.runOnActive(running));
+    lastStarted = running;
+    lastStartAt = now;
     for (LeaseLifecycle lease : running) {
       membership.start(lease, now);
     }
@@ -147,12 +179,14 @@ final class CallbackQueue {
 
   /**
    * Returns the leases that the next call covers, given their phase and whether they are still
-   * renewed.
+   * renewed. A slot whose task has yet to return is passed over, so that it delays no other.
    */
   private List<LeaseLifecycle> waiting(GroupMembership membership, Phase phase, boolean renewed) {
     List<LeaseLifecycle> waiting = new ArrayList<>();
     for (LeaseLifecycle lease : membership.leases()) {
-      if (lease.phase() == phase && lease.isRenewed() == renewed) {
+      if (lease.phase() == phase
+          && lease.isRenewed() == renewed
+          && (phase == Phase.WAITING || !effects.isSlotTaskRunning(lease))) {
         waiting.add(lease);
         if (!batched) {
           break;

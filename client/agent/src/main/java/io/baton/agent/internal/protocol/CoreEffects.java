@@ -79,6 +79,28 @@ public interface CoreEffects {
   }
 
   /**
+   * Returns whether the slot's own task is running, or about to. Its return must be passed to
+   * {@link AgentCore#onTasksReturned}.
+   */
+  default boolean isSlotTaskRunning(LeaseLifecycle lease) {
+    return false;
+  }
+
+  /** Returns when the latest {@code onActive} in the lease's group last turned to another slot. */
+  default long lastStartProgress(LeaseLifecycle lease) {
+    return NanoTimes.DISTANT_PAST;
+  }
+
+  /** Called when a slot has failed on a retry, which is not held against the member. */
+  default void retryFailed(LeaseLifecycle lease, String reason) {}
+
+  /**
+   * Called when the work in a group that the agent is leaving has stopped. The core accepts no more
+   * inputs from the service for that membership, and ends it in the background.
+   */
+  default void groupLeft(String group) {}
+
+  /**
    * Called when {@link LeaseLifecycle#isReleaseRequested} has changed while the lease is still
    * valid.
    */

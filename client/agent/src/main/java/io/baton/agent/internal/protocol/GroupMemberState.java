@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * decides which messages to send.
  */
 final class GroupMemberState {
+  /** A task has no call that tells its start, so a planned move waits this long for a failure. */
+  private static final long SLOT_TASK_CONFIRMATION = NanoTimes.SECOND;
+
   private final MemberConfig config;
   private final CoreContext context;
   private final JoinAttempts joinAttempts;
@@ -42,13 +45,18 @@ final class GroupMemberState {
   private final ReplicaReporting replica = new ReplicaReporting();
   private final SingleActiveRule singleActive = new SingleActiveRule();
   private final StartConfirmation confirmation;
+  private final LeaseSupervisor supervisor;
   private final LockClaims claims;
   private final OutageTracker outage = new OutageTracker();
   private @Nullable Assignment earlyAssignment;
   private @Nullable Standing standing;
   private long demoteNanos = GroupMembership.DEFAULT_DEMOTE_NANOS;
   private boolean closing;
-  private long lastRequestNumber;
+
+  /** Whether the service has left the group, so that only the membership remains to be ended. */
+  private boolean detached;
+
+  private boolean leaveDue;
 
   GroupMemberState(MemberConfig config, CoreContext context) {
     this.config = config;
@@ -59,7 +67,12 @@ final class GroupMemberState {
     this.promises = new GivenPromises(context.durations());
     this.reportedState = new ReportedState(config.readiness());
     this.confirmation = new StartConfirmation(config.trialNanos());
+    this.supervisor =
+        new LeaseSupervisor(context, memberships, callbacks, reportedState, confirmation);
     this.claims = new LockClaims(config.group());
+    if (config.slotTasks()) {
+      confirmation.confirmAfter(SLOT_TASK_CONFIRMATION);
+    }
   }
 
   boolean isDrained() {
@@ -126,7 +139,8 @@ final class GroupMemberState {
 
   private void applyAssignment(GroupMembership membership, Assignment assignment) {
     membership.applyAssignment(assignment);
-    if (membership != memberships.current() || assignment.ended() != null) {
+    leaveDue = true;
+    if (detached || membership != memberships.current() || assignment.ended() != null) {
       return;
     }
     demoteNanos = membership.demoteNanos();
@@ -253,10 +267,10 @@ final class GroupMemberState {
   }
 
   /** Requests promises from the peers if the lease is about to depend on them. */
-  void requestPromises(AgentInstant now, String clusterId) {
+  void requestPromises(AgentInstant now, String clusterId, RequestIds ids) {
     GroupMembership current = memberships.current();
     if (current != null) {
-      current.requestPromises(now, clusterId, config.member(), () -> ++lastRequestNumber);
+      current.requestPromises(now, clusterId, config.member(), ids::next);
     }
   }
 
@@ -312,125 +326,6 @@ final class GroupMemberState {
     }
   }
 
-  /** Releases all started leases. After a failure the member backs off for longer. */
-  void resign(boolean failed, String detail, long now) {
-    GroupMembership membership = memberships.current();
-    if (membership != null) {
-      for (LeaseLifecycle lease : membership.leases()) {
-        resign(membership, lease, failed, detail, now);
-      }
-    }
-  }
-
-  /**
-   * Releases only the lease with the given epoch, so that a late call for an ended lease does not
-   * affect the current one.
-   */
-  void resign(long epoch, boolean failed, String detail, long now) {
-    for (GroupMembership membership : memberships.all()) {
-      for (LeaseLifecycle lease : membership.leases()) {
-        if (lease.epoch() == epoch) {
-          resign(membership, lease, failed, detail, now);
-        }
-      }
-    }
-  }
-
-  private void resign(
-      GroupMembership membership, LeaseLifecycle lease, boolean failed, String detail, long now) {
-    if (!lease.isStartingOrActive()) {
-      return;
-    }
-    if (failed) {
-      failed(lease, "its task failed: " + detail, now);
-    } else {
-      reportedState.recordResignation(now);
-    }
-    membership.relinquish(lease, Cause.RESIGNED, detail, now, false);
-  }
-
-  /** Ends all started leases immediately, and records a failure of the service. */
-  void fail(String reason, long now) {
-    for (GroupMembership membership : memberships.all()) {
-      for (LeaseLifecycle lease : membership.leases()) {
-        if (lease.isStartingOrActive()) {
-          failed(lease, "the service failed: " + reason, now);
-          membership.end(lease, Cause.FAILED, reason, now);
-        }
-      }
-    }
-  }
-
-  void onCallbackReturned(
-      int slot, long epoch, CallbackType callback, @Nullable String error, long now) {
-    for (LeaseLifecycle lease : callbacks.finishCall(slot, epoch, callback)) {
-      onCallbackReturned(lease, callback, error, now);
-    }
-  }
-
-  /** Handles the return of an {@code onPassive} that stopped the service by force. */
-  void stoppedByForce(int slot, long epoch, String reason, long now) {
-    for (LeaseLifecycle lease : callbacks.finishCall(slot, epoch, CallbackType.ON_PASSIVE)) {
-      lease.markForcedByService(reason);
-      onCallbackReturned(lease, CallbackType.ON_PASSIVE, null, now);
-    }
-  }
-
-  private void onCallbackReturned(
-      LeaseLifecycle lease, CallbackType callback, @Nullable String error, long now) {
-    GroupMembership holder = memberships.holderOf(lease);
-    if (holder == null) {
-      return;
-    }
-    if (callback == CallbackType.ON_PASSIVE) {
-      if (error != null) {
-        lease.markForced("onPassive failed: " + error);
-      }
-      if (lease.isReleaseRequested() && lease.cause() == Cause.RESIGNED) {
-        reportedState.recordResignation(
-            now); // back off from now, or the lease could come right back
-      }
-      confirmation.onLeaseStopped(lease.epoch());
-      holder.onStopped(lease);
-      if (error != null) {
-        reportedState.recordStopFailure(
-            context.effects().leaseFailed(lease, "onPassive failed: " + error));
-      }
-    } else if (lease.phase() == Phase.STARTING) {
-      if (error == null) {
-        reportedState.clearFailure();
-        confirmation.onLeaseStarted(lease.epoch(), now);
-        holder.onStarted(lease, now);
-      } else {
-        onActivationFailed(holder, lease, error, now);
-      }
-    }
-    if (error != null) {
-      context.effects().log(lease + ": " + callback + " failed: " + error);
-    }
-  }
-
-  /**
-   * Handles a failed {@code onActive}. A call that was interrupted so that another lease could stop
-   * does not count as a failure of the member.
-   */
-  private void onActivationFailed(
-      GroupMembership holder, LeaseLifecycle lease, String error, long now) {
-    if (callbacks.wasInterrupted()) {
-      reportedState.recordResignation(now);
-      holder.end(lease, Cause.RESIGNED, error, now);
-    } else {
-      failed(lease, "could not be started: " + error, now);
-      holder.end(lease, Cause.PROMOTION_FAILED, error, now);
-    }
-  }
-
-  private void failed(LeaseLifecycle lease, String reason, long now) {
-    confirmation.onLeaseFailed(lease.epoch());
-    long activeFor = lease.phase() == Phase.ACTIVE ? now - lease.activeSince() : 0;
-    reportedState.recordFailure(context.effects().leaseFailed(lease, reason), now, activeFor);
-  }
-
   /**
    * Releases every lease, and takes no new grants or locks. Idempotent.
    *
@@ -451,6 +346,30 @@ final class GroupMemberState {
         membership.relinquish(lease, Cause.CLOSING, "", now, alwaysGraceful);
       }
     }
+  }
+
+  /** Returns whether nothing of the service runs under the group's leases and locks. */
+  boolean hasStoppedAllWork() {
+    return isQuiescent() && claims.isQuiescent() && !claims.holdsLock();
+  }
+
+  /** Stops notifying the service, and ends the membership. The member must have been closed. */
+  void detach() {
+    detached = true;
+    leaveDue = true;
+  }
+
+  boolean isDetached() {
+    return detached;
+  }
+
+  /** Returns whether the coordinators are known to have nothing of this member. */
+  boolean isUnknownToCluster() {
+    return memberships.all().isEmpty() && claims.isEmpty() && !joinAttempts.isPending();
+  }
+
+  JoinAttempts joinAttempts() {
+    return joinAttempts;
   }
 
   /** Freezes the remaining deadlines, because the agent is closed and no longer renews. */
@@ -492,7 +411,7 @@ final class GroupMemberState {
           membership.relinquish(lease, Cause.RESIGNED, SingleActiveRule.VIOLATION, now, false);
         }
       }
-      enforceCallbackDeadlines(membership, now);
+      supervisor.enforceDeadlines(membership, now);
     }
     releases.evaluate(memberships.all(), now);
     retireEndedMembership(now);
@@ -513,63 +432,13 @@ final class GroupMemberState {
     }
   }
 
-  /**
-   * Abandons promotions that take too long, and escalates against callbacks that overrun an ended
-   * lease (protocol rule 15).
-   */
-  private void enforceCallbackDeadlines(GroupMembership membership, long now) {
-    for (LeaseLifecycle lease : membership.leases()) {
-      OverrunEscalation escalation = lease.escalation();
-      if (escalation != null) {
-        if (escalation.run(lease.work(), now, context.effects(), context.haltWhenStuck())) {
-          onInterrupted(lease);
-        }
-      } else if (isPromotion(lease) && now >= lease.promoteBy()) {
-        promotionTimedOut(membership, lease, now);
-      }
-    }
-  }
-
-  private void onInterrupted(LeaseLifecycle lease) {
-    callbacks.interrupted(OverrunEscalation.OVERRUN_REASON);
-    if (!callbacks.isRunning(lease)) {
-      context.effects().interruptTasks(lease);
-    }
-  }
-
-  /**
-   * Ends a lease that missed its promote deadline. If it was only waiting for another lease's
-   * graceful stop, it is released without counting as a failure.
-   */
-  private void promotionTimedOut(GroupMembership membership, LeaseLifecycle lease, long now) {
-    if (lease.phase() == Phase.WAITING && callbacks.isReleasing()) {
-      reportedState.recordResignation(now);
-      membership.end(lease, Cause.RESIGNED, "the member is still stopping another lease", now);
-      return;
-    }
-    if (lease.hasBegun()) {
-      lease.markForced("onActive was interrupted at promote-deadline");
-      context.effects().interrupt(lease);
-    }
-    failed(lease, "could not be started: onActive did not return in time", now);
-    membership.end(lease, Cause.PROMOTION_TIMEOUT, "", now);
-  }
-
-  /**
-   * Returns whether the promote deadline applies. A release does not lift it for an {@code
-   * onActive} that is still running.
-   */
-  private boolean isPromotion(LeaseLifecycle lease) {
-    return lease.phase() == Phase.WAITING
-        || lease.phase() == Phase.STARTING
-        || callbacks.isStarting(lease);
-  }
-
   /** Moves an ended membership to the past ones, and schedules a new join. */
   private void retireEndedMembership(long now) {
     if (memberships.retire()) {
       joinAttempts.scheduleRejoin(now);
-      onMembershipEnded();
+      if (!detached) {
+        onMembershipEnded();
+      }
     }
   }
 
@@ -614,13 +483,14 @@ final class GroupMemberState {
   }
 
   void repeatEndReports() {
+    leaveDue = true;
     memberships.all().forEach(GroupMembership::repeatEndReports);
     if (replica.isAwaited()) {
       memberships.all().forEach(GroupMembership::reportAgain);
     }
   }
 
-  void sendPending(AgentInstant now, JoinAttempts.Ids joinIds, Consumer<OutboundMessage> out) {
+  void sendPending(AgentInstant now, RequestIds joinIds, Consumer<OutboundMessage> out) {
     for (GroupMembership membership : memberships.all()) {
       membership
           .takeReport(
@@ -640,6 +510,11 @@ final class GroupMemberState {
         out.accept(join);
       }
     }
+    GroupMembership current = memberships.current();
+    if (detached && leaveDue && current != null && current.leases().isEmpty() && claims.isEmpty()) {
+      leaveDue = false;
+      leave(out);
+    }
   }
 
   /**
@@ -649,6 +524,7 @@ final class GroupMemberState {
   private boolean mayJoin() {
     return memberships.current() == null
         && !claims.isClosing()
+        && !joinAttempts.isSuspended()
         && !memberships.mayStillRelyOnPeers();
   }
 
@@ -672,6 +548,10 @@ final class GroupMemberState {
 
   Candidacy candidacy() {
     return new Candidacy(standing, reportedState.objection(), confirmation.isSetBack());
+  }
+
+  LeaseSupervisor supervisor() {
+    return supervisor;
   }
 
   StartConfirmation confirmation() {
@@ -750,7 +630,7 @@ final class GroupMemberState {
               : lease.promoteBy();
       case STARTING, ACTIVE, STOPPING ->
           Math.min(
-              isPromotion(lease) ? lease.promoteBy() : NanoTimes.NEVER,
+              supervisor.isPromotion(lease) ? lease.promoteBy() : NanoTimes.NEVER,
               membership.nextDeadline(lease));
       case STOPPED -> NanoTimes.NEVER;
     };

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GroupMembership {
   /** The demote deadline until an assignment has arrived. */
-  static final long DEFAULT_DEMOTE_NANOS = 10 * NanoTimes.SECOND;
+  public static final long DEFAULT_DEMOTE_NANOS = 10 * NanoTimes.SECOND;
 
   /**
    * How long the report of a release is delayed. A service that stops within this time needs one
@@ -113,6 +113,10 @@ public final class GroupMembership {
   /** Returns the latest assignment, or null if there is none or the membership has ended. */
   @Nullable Assignment assignment() {
     return ended ? null : latestAssignment;
+  }
+
+  long promoteNanos() {
+    return promoteNanos;
   }
 
   long demoteNanos() {
@@ -410,12 +414,13 @@ public final class GroupMembership {
         lease = adoptFromEarlierMembership(assigned.epoch(), past, now);
       }
       if (lease == null) {
-        acceptGrant(assigned, now, startFrom, closing);
+        lease = acceptGrant(assigned, now, startFrom, closing);
       } else if (assigned.revoked() != null) {
         revoke(lease, assigned.revoked(), assigned.release() != null, now);
       } else {
         applyReleaseRequest(lease, assigned.release(), now);
       }
+      lease.retry(assigned.retry());
     }
     if (leases.size() > assignment.leases().size()) {
       dropUnlisted(assignment, now);
@@ -472,7 +477,8 @@ public final class GroupMembership {
     return leases.get(lease.epoch()) == lease;
   }
 
-  private void acceptGrant(AssignedLease assigned, long now, long startFrom, boolean closing) {
+  private LeaseLifecycle acceptGrant(
+      AssignedLease assigned, long now, long startFrom, boolean closing) {
     LeaseLifecycle lease =
         new LeaseLifecycle(
             group,
@@ -490,6 +496,7 @@ public final class GroupMembership {
     } else if (assigned.release() != null) {
       end(lease, assigned.release(), "", now);
     }
+    return lease;
   }
 
   private void dropUnlisted(Assignment assignment, long now) {

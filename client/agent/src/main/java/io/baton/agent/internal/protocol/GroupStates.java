@@ -8,9 +8,12 @@ import io.baton.agent.internal.protocol.stream.SessionTiming;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +21,18 @@ import org.jspecify.annotations.Nullable;
  * The member's state in each of the agent's groups. An agent may have thousands, so the core visits
  * only the <em>marked</em> ones: those that an input concerns, and those whose wake-up time has
  * come. A group must be marked before it is changed.
+ *
+ * <p>Once the work in a group that the agent leaves has stopped, its state is <em>departing</em>
+ * until the coordinators have ended the membership. That may take as long as an outage, so the
+ * service can join the group again meanwhile. The new state then gets the service's inputs, but
+ * does not join, and the departing one gets the coordinators' messages.
  */
 final class GroupStates {
-  private final Map<String, GroupMemberState> byName = new LinkedHashMap<>();
+  private final Map<String, GroupMemberState> byName = new HashMap<>();
+  private final Set<GroupMemberState> leaving = new HashSet<>();
+  private final Map<String, GroupMemberState> departing = new HashMap<>();
+  private final Set<GroupMemberState> all = new LinkedHashSet<>();
+  private final CoreContext context;
   private final Agenda<GroupMemberState> agenda = new Agenda<>();
   private final Map<GroupMemberState, Summary> summaries = new HashMap<>();
 
@@ -95,8 +107,76 @@ final class GroupStates {
 
   /** Creates the states, all of which are marked. */
   GroupStates(List<MemberConfig> members, CoreContext context) {
-    members.forEach(member -> byName.put(member.group(), new GroupMemberState(member, context)));
-    markAll();
+    this.context = context;
+    members.forEach(this::add);
+  }
+
+  // ------------------------------------------------------------------ joining and leaving
+
+  /** Adds and marks the state of a group that the agent does not belong to. */
+  GroupMemberState add(MemberConfig config) {
+    GroupMemberState member = new GroupMemberState(config, context);
+    member.joinAttempts().setSuspended(departing.containsKey(config.group()));
+    byName.put(config.group(), member);
+    all.add(member);
+    mark(member);
+    return member;
+  }
+
+  /** Adds a departing state for a membership whose join was applied after the agent had left. */
+  GroupMemberState addStray(String group, long now) {
+    GroupMemberState member = add(MemberConfig.ofStray(group));
+    member.close(now, NanoTimes.NEVER, true);
+    detach(member);
+    return member;
+  }
+
+  void beginLeaving(GroupMemberState member, long now, long interruptAt) {
+    leaving.add(member);
+    member.close(now, interruptAt, true);
+  }
+
+  /** Detaches the marked groups whose work has stopped, and forgets those that have departed. */
+  void advanceDepartures(Consumer<String> onLeft) {
+    if (leaving.isEmpty() && departing.isEmpty()) {
+      return;
+    }
+    for (GroupMemberState member : List.copyOf(marked())) {
+      if (leaving.contains(member) && member.hasStoppedAllWork()) {
+        detach(member);
+        onLeft.accept(member.config().group());
+      }
+      if (member.isDetached() && member.isUnknownToCluster()) {
+        forget(member);
+      }
+    }
+  }
+
+  private void detach(GroupMemberState member) {
+    member.detach();
+    departing.putIfAbsent(member.config().group(), member);
+    byName.remove(member.config().group());
+    leaving.remove(member);
+  }
+
+  private void forget(GroupMemberState member) {
+    all.remove(member);
+    agenda.remove(member);
+    uncount(summaries.remove(member));
+    GroupMemberState successor = byName.get(member.config().group());
+    if (departing.remove(member.config().group(), member) && successor != null) {
+      successor.joinAttempts().setSuspended(false);
+      mark(successor);
+    }
+  }
+
+  /** Returns whether the coordinators' messages about the group concern the service. */
+  boolean isAttached(String group) {
+    return byName.containsKey(group) && !isDeparting(group);
+  }
+
+  boolean isDeparting(String group) {
+    return departing.containsKey(group);
   }
 
   // ------------------------------------------------------------------ marked groups
@@ -106,7 +186,7 @@ final class GroupStates {
   }
 
   void markAll() {
-    byName.values().forEach(agenda::mark);
+    all.forEach(agenda::mark);
   }
 
   void markDue(long now) {
@@ -118,7 +198,7 @@ final class GroupStates {
    * group. Call this only before the core evaluates the input, which acts on an expired lease.
    */
   @Nullable GroupMemberState visit(String group, long now) {
-    GroupMemberState member = byName.get(group);
+    GroupMemberState member = departing.getOrDefault(group, byName.get(group));
     if (member != null) {
       mark(member);
       member.expire(now);
@@ -184,11 +264,11 @@ final class GroupStates {
   /** Returns the summary of all groups. */
   Summary summary() {
     updateSummaries();
-    Summary all = Summary.OF_NO_GROUP;
+    Summary total = Summary.OF_NO_GROUP;
     for (Summary each : counts.keySet()) {
-      all = all.with(each);
+      total = total.with(each);
     }
-    return all;
+    return total;
   }
 
   private void updateSummaries() {
@@ -198,28 +278,32 @@ final class GroupStates {
       if (!next.equals(before)) {
         counts.merge(next, 1, Integer::sum);
         summaries.put(member, next);
-        if (before != null) {
-          counts.computeIfPresent(before, (same, count) -> count == 1 ? null : count - 1);
-        }
+        uncount(before);
       }
+    }
+  }
+
+  private void uncount(@Nullable Summary summary) {
+    if (summary != null) {
+      counts.computeIfPresent(summary, (same, count) -> count == 1 ? null : count - 1);
     }
   }
 
   /** Returns the acknowledgements that an extension would prolong. */
   List<Extendable> extendable() {
-    List<Extendable> all = new ArrayList<>();
+    List<Extendable> found = new ArrayList<>();
     for (GroupMemberState member : all()) {
       GroupMembership current = member.current();
       Extendable extendable = current == null ? null : current.extendable();
       if (extendable != null) {
-        all.add(extendable);
+        found.add(extendable);
       }
     }
-    return all;
+    return found;
   }
 
   Collection<GroupMemberState> all() {
-    return byName.values();
+    return all;
   }
 
   GroupMemberState get(String group) {

@@ -141,8 +141,15 @@ public sealed interface InboundMessage {
    *
    * @param revoked if not null, the holder must stop for this cause, and report that it has stopped
    * @param release if not null, the holder is requested to finish its work and then to stop
+   * @param retry whether the slot has failed recently
    */
-  record AssignedLease(int slot, long epoch, @Nullable Cause revoked, @Nullable Cause release) {
+  record AssignedLease(
+      int slot, long epoch, @Nullable Cause revoked, @Nullable Cause release, boolean retry) {
+    /** Creates the entry of a slot that has not failed. */
+    public AssignedLease(int slot, long epoch, @Nullable Cause revoked, @Nullable Cause release) {
+      this(slot, epoch, revoked, release, false);
+    }
+
     /** Creates an entry without a release request. */
     public AssignedLease(int slot, long epoch, @Nullable Cause revoked) {
       this(slot, epoch, revoked, null);

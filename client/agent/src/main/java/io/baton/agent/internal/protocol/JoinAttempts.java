@@ -24,6 +24,7 @@ final class JoinAttempts {
   private @Nullable PendingJoin pending;
   private long nextAt = NanoTimes.DISTANT_PAST;
   private @Nullable AgentProblem problem;
+  private boolean suspended;
 
   /** The join in flight. */
   record PendingJoin(long id, long at, int suspensions, Readiness readiness) {}
@@ -39,7 +40,7 @@ final class JoinAttempts {
   }
 
   OutboundMessage.@Nullable Join takeDueJoin(
-      AgentInstant now, Ids ids, Readiness readiness, long stoppedEpoch) {
+      AgentInstant now, RequestIds ids, Readiness readiness, long stoppedEpoch) {
     if (now.nanos() < nextAt) {
       return null;
     }
@@ -112,12 +113,16 @@ final class JoinAttempts {
     return nextAt;
   }
 
-  /** Generates join ids that are unique across all groups of an agent. */
-  static final class Ids {
-    private long last;
+  boolean isPending() {
+    return pending != null;
+  }
 
-    long next() {
-      return ++last;
-    }
+  /** Sets whether joins must wait, because an earlier membership of this agent has yet to end. */
+  void setSuspended(boolean value) {
+    suspended = value;
+  }
+
+  boolean isSuspended() {
+    return suspended;
   }
 }

@@ -69,6 +69,7 @@ public final class LeaseLifecycle {
   private boolean interruptDue;
   private boolean withdrawn;
   private boolean begun;
+  private boolean retry;
   private boolean wasActive;
   private long promoteBy;
   private long activeSince;
@@ -234,6 +235,19 @@ public final class LeaseLifecycle {
 
   long promoteBy() {
     return promoteBy;
+  }
+
+  void postponePromotion(long deadline) {
+    promoteBy = deadline;
+  }
+
+  /** Returns whether the slot has failed recently, so that another failure is not the member's. */
+  public boolean isRetry() {
+    return retry;
+  }
+
+  void retry(boolean value) {
+    retry = value;
   }
 
   long activeSince() {

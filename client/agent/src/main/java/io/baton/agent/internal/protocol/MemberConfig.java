@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param readiness the initial readiness
  * @param batched whether one callback covers all leases that start, or all that end for the same
  *     cause, instead of one lease at a time
+ * @param slotTasks whether a task runs for each slot
  * @param resyncs whether the member is SYNCING after its membership has ended, until its readiness
  *     is set again
  * @param createGroup the settings with which to create the group if it is missing, or null
@@ -35,12 +36,32 @@ public record MemberConfig(
     ReportedLocation site,
     Readiness readiness,
     boolean batched,
+    boolean slotTasks,
     boolean resyncs,
     @Nullable Map<String, String> createGroup,
     long trialNanos) {
   public MemberConfig {
     deadIncarnations = List.copyOf(deadIncarnations);
     metadata = Collections.unmodifiableMap(new LinkedHashMap<>(metadata));
+  }
+
+  /** Returns the settings with which to end a membership that the agent no longer wants. */
+  static MemberConfig ofStray(String group) {
+    return new MemberConfig(
+        group,
+        "",
+        "",
+        "",
+        List.of(),
+        "",
+        Map.of(),
+        ReportedLocation.UNKNOWN,
+        Readiness.SYNCING,
+        false,
+        false,
+        false,
+        null,
+        0);
   }
 
   MemberConfig withoutCreateGroup() {
@@ -55,6 +76,7 @@ public record MemberConfig(
         site,
         readiness,
         batched,
+        slotTasks,
         resyncs,
         null,
         trialNanos);

@@ -28,6 +28,8 @@ final class MessageHandler implements InboundMessage.Handler {
   private final GroupStates groups;
   private final Map<String, Long> viewRevisions = new LinkedHashMap<>();
 
+  private boolean locksSupported;
+
   /** The time of the input that is being handled. */
   private AgentInstant now = new AgentInstant(0, 0);
 
@@ -84,8 +86,14 @@ final class MessageHandler implements InboundMessage.Handler {
       return;
     }
     boolean current = gate.admit(message.revision());
+    locksSupported = message.claims() != null;
     Collection<GroupMemberState> all = groups.visitAll(now.nanos());
     if (current) {
+      for (Assignment assignment : message.assignments()) {
+        if (groups.visit(assignment.group(), now.nanos()) == null) {
+          addStray(assignment.group());
+        }
+      }
       Map<String, List<Assignment>> assignments =
           message.assignments().stream().collect(groupingBy(Assignment::group));
       all.forEach(member -> member.completeSet(partOf(member, assignments), now.nanos()));
@@ -105,11 +113,32 @@ final class MessageHandler implements InboundMessage.Handler {
   @Override
   public void assignment(Assignment message) {
     GroupMemberState member = groups.visit(message.group(), now.nanos());
-    if (member != null && message.session() == session.id() && gate.admit(message.revision())) {
-      stream.onAssignment(now.nanos());
-      shutdown.onProgress(now.nanos());
-      member.assignment(message);
+    if (message.session() != session.id() || !gate.admit(message.revision())) {
+      return;
     }
+    stream.onAssignment(now.nanos());
+    shutdown.onProgress(now.nanos());
+    if (member != null) {
+      member.assignment(message);
+    } else if (message.ended() == null) {
+      addStray(message.group()).completeSet(List.of(message), now.nanos());
+    }
+  }
+
+  /** The session's keepalives would otherwise renew a membership that nothing serves. */
+  private GroupMemberState addStray(String group) {
+    return onAdded(groups.addStray(group, now.nanos()));
+  }
+
+  /** Tells a state that was added after the stream's complete set what that set implies. */
+  GroupMemberState onAdded(GroupMemberState member) {
+    member.claims().completeSet(locksSupported ? List.of() : null);
+    return member;
+  }
+
+  void onLeft(String group) {
+    viewRevisions.remove(group);
+    context.effects().groupLeft(group);
   }
 
   @Override
@@ -143,7 +172,8 @@ final class MessageHandler implements InboundMessage.Handler {
   @Override
   public void groupView(InboundMessage.GroupView message) {
     boolean fresh =
-        message.session() == session.id()
+        groups.isAttached(message.group())
+            && message.session() == session.id()
             && message.revision() >= viewRevisions.getOrDefault(message.group(), 0L);
     if (fresh) {
       viewRevisions.put(message.group(), message.revision());
@@ -180,6 +210,8 @@ final class MessageHandler implements InboundMessage.Handler {
   }
 
   private static <T> List<T> partOf(GroupMemberState member, Map<String, List<T>> byGroup) {
-    return byGroup.getOrDefault(member.config().group(), List.of());
+    return member.joinAttempts().isSuspended()
+        ? List.of()
+        : byGroup.getOrDefault(member.config().group(), List.of());
   }
 }

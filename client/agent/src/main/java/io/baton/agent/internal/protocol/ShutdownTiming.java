@@ -17,6 +17,7 @@ final class ShutdownTiming {
    */
   private static final long AFTER_INTERRUPT = 2 * NanoTimes.SECOND;
 
+  private final long configuredTimeout;
   private long timeout;
   private long interruptAt = NanoTimes.NEVER;
   private boolean begun;
@@ -32,6 +33,7 @@ final class ShutdownTiming {
    * CoreConfig#DEFAULT_CLOSE_TIMEOUT}.
    */
   ShutdownTiming(long timeoutNanos) {
+    this.configuredTimeout = timeoutNanos;
     this.timeout = timeoutNanos;
   }
 
@@ -43,12 +45,22 @@ final class ShutdownTiming {
   void begin(long now, long demoteNanos) {
     if (!begun) {
       begun = true;
-      if (timeout == CoreConfig.DEFAULT_CLOSE_TIMEOUT) {
-        timeout = Math.max(MIN_DEFAULT_TIMEOUT, demoteNanos + AFTER_DEMOTE_DEADLINE);
-      }
+      timeout = timeoutFor(demoteNanos);
       deadline = now + timeout;
-      interruptAt = deadline - Math.min(AFTER_INTERRUPT, timeout / 5);
+      interruptAt = now + interruptAfter(timeout);
     }
+  }
+
+  /** Returns the close timeout for work with the given demote deadline. */
+  long timeoutFor(long demoteNanos) {
+    return configuredTimeout == CoreConfig.DEFAULT_CLOSE_TIMEOUT
+        ? Math.max(MIN_DEFAULT_TIMEOUT, demoteNanos + AFTER_DEMOTE_DEADLINE)
+        : configuredTimeout;
+  }
+
+  /** Returns after how much of a close timeout the work is interrupted. */
+  static long interruptAfter(long timeoutNanos) {
+    return timeoutNanos - Math.min(AFTER_INTERRUPT, timeoutNanos / 5);
   }
 
   /** Begins a shutdown without a timeout. Does nothing if a shutdown has begun before. */

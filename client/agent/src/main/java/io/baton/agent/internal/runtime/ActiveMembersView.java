@@ -2,7 +2,8 @@ package io.baton.agent.internal.runtime;
 
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Slots;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,17 +15,20 @@ final class ActiveMembersView {
 
   private final int slots;
   private final List<ActiveMember> active;
-  private final Map<Integer, ActiveMember> bySlot = new HashMap<>();
 
   /**
    * Creates a view.
    *
    * @param slots the group's number of slots, or 0 if it is unknown
+   * @param active the holders, ordered by slot
    */
   ActiveMembersView(int slots, List<ActiveMember> active) {
     this.slots = slots;
     this.active = List.copyOf(active);
-    active.forEach(member -> bySlot.put(member.slot(), member));
+  }
+
+  int slots() {
+    return slots;
   }
 
   List<ActiveMember> active() {
@@ -43,8 +47,14 @@ final class ActiveMembersView {
    * unknown.
    */
   Optional<ActiveMember> ownerOf(String key) {
-    return slots == 0
+    if (slots == 0) {
+      return Optional.empty();
+    }
+    ActiveMember wanted = new ActiveMember(Slots.of(key, slots), 0, "", "", Map.of(), false);
+    int index =
+        Collections.binarySearch(active, wanted, Comparator.comparingInt(ActiveMember::slot));
+    return index < 0
         ? Optional.empty()
-        : Optional.ofNullable(bySlot.get(Slots.of(key, slots))).filter(ActiveMember::started);
+        : Optional.of(active.get(index)).filter(ActiveMember::started);
   }
 }

@@ -5,7 +5,6 @@ import io.baton.agent.internal.protocol.CallbackType;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.metrics.DurationRecorder;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,19 +20,6 @@ final class AgentCounters {
   private static final int CALLS_KEPT = 16;
 
   final DurationRecorder renewals = new DurationRecorder(RENEWALS_KEPT);
-  private final Map<String, GroupCounters> groups = new HashMap<>();
-
-  AgentCounters(Iterable<String> names) {
-    names.forEach(name -> groups.put(name, new GroupCounters()));
-  }
-
-  GroupCounters forGroup(String group) {
-    GroupCounters found = groups.get(group);
-    if (found == null) {
-      throw new IllegalArgumentException("the agent does not belong to group " + group);
-    }
-    return found;
-  }
 
   /** The counters of one group. Updating them neither allocates nor throws. */
   static final class GroupCounters {

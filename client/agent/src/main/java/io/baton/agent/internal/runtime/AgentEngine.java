@@ -6,9 +6,6 @@ import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.internal.concurrent.SerialExecutor;
-import io.baton.agent.internal.health.MemberHealth;
-import io.baton.agent.internal.health.ProgressRules;
-import io.baton.agent.internal.health.ReadinessEvaluator;
 import io.baton.agent.internal.identity.StateDirectory;
 import io.baton.agent.internal.local.LocalCoordinator;
 import io.baton.agent.internal.port.MemberPorts;
@@ -17,8 +14,6 @@ import io.baton.agent.internal.port.RoleEndpoints;
 import io.baton.agent.internal.port.RoleSnapshot;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
-import io.baton.agent.internal.protocol.CallbackType;
-import io.baton.agent.internal.protocol.CheckDefinition;
 import io.baton.agent.internal.protocol.CoreConfig;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.KnownLeader;
@@ -29,16 +24,12 @@ import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.agent.internal.protocol.agenda.Agenda;
 import io.baton.agent.internal.protocol.agreement.PromiseRequest;
 import io.baton.agent.internal.protocol.agreement.PromiseResponse;
-import io.baton.agent.internal.protocol.replica.ReplicationView;
-import io.baton.agent.internal.replication.ReplicaDriver;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
@@ -52,7 +43,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,22 +54,30 @@ import org.jspecify.annotations.Nullable;
  * set to the core's next wake-up time. Like the core, the engine visits only the groups that an
  * input has changed, and those that are due.
  */
-public final class AgentEngine {
+final class AgentEngine {
   /** The minimum time between two wake-ups, so that the core cannot cause a busy loop. */
   private static final long MIN_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /** The delay before a retry after a local failure, such as a shortage of threads. */
   private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  private static final int PERMILLE_SCALE = 1_000;
-
   private final SharedRuntime runtime;
   private final @Nullable StateDirectory directory;
-  private final GroupRuntimes groupRuntimes = new GroupRuntimes();
-  private final Map<String, MemberHealth> health = new LinkedHashMap<>();
-  private final Map<String, ReplicaDriver> replicas = new LinkedHashMap<>();
-  private final Set<String> unjoined = new LinkedHashSet<>();
-  private final Agenda<GroupRuntime> agenda = new Agenda<>();
+  private final String incarnation;
+
+  /** The directory forgets them after the first joins, but a later join may need the proof too. */
+  private final List<String> deadIncarnations;
+
+  private final AgentGroups groups = new AgentGroups();
+
+  /** The groups that the agent was built with. */
+  private final List<GroupEngine> configured;
+
+  /** The groups that have been left, and whose membership the coordinators have yet to end. */
+  private final List<GroupEngine> departing = new ArrayList<>();
+
+  private int unjoined;
+  private final Agenda<GroupEngine> agenda = new Agenda<>();
   private final EffectDispatcher effects;
   private final AgentCore core;
   private final DeadlineWatchdog.Alarm alarm;
@@ -122,48 +122,20 @@ public final class AgentEngine {
     this.local = settings.isLocal();
     this.housekeeping = new SerialExecutor(runtime.blocking(), runtime.log());
     this.subscriptions = new GroupSubscriptions(runtime, housekeeping);
-    String incarnation = directory == null ? UUID.randomUUID().toString() : directory.incarnation();
-    List<MemberConfig> members = new ArrayList<>();
-    for (GroupSettings group : settings.groups()) {
-      CallbackDispatcher calls = new CallbackDispatcher(runtime.callbacks(), runtime.spare());
-      if (group.replicatedService() != null) {
-        replicas.put(
-            group.group(),
-            new ReplicaDriver(
-                group.group(),
-                group.member(),
-                group.replicatedService(),
-                runtime.log(),
-                runtime.errors(),
-                () -> updateReplica(group.group())));
-      }
-      GroupRuntime groupRuntime =
-          new GroupRuntime(
-              group,
-              runtime.clock(),
-              calls,
-              deferredActions::add,
-              () -> healthOf(group.group()),
-              () -> submitCallbackResult((c, now) -> c.onTasksReturned(now, group.group())),
-              replicas.get(group.group()));
-      groupRuntimes.add(group.group(), groupRuntime);
-      health.put(
-          group.group(), new MemberHealth(group, runtime, new HealthListener(group.group())));
-      members.add(
-          groupRuntime.config(
-              incarnation,
-              directory == null ? "" : directory.identity(),
-              directory == null ? List.of() : directory.predecessors()));
-    }
-    unjoined.addAll(groupRuntimes.names());
-    this.effects = new EffectDispatcher(new EffectInputs(), groupRuntimes, runtime, settings);
+    this.incarnation = directory == null ? UUID.randomUUID().toString() : directory.incarnation();
+    this.deadIncarnations = directory == null ? List.of() : directory.predecessors();
+    this.configured =
+        settings.groups().stream().map(group -> new GroupEngine(this, runtime, group)).toList();
+    configured.forEach(groups::add);
+    this.unjoined = configured.size();
+    this.effects = new EffectDispatcher(new EffectInputs(), groups, runtime, settings);
     this.witness = new WitnessLink(settings, runtime, directory);
     this.core =
         new AgentCore(
             new CoreConfig(
                 witness.createAgentId(),
                 local ? List.of(LocalCoordinator.ADDRESS) : settings.endpoints(),
-                members,
+                configured.stream().map(this::configOf).toList(),
                 settings.margin().toNanos(),
                 settings.haltWhenStuck(),
                 settings.closeNanos(),
@@ -175,13 +147,13 @@ public final class AgentEngine {
             effects);
     this.alarm = runtime.watchdog().alarm(this::wake);
     this.accessWatch = new PortAccessWatch(runtime, this::leader);
-    this.meters = new AgentMeters(this, effects.counters(), runtime.channels().credentials());
+    this.meters = new AgentMeters(configured, effects.counters(), runtime.channels().credentials());
     this.ports =
         new MemberPorts(
             settings,
             runtime,
             accessWatch,
-            new RoleEndpoints(groupRuntimes.names(), this::roleSnapshot),
+            new RoleEndpoints(groups.names(), new ProbedGroups()),
             meters,
             this::onPromiseRequest);
   }
@@ -190,27 +162,15 @@ public final class AgentEngine {
     return core.isConnected() && !local ? Optional.of(core.streamRoute()) : Optional.empty();
   }
 
-  /** Returns the member's current state in the group, for the role endpoints and the metrics. */
-  synchronized RoleSnapshot roleSnapshot(String group) {
-    RoleSnapshot.Contact contact =
-        new RoleSnapshot.Contact(
-            !unjoined.contains(group),
-            core.isConnected(),
-            effects.problems().isRejected(group),
-            core.isClusterReplaced(clock().nanos()));
-    return groupRuntimes.get(group).snapshot(contact, core.candidacy(group), errors().isBroken());
+  private MemberConfig configOf(GroupEngine group) {
+    return group
+        .runtime()
+        .config(incarnation, directory == null ? "" : directory.identity(), deadIncarnations);
   }
 
-  public synchronized Optional<InboundMessage.Assignment> assignment(String group) {
-    return core.assignment(group);
-  }
-
-  synchronized boolean isDrained(String group) {
-    return core.isDrained(group);
-  }
-
-  synchronized long demoteNanos(String group) {
-    return core.demoteNanos(group);
+  /** Queries the core under the lock. */
+  synchronized <T> T read(Function<AgentCore, T> query) {
+    return query.apply(core);
   }
 
   /**
@@ -222,23 +182,64 @@ public final class AgentEngine {
 
   void start() {
     witness.start();
-    List<String> singleActive =
-        groupRuntimes.names().stream()
-            .filter(group -> groupRuntimes.get(group).settings().role().appliesToListener())
-            .toList();
     drive(
         (c, now) -> {
           c.start(now);
-          singleActive.forEach(group -> c.requireSingleActive(now, group));
+          configured.forEach(group -> declareMode(group, now));
         });
-    groupRuntimes
-        .names()
-        .forEach(
-            group ->
-                updateReadiness(
-                    group, evaluator -> evaluator)); // passes the reason to the core as well
-    health.values().forEach(MemberHealth::start);
-    replicas.values().forEach(ReplicaDriver::start);
+    configured.forEach(GroupEngine::start);
+  }
+
+  private void declareMode(GroupEngine group, AgentInstant now) {
+    if (group.runtime().settings().role().appliesToListener()) {
+      core.requireSingleActive(now, group.name());
+    }
+  }
+
+  /** See {@link io.baton.agent.Agent#join}. */
+  GroupEngine join(GroupSettings settings) {
+    GroupEngine group = new GroupEngine(this, runtime, settings);
+    MemberConfig config = configOf(group);
+    String refusal =
+        driveAndGet(
+            (c, now) -> {
+              String reason = refusalToJoin(group.name());
+              if (reason.isEmpty()) {
+                groups.add(group);
+                housekeeping.execute(() -> meters.add(group));
+                c.join(now, config);
+                declareMode(group, now);
+              }
+              return reason;
+            });
+    if (!refusal.isEmpty()) {
+      throw new IllegalStateException("cannot join group " + group.name() + ": " + refusal);
+    }
+    group.start();
+    return group;
+  }
+
+  private String refusalToJoin(String name) {
+    GroupEngine existing = groups.find(name);
+    if (isHandingOver()) {
+      return "the agent is shutting down";
+    } else if (existing == null) {
+      return "";
+    }
+    return existing.isLeaving()
+        ? "the agent is still leaving it; wait until its work there has stopped"
+        : "the agent belongs to it; get its handle with group(name)";
+  }
+
+  /** Completes the departures that need no more from the coordinators, or cannot get it now. */
+  private void completeDepartures() {
+    for (Iterator<GroupEngine> all = departing.iterator(); all.hasNext(); ) {
+      GroupEngine group = all.next();
+      if (!core.isDeparting(group.name()) || !core.isConnected()) {
+        housekeeping.execute(() -> group.departure().done().complete(null));
+        all.remove();
+      }
+    }
   }
 
   /**
@@ -246,7 +247,7 @@ public final class AgentEngine {
    * the input fails, so the next tick completes the remaining work. The resulting messages are
    * passed to gRPC on the calling thread, once the lock has been released.
    */
-  public void drive(BiConsumer<AgentCore, AgentInstant> input) {
+  void drive(BiConsumer<AgentCore, AgentInstant> input) {
     try {
       driveLocked(input);
     } finally {
@@ -256,7 +257,7 @@ public final class AgentEngine {
   }
 
   /** Submits an input to the core as {@link #drive} does, and returns the input's result. */
-  public <T> T driveAndGet(BiFunction<AgentCore, AgentInstant, T> input) {
+  <T> T driveAndGet(BiFunction<AgentCore, AgentInstant, T> input) {
     AtomicReference<T> result = new AtomicReference<>();
     drive((c, now) -> result.set(input.apply(c, now)));
     return Objects.requireNonNull(result.get());
@@ -290,14 +291,21 @@ public final class AgentEngine {
       endInput(now.nanos(), failed);
     }
     listenToCoordinators();
-    witness.afterInput(core, coordinators);
+    if (!departing.isEmpty()) {
+      completeDepartures();
+    }
+    witness.afterInput(core, coordinators, groups);
     subscriptions.afterInput(core.clusterId());
     afterInput.run();
   }
 
   /** Rebuilds what an {@link Error} may have left half done. */
   private void repair(AgentInstant now) {
-    core.leases().forEach(lease -> groupRuntimes.get(lease.group()).repair(lease));
+    for (LeaseLifecycle lease : core.leases()) {
+      if (lease.phase() != LeaseLifecycle.Phase.STOPPED) {
+        groups.get(lease.group()).runtime().repair(lease);
+      }
+    }
     core.repair(now);
     coordinators = Set.of();
     housekeeping.execute(runtime.leaderWatches()::repair);
@@ -320,21 +328,14 @@ public final class AgentEngine {
   }
 
   /** Starts the group's pending call and updates its problem. Returns when to do that again. */
-  private long attendTo(GroupRuntime groupRuntime, long now) {
-    long wake = groupRuntime.calls().dispatch(now);
-    if (groupRuntime.calls().strandedCall(now) != null) {
+  private long attendTo(GroupEngine group, long now) {
+    CallbackDispatcher calls = group.runtime().calls();
+    long wake = calls.dispatch(now);
+    if (calls.strandedCall(now) != null) {
       strandedCallSeen = true;
     }
-    String group = groupRuntime.settings().group();
-    ReadinessBlocker blocker = core.readinessBlocker(group);
-    return Math.min(
-        wake, effects.problems().update(group, blocker, reason -> causeOf(group, reason), now));
-  }
-
-  /** Returns the exception behind a reported problem, or null if there is none. */
-  private @Nullable Throwable causeOf(String group, String reason) {
-    Throwable ofCheck = healthOf(group).causeOf(reason);
-    return ofCheck == null ? groupRuntimes.get(group).causeOf(reason) : ofCheck;
+    ReadinessBlocker blocker = core.readinessBlocker(group.name());
+    return Math.min(wake, effects.problems().update(group.name(), blocker, group::causeOf, now));
   }
 
   /**
@@ -421,8 +422,8 @@ public final class AgentEngine {
 
   private void runStranded() {
     long now = runtime.clock().nanos();
-    for (GroupRuntime groupRuntime : groupRuntimes.all()) {
-      CallbackRun call = strandedCall(groupRuntime, now);
+    for (GroupEngine group : groups.all()) {
+      CallbackRun call = strandedCall(group.runtime(), now);
       if (call != null) {
         call.run();
       }
@@ -458,8 +459,20 @@ public final class AgentEngine {
 
   // ------------------------------------------------------------------ queries
 
-  GroupRuntimes groupRuntimes() {
-    return groupRuntimes;
+  AgentGroups groups() {
+    return groups;
+  }
+
+  /** Returns the groups that the agent was built with, and still belongs to. */
+  List<GroupEngine> configuredGroups() {
+    return configured.stream().filter(group -> !group.departure().hasLeft()).toList();
+  }
+
+  /** See {@link io.baton.agent.Agent#isBroken}. */
+  boolean isBroken() {
+    return errors().isBroken()
+        || read(c -> c.isClusterReplaced(clock().nanos()))
+        || groups.all().stream().map(GroupEngine::snapshot).anyMatch(RoleSnapshot::needsRestart);
   }
 
   GroupSubscriptions subscriptions() {
@@ -475,16 +488,16 @@ public final class AgentEngine {
     return local;
   }
 
-  public AgentClock clock() {
+  AgentClock clock() {
     return runtime.clock();
   }
 
-  public boolean isClosing() {
+  boolean isClosing() {
     return closeAction != null;
   }
 
   /** Returns whether either step of the shutdown has begun. */
-  public boolean isHandingOver() {
+  boolean isHandingOver() {
     return handover != null || isClosing();
   }
 
@@ -492,7 +505,7 @@ public final class AgentEngine {
    * Returns whether a wait that began at this {@link System#nanoTime} has delayed the shutdown for
    * too long.
    */
-  public boolean isWaitOverdue(long startNanos) {
+  boolean isWaitOverdue(long startNanos) {
     Handover begun = handover;
     long now = System.nanoTime();
     return begun != null
@@ -503,7 +516,7 @@ public final class AgentEngine {
     return core.isHandedOver();
   }
 
-  public synchronized Optional<String> problem() {
+  synchronized Optional<String> problem() {
     return errors().problem().or(effects.problems()::text);
   }
 
@@ -511,30 +524,20 @@ public final class AgentEngine {
     return errors()
         .problem()
         .map(text -> List.of(new AgentProblem(ProblemCode.UNAVAILABLE, text)))
-        .orElseGet(() -> effects.problems().list(this::notReadyCode));
+        .orElseGet(
+            () ->
+                effects
+                    .problems()
+                    .list(group -> groups.get(group).notReadyCode(), claimRejections()));
   }
 
-  private ProblemCode notReadyCode(String group) {
-    if (core.isRoleRefused(group)) {
-      return ProblemCode.PRECONDITION;
-    }
-    return groupRuntimes.get(group).settings().replicatedService() != null
-            && core.assignment(group).filter(each -> each.replication() == null).isPresent()
-        ? ProblemCode.GROUP_NOT_REPLICATED
-        : ProblemCode.NOT_READY;
+  private List<AgentProblem> claimRejections() {
+    return groups.all().stream()
+        .flatMap(group -> Stream.ofNullable(group.runtime().claimRejection()))
+        .toList();
   }
 
-  /** Returns why the agent cannot reach the cluster or join the group, if that is known. */
-  public synchronized Optional<AgentProblem> membershipProblem(String group) {
-    return effects.problems().ofMembership(group);
-  }
-
-  /** Records why the group's latest claim was rejected, or null if it was not. Takes no lock. */
-  public void claimResponded(String group, @Nullable AgentProblem rejection) {
-    effects.problems().claimResponded(group, rejection);
-  }
-
-  public InternalErrors errors() {
+  InternalErrors errors() {
     return runtime.errors();
   }
 
@@ -555,13 +558,8 @@ public final class AgentEngine {
   }
 
   /** See {@link AgentSettings#locksFailFast}. */
-  public boolean locksFailFast() {
+  boolean locksFailFast() {
     return locksFailFast;
-  }
-
-  /** See {@link AgentCore#outageNanos}. */
-  public synchronized long outageNanos(String group) {
-    return core.outageNanos(runtime.clock().reading(), group);
   }
 
   /** Returns whether no callback is running or pending for any current lease. */
@@ -582,14 +580,6 @@ public final class AgentEngine {
     return core.describeUnfinished();
   }
 
-  MemberHealth healthOf(String group) {
-    MemberHealth memberHealth = health.get(group);
-    if (memberHealth == null) {
-      throw new IllegalArgumentException("the agent does not belong to group " + group);
-    }
-    return memberHealth;
-  }
-
   // ------------------------------------------------------------------ shutdown
 
   /** Stops the checks and gives up the leases, but keeps the session. */
@@ -597,9 +587,9 @@ public final class AgentEngine {
     if (handover == null) {
       handover = new Handover(System.nanoTime(), interruptAfterNanos);
     }
-    health.values().forEach(MemberHealth::close);
+    groups.all().forEach(group -> group.health().close());
     drive((c, now) -> c.handOver(now, interruptAfterNanos));
-    groupRuntimes.all().forEach(groupRuntime -> groupRuntime.active().close());
+    groups.all().forEach(group -> group.runtime().active().close());
   }
 
   /**
@@ -611,7 +601,7 @@ public final class AgentEngine {
   void close(BiConsumer<AgentCore, AgentInstant> close) {
     closeAction = close;
     try {
-      health.values().forEach(MemberHealth::close);
+      groups.all().forEach(group -> group.health().close());
       drive(AgentCore::tick);
     } catch (RuntimeException | Error e) {
       runtime
@@ -621,7 +611,7 @@ public final class AgentEngine {
                   + " shutdown",
               e);
     }
-    groupRuntimes.all().forEach(groupRuntime -> groupRuntime.active().close());
+    groups.all().forEach(group -> group.runtime().active().close());
   }
 
   /**
@@ -632,11 +622,15 @@ public final class AgentEngine {
     alarm.setTo(Long.MAX_VALUE);
     synchronized (this) {
       stopped = true;
+      departing.forEach(group -> group.departure().done().complete(null));
     }
     housekeeping.execute(() -> runtime.leaderWatches().unsubscribe(hintListener));
     subscriptions.close();
     witness.close();
-    replicas.values().forEach(ReplicaDriver::close);
+    for (GroupEngine group : groups.all()) {
+      group.stop();
+      group.departure().done().complete(null);
+    }
     effects.stop();
     ports.close();
     meters.close();
@@ -670,23 +664,6 @@ public final class AgentEngine {
     }
 
     @Override
-    public void callbackReturned(
-        LeaseLifecycle lifecycle, CallbackType callback, @Nullable String error) {
-      AgentEngine.this.submitCallbackResult(
-          (c, now) ->
-              c.onCallbackReturned(
-                  now, lifecycle.group(), lifecycle.slot(), lifecycle.epoch(), callback, error));
-    }
-
-    @Override
-    public void stoppedByForce(LeaseLifecycle lifecycle, String reason) {
-      AgentEngine.this.submitCallbackResult(
-          (c, now) ->
-              c.onStoppedByForce(
-                  now, lifecycle.group(), lifecycle.slot(), lifecycle.epoch(), reason));
-    }
-
-    @Override
     public void extended(long number) {
       drive((c, now) -> c.onExtended(now, number));
     }
@@ -705,140 +682,65 @@ public final class AgentEngine {
       deferredActions.add(() -> effects.counters().renewals.record(latencyNanos));
     }
 
-    /** Called under the lock. The core has already updated its own readiness. */
-    @Override
-    public void membershipEnded(String group) {
-      GroupRuntime groupRuntime = groupRuntimes.get(group);
-      if (healthOf(group).hasResync()) {
-        healthOf(group).onMembershipEnded();
-        groupRuntime.readinessEvaluator(groupRuntime.readinessEvaluator().resyncing(true));
-      }
-    }
-
-    /**
-     * Called under the lock, so that no result of the old checks makes the member READY before the
-     * new checks have passed.
-     */
-    @Override
-    public void checksChanged(String group, List<CheckDefinition> checks) {
-      GroupRuntime groupRuntime = groupRuntimes.get(group);
-      healthOf(group).setSpecChecks(checks);
-      groupRuntime.readinessEvaluator(
-          healthOf(group).applyChecks(groupRuntime.readinessEvaluator()));
-    }
-
     @Override
     public void defer(Runnable action) {
       deferredActions.add(action);
     }
 
     @Override
-    public void evaluating(String group) {
-      agenda.mark(groupRuntimes.get(group));
-    }
-
-    /** Called under the lock, so that a promotion never starts with an older in-sync set. */
-    @Override
-    public void replicationAssigned(String group, @Nullable ReplicationView view) {
-      ReplicaDriver replica = replicas.get(group);
-      if (replica != null) {
-        replica.onView(view);
-        deferredActions.add(replica::publish);
-      }
+    public void evaluating(GroupEngine group) {
+      agenda.mark(group);
     }
 
     /**
-     * Called under the lock. The predecessors stay in the state directory until the last group has
-     * been joined.
+     * Called under the lock. The predecessors stay in the state directory until the last configured
+     * group has been joined.
      */
     @Override
-    public void groupJoined(String group) {
+    public void groupJoined(GroupEngine group) {
       if (accessWatch.isAwaitingPolicy()) {
         housekeeping.execute(accessWatch::poll);
       }
-      if (groupRuntimes.get(group).readinessEvaluator().resyncing()) {
-        healthOf(group).resync();
-      }
-      if (unjoined.remove(group) && unjoined.isEmpty() && directory != null) {
+      if (group.onJoined()
+          && unjoined > 0
+          && configured.contains(group)
+          && --unjoined == 0
+          && directory != null) {
         housekeeping.execute(directory::forgetPredecessors);
       }
     }
+
+    /** Called under the lock, so that the meters are gone before a new membership adds its own. */
+    @Override
+    public void groupLeft(GroupEngine group) {
+      group.departure().markLeft();
+      groups.remove(group);
+      agenda.remove(group);
+      departing.add(group);
+      housekeeping.execute(
+          () -> {
+            subscriptions.closeAllOf(group);
+            group.stop();
+            meters.remove(group);
+          });
+    }
   }
 
-  void updateReadiness(String group, UnaryOperator<ReadinessEvaluator> change) {
-    GroupRuntime groupRuntime = groupRuntimes.get(group);
-    drive(
-        (c, now) -> {
-          groupRuntime.readinessEvaluator(change.apply(groupRuntime.readinessEvaluator()));
-          ReadinessEvaluator.Result effective = groupRuntime.readinessEvaluator().evaluate();
-          c.setReadiness(now, group, effective.readiness(), effective.detail());
-        });
-  }
-
-  /** Takes the snapshot under the lock, so that an older one cannot overwrite a newer one. */
-  private void updateReplica(String group) {
-    GroupRuntime groupRuntime = groupRuntimes.get(group);
-    drive(
-        (c, now) -> {
-          ReplicaDriver.Snapshot replica = Objects.requireNonNull(replicas.get(group)).snapshot();
-          if (replica.failure() != null) {
-            c.fail(now, group, replica.failure());
-          }
-          groupRuntime.readinessEvaluator(
-              groupRuntime.readinessEvaluator().replica(replica.verdict()));
-          ReadinessEvaluator.Result effective = groupRuntime.readinessEvaluator().evaluate();
-          c.setReplica(now, group, replica.update(), effective.readiness(), effective.detail());
-        });
-  }
-
-  void position(String group, long position) {
-    ProgressRules.checkPosition(position);
-    drive((c, now) -> c.setProgress(now, group, groupRuntimes.get(group).updatePosition(position)));
-  }
-
-  void resyncing(String group, double done) {
-    ProgressRules.checkFraction(done);
-    int permille = (int) Math.round(done * PERMILLE_SCALE);
-    drive(
-        (c, now) ->
-            c.setProgress(now, group, groupRuntimes.get(group).updateResyncProgress(permille)));
-  }
-
-  /** Applies the results of health checks and resyncs to the member's readiness. */
-  private final class HealthListener implements MemberHealth.Listener {
-    private final String group;
-
-    HealthListener(String group) {
-      this.group = group;
+  /** Gives the HTTP endpoints the state of the agent's groups. */
+  private final class ProbedGroups implements RoleEndpoints.Groups {
+    @Override
+    public Set<String> names() {
+      return groups.names();
     }
 
     @Override
-    public void changed(UnaryOperator<ReadinessEvaluator> change) {
-      updateReadiness(group, change);
-    }
-
-    /**
-     * Compares the generation under the lock, because a membership can end, and outdate the resync,
-     * until the lock is held.
-     */
-    @Override
-    public void resynced(long generation) {
-      updateReadiness(
-          group,
-          evaluator ->
-              generation == healthOf(group).resyncGeneration()
-                  ? evaluator.resyncing(false)
-                  : evaluator);
+    public Optional<RoleSnapshot> snapshot(String group) {
+      return Optional.ofNullable(groups.find(group)).map(GroupEngine::snapshot);
     }
 
     @Override
-    public void done(double fraction) {
-      resyncing(group, fraction);
-    }
-
-    @Override
-    public void position(long position) {
-      AgentEngine.this.position(group, position);
+    public boolean isBroken() {
+      return AgentEngine.this.isBroken();
     }
   }
 }

@@ -11,7 +11,10 @@ import io.baton.metrics.MetricsPage;
 import io.baton.tls.Credentials;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -19,12 +22,15 @@ import java.util.function.Supplier;
 /**
  * Registers an agent's metrics, both on its own metrics page and in the service's registries. This
  * class references no Micrometer class, so it can be loaded without Micrometer. Guarded by its own
- * monitor, which the agent's threads acquire only at shutdown.
+ * monitor, which is never acquired under the agent's lock.
  *
  * <p>Micrometer is not shaded, because a shaded copy could not write to the service's registry.
  */
 public final class AgentMeters implements MetricsPage.Source {
-  private final AgentEngine engine;
+
+  /** The meters of each group, in all registries. */
+  private final Map<GroupEngine, List<MeterGroup>> groups = new LinkedHashMap<>();
+
   private final AgentCounters counters;
   private final Credentials credentials;
   private final IdentityHashMap<Object, MeterGroup> byRegistry = new IdentityHashMap<>();
@@ -32,8 +38,8 @@ public final class AgentMeters implements MetricsPage.Source {
   private Optional<MeterGroup> page = Optional.empty();
   private boolean closed;
 
-  AgentMeters(AgentEngine engine, AgentCounters counters, Credentials credentials) {
-    this.engine = engine;
+  AgentMeters(List<GroupEngine> configured, AgentCounters counters, Credentials credentials) {
+    configured.forEach(group -> groups.put(group, new ArrayList<>()));
     this.counters = counters;
     this.credentials = credentials;
   }
@@ -77,20 +83,41 @@ public final class AgentMeters implements MetricsPage.Source {
     byRegistry.clear();
   }
 
+  /** Registers the meters of a group that the running agent has joined. */
+  synchronized void add(GroupEngine group) {
+    groups.put(group, new ArrayList<>());
+    for (MeterGroup meters : byRegistry.values()) {
+      describeGroup(meters, group);
+    }
+    if (page.isPresent()) {
+      describeGroup(page.get(), group);
+    }
+  }
+
+  /** Removes all meters of a group that the agent has left. */
+  synchronized void remove(GroupEngine group) {
+    for (MeterGroup meters : Objects.requireNonNull(groups.remove(group))) {
+      meters.discard();
+    }
+  }
+
   private void describeAgent(MeterGroup meters) {
     meters.histogram(
         "baton_agent_renewal_seconds",
         "Time from sending a renewal until it is acknowledged.",
         HistogramBuckets.QUICK,
         counters.renewals);
-    for (GroupRuntime groupRuntime : engine.groupRuntimes().all()) {
-      String group = groupRuntime.settings().group();
-      MeterGroup member = meters.child("group", group, "member", groupRuntime.settings().member());
-      describeRole(member, groupRuntime, () -> engine.roleSnapshot(group));
-      describeChanges(member, counters.forGroup(group));
-      CertificateExpiryGauge.register(credentials, member);
-      describeCalls(meters.child("group", group), counters.forGroup(group));
-    }
+    groups.keySet().forEach(group -> describeGroup(meters, group));
+  }
+
+  private void describeGroup(MeterGroup meters, GroupEngine group) {
+    MeterGroup all = meters.child("group", group.name());
+    Objects.requireNonNull(groups.get(group)).add(all);
+    MeterGroup member = all.child("member", group.runtime().settings().member());
+    describeRole(member, group.runtime(), group::snapshot);
+    describeChanges(member, group.counters());
+    CertificateExpiryGauge.register(credentials, member);
+    describeCalls(all, group.counters());
   }
 
   private static void describeRole(

@@ -7,6 +7,7 @@ import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.port.PeerSettings;
 import io.baton.agent.internal.protocol.CoreConfig;
 import io.baton.agent.internal.protocol.ReportedLocation;
+import io.baton.agent.internal.settings.GroupDefaults;
 import io.baton.agent.internal.witness.WitnessSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The validated settings of an agent, as collected by its builder.
  *
  * @param endpoints the coordinators' addresses as host:port; empty in local mode
+ * @param defaults the settings of the groups that are joined later
  * @param stateDirectory the state directory, or null if there is none
  * @param detectDeadPredecessors whether the state directory may prove that earlier processes are
  *     dead
@@ -35,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 public record AgentSettings(
     List<String> endpoints,
     List<GroupSettings> groups,
+    GroupDefaults defaults,
     @Nullable Path stateDirectory,
     boolean detectDeadPredecessors,
     WitnessSettings witness,
@@ -89,6 +92,7 @@ public record AgentSettings(
             "m",
             listener,
             batched,
+            null,
             () -> true,
             "",
             Map.of(),
@@ -103,6 +107,7 @@ public record AgentSettings(
     return new AgentSettings(
         List.of(endpoint),
         List.of(member),
+        GroupDefaults.of(member.member()),
         null,
         true,
         WitnessSettings.DEFAULT,

@@ -66,11 +66,6 @@ final class AgentShutdown {
     shutdownHook = hook;
   }
 
-  /** Runs an action, which must not block, once the agent's resources have been freed. */
-  void whenClosed(Runnable action) {
-    var unused = freed.thenRun(action);
-  }
-
   /** Begins the shutdown, with the close timeout unless one has begun before. Does not wait. */
   void begin() {
     engine.close(choose(AgentCore::close, false));
@@ -101,7 +96,7 @@ final class AgentShutdown {
   }
 
   /** The caller's stages may block, and the runtime's pools may be gone. */
-  private static CompletableFuture<Void> onNewThread(CompletableFuture<Void> future) {
+  static CompletableFuture<Void> onNewThread(CompletableFuture<Void> future) {
     return future.thenRunAsync(
         () -> {}, new ThreadPerTaskExecutor(RuntimeThreads.named("baton-closed"), Runnable::run));
   }
@@ -124,7 +119,8 @@ final class AgentShutdown {
    */
   void close() {
     BiConsumer<AgentCore, AgentInstant> chosen = choose(AgentCore::close, false);
-    boolean wait = engine.groupRuntimes().all().stream().noneMatch(GroupRuntime::runsOnThisThread);
+    boolean wait =
+        engine.groups().all().stream().noneMatch(group -> group.runtime().runsOnThisThread());
     synchronized (engine) {
       wait &= !async;
       waitingThreads += wait ? 1 : 0;
@@ -201,9 +197,9 @@ final class AgentShutdown {
    */
   private boolean isOnlyExitPending() {
     boolean exits = false;
-    for (GroupRuntime groupRuntime : engine.groupRuntimes().all()) {
-      boolean exiting = groupRuntime.isExiting();
-      if (!exiting && !groupRuntime.isIdle()) {
+    for (GroupEngine group : engine.groups().all()) {
+      boolean exiting = group.runtime().isExiting();
+      if (!exiting && !group.runtime().isIdle()) {
         return false;
       }
       exits |= exiting;

@@ -29,8 +29,6 @@ import io.baton.agent.internal.transport.SessionTransport;
 import io.baton.metrics.DurationRecorder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -52,33 +50,25 @@ final class EffectDispatcher implements CoreEffects {
    * Receives the results of effects, and the core's notifications that the engine has to act on.
    */
   interface Inputs extends SessionStream.Receiver {
-    void callbackReturned(LeaseLifecycle lifecycle, CallbackType callback, @Nullable String error);
-
-    void stoppedByForce(LeaseLifecycle lifecycle, String reason);
-
     void keepAliveAcknowledged(long latencyNanos);
 
     void extended(long number);
 
-    void evaluating(String group);
+    void evaluating(GroupEngine group);
 
-    void groupJoined(String group);
+    void groupJoined(GroupEngine group);
 
-    void membershipEnded(String group);
+    void groupLeft(GroupEngine group);
 
     void promiseReceived(String group, long number, long promisedMillis);
-
-    void checksChanged(String group, List<CheckDefinition> checks);
-
-    void replicationAssigned(String group, @Nullable ReplicationView view);
 
     /** Runs an action once the agent's lock has been released. */
     void defer(Runnable action);
   }
 
   private final Inputs inputs;
-  private final GroupRuntimes groupRuntimes;
-  private final AgentCounters counters;
+  private final AgentGroups groups;
+  private final AgentCounters counters = new AgentCounters();
   private final AgentClock clock;
   private final SessionTransport transport;
   private final SerialExecutor outbox;
@@ -88,16 +78,14 @@ final class EffectDispatcher implements CoreEffects {
   private final EmergencyHook emergencyHook;
   private final AsyncLog log;
   private final List<LatestValueMailbox<List<ActiveMember>>> observers = new ArrayList<>();
-  private final Map<String, Consumer<List<String>>> jobListeners = new ConcurrentHashMap<>();
   private final ProblemReporter problems;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean gaveUp;
 
   EffectDispatcher(
-      Inputs inputs, GroupRuntimes groupRuntimes, SharedRuntime runtime, AgentSettings settings) {
+      Inputs inputs, AgentGroups groups, SharedRuntime runtime, AgentSettings settings) {
     this.inputs = inputs;
-    this.groupRuntimes = groupRuntimes;
-    this.counters = new AgentCounters(groupRuntimes.names());
+    this.groups = groups;
     this.clock = runtime.clock();
     this.outbox = new SerialExecutor(runtime.io(), runtime.log());
     this.transport =
@@ -196,17 +184,22 @@ final class EffectDispatcher implements CoreEffects {
    * first, and then records the call's duration.
    */
   private Consumer<@Nullable String> resultReceiver(LeaseLifecycle first, CallbackType callback) {
-    DurationRecorder calls = counters.forGroup(first.group()).callbackDurations(callback);
+    GroupEngine group = groups.get(first.group());
+    DurationRecorder calls = group.counters().callbackDurations(callback);
     long due = clock.nanos();
     return error -> {
       long elapsedNanos = clock.nanos() - due;
       String forced =
-          callback == CallbackType.ON_PASSIVE ? groupRuntime(first).forcedStopReason() : null;
-      if (forced == null) {
-        inputs.callbackReturned(first, callback, error);
-      } else {
-        inputs.stoppedByForce(first, forced);
-      }
+          callback == CallbackType.ON_PASSIVE ? group.runtime().forcedStopReason() : null;
+      group.submitCallbackResult(
+          (core, now) -> {
+            if (forced == null) {
+              core.onCallbackReturned(
+                  now, first.group(), first.slot(), first.epoch(), callback, error);
+            } else {
+              core.onStoppedByForce(now, first.group(), first.slot(), first.epoch(), forced);
+            }
+          });
       calls.record(elapsedNanos);
     };
   }
@@ -226,6 +219,16 @@ final class EffectDispatcher implements CoreEffects {
   @Override
   public boolean hasTasksInFlight(LeaseLifecycle lifecycle) {
     return groupRuntime(lifecycle).lease(lifecycle).hasTasksInFlight();
+  }
+
+  @Override
+  public boolean isSlotTaskRunning(LeaseLifecycle lifecycle) {
+    return groupRuntime(lifecycle).lease(lifecycle).slotTask() == HeldLease.SlotTask.RUNNING;
+  }
+
+  @Override
+  public long lastStartProgress(LeaseLifecycle lifecycle) {
+    return groupRuntime(lifecycle).lastStartProgress();
   }
 
   @Override
@@ -282,21 +285,18 @@ final class EffectDispatcher implements CoreEffects {
 
   @Override
   public void jobsRequested(String group, List<String> names) {
-    Consumer<List<String>> listener = jobListeners.get(group);
-    if (listener != null) {
-      inputs.defer(() -> listener.accept(names));
-    }
+    RunningGroup handle = groups.get(group).handle();
+    inputs.defer(() -> handle.onJobsRequested(names));
   }
 
-  /** Sets the receiver of a group's requested jobs, which must not block. Thread-safe. */
-  void observeRequestedJobs(String group, Consumer<List<String>> listener) {
-    jobListeners.put(group, listener);
-  }
-
+  /** A lease can still be granted, and end at once, in a group that the agent has left. */
   @Override
   public void phaseChanged(LeaseLifecycle lifecycle) {
-    groupRuntime(lifecycle).onPhaseChanged(lifecycle);
-    counters.forGroup(lifecycle.group()).recordPhaseChange(lifecycle);
+    GroupEngine group = groups.find(lifecycle.group());
+    if (group != null) {
+      group.runtime().onPhaseChanged(lifecycle);
+      group.counters().recordPhaseChange(lifecycle);
+    }
     if (lifecycle.phase() == LeaseLifecycle.Phase.STOPPED && lifecycle.forcedReason() != null) {
       log.warn(lifecycle + ": forced stop: " + lifecycle.forcedReason());
     } else if (lifecycle.phase() == LeaseLifecycle.Phase.STOPPING
@@ -311,7 +311,7 @@ final class EffectDispatcher implements CoreEffects {
   }
 
   private GroupRuntime groupRuntime(LeaseLifecycle lifecycle) {
-    return groupRuntimes.get(lifecycle.group());
+    return groups.get(lifecycle.group()).runtime();
   }
 
   // ------------------------------------------------------------------ notifications
@@ -327,33 +327,43 @@ final class EffectDispatcher implements CoreEffects {
 
   @Override
   public void evaluating(String group) {
-    inputs.evaluating(group);
+    inputs.evaluating(groups.get(group));
   }
 
   @Override
   public void groupJoined(String group) {
-    log.info("joined group " + group);
-    inputs.groupJoined(group);
+    GroupEngine joined = groups.find(group);
+    if (joined != null) {
+      log.info("joined group " + group);
+      inputs.groupJoined(joined);
+    }
+  }
+
+  @Override
+  public void groupLeft(String group) {
+    inputs.groupLeft(groups.get(group));
+    problems.forget(group);
+    log.info("left group " + group);
   }
 
   @Override
   public void membershipEnded(String group) {
-    inputs.membershipEnded(group);
+    groups.get(group).onMembershipEnded();
   }
 
   @Override
   public void checksChanged(String group, List<CheckDefinition> checks) {
-    inputs.checksChanged(group, checks);
+    groups.get(group).onChecksChanged(checks);
   }
 
   @Override
   public void replicationAssigned(String group, @Nullable ReplicationView view) {
-    inputs.replicationAssigned(group, view);
+    groups.get(group).onReplicationAssigned(view);
   }
 
   @Override
   public void viewChanged(String group, int slots, List<ActiveMember> active) {
-    groupRuntimes.get(group).updateView(slots, active);
+    groups.get(group).runtime().updateView(slots, active);
     for (LatestValueMailbox<List<ActiveMember>> observer : observers) {
       observer.changed(group, active);
     }
@@ -363,20 +373,27 @@ final class EffectDispatcher implements CoreEffects {
     LatestValueMailbox<List<ActiveMember>> mailbox =
         new LatestValueMailbox<>("an observer", observer::changed, observerExecutor, log);
     observers.add(mailbox);
-    for (String group : groupRuntimes.names()) {
-      mailbox.changed(group, groupRuntimes.get(group).membersView().active());
+    for (GroupEngine group : groups.all()) {
+      mailbox.changed(group.name(), group.runtime().membersView().active());
     }
   }
 
   @Override
   public void reportProblem(@Nullable String group, @Nullable AgentProblem problem) {
-    problems.report(group, problem);
+    if (group == null || groups.find(group) != null) {
+      problems.report(group, problem);
+    }
   }
 
   @Override
   public String leaseFailed(LeaseLifecycle lifecycle, String reason) {
     groupRuntime(lifecycle).recordFailure(reason);
     return reason;
+  }
+
+  @Override
+  public void retryFailed(LeaseLifecycle lifecycle, String reason) {
+    log.warn(lifecycle + ": the slot has failed again: " + reason);
   }
 
   ProblemReporter problems() {

@@ -21,7 +21,9 @@ public final class FloatingIpCheck {
   public static Optional<String> obstacle(Agent agent, String group) {
     return ((RunningAgent) agent)
         .engine()
-        .assignment(group)
+        .groups()
+        .get(group)
+        .assignment()
         .map(each -> Objects.requireNonNullElse(each.floatingIpObstacle(), UNSUPPORTED));
   }
 }

@@ -1,6 +1,7 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.ActiveMember;
+import io.baton.agent.AgentProblem;
 import io.baton.agent.AsyncShardListener;
 import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
@@ -30,7 +31,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +45,7 @@ final class GroupRuntime {
   private final AgentClock clock;
   private final CallbackDispatcher calls;
   private final Consumer<Runnable> deferred;
-  private final Supplier<MemberHealth> health;
+  private final MemberHealth health;
   private final Runnable tasksReturned;
   private final ActiveLeases active = new ActiveLeases();
   private final TaskGate gate = new TaskGate();
@@ -53,6 +53,9 @@ final class GroupRuntime {
   private final Map<LeaseLifecycle, HeldLease> leases = new HashMap<>();
   private final Map<Integer, HeldLease> heldLeases = new ConcurrentSkipListMap<>();
   private final Map<HeldLease, Boolean> notifiedLeases = new ConcurrentHashMap<>();
+  private Consumer<HeldLease> onAdmitted = lease -> {};
+  private volatile @Nullable StartingLeases lastStarted;
+  private volatile @Nullable AgentProblem claimRejection;
   private volatile boolean stuck;
   private String failure = "";
   private @Nullable Throwable cause;
@@ -64,7 +67,6 @@ final class GroupRuntime {
    * Creates the state of a group.
    *
    * @param deferred accepts actions to run once the agent's lock has been released
-   * @param health supplies the member's health checks; not called before the first lease starts
    * @param tasksReturned notifies the core that the last task of a lease that is being released has
    *     returned
    * @param replica the driver of the group's replicated service, or null if there is none
@@ -74,7 +76,7 @@ final class GroupRuntime {
       AgentClock clock,
       CallbackDispatcher calls,
       Consumer<Runnable> deferred,
-      Supplier<MemberHealth> health,
+      MemberHealth health,
       Runnable tasksReturned,
       @Nullable ReplicaDriver replica) {
     this.listener =
@@ -117,6 +119,7 @@ final class GroupRuntime {
         settings.site(),
         readinessEvaluator.evaluate().readiness(),
         settings.batched(),
+        settings.slotTask() != null,
         settings.health().resync() != null,
         settings.createGroup(),
         settings.rolloutTrial().toNanos());
@@ -233,6 +236,17 @@ final class GroupRuntime {
     run(new CallbackRun(() -> onPassive(ended, toNotify, cause), () -> true, onResult));
   }
 
+  /** See {@link StartingLeases#progressAt}. */
+  long lastStartProgress() {
+    StartingLeases last = lastStarted;
+    return last == null ? Long.MIN_VALUE : last.progressAt();
+  }
+
+  /** Sets what to do, possibly more than once, when an active lease admits work. */
+  void onAdmitted(Consumer<HeldLease> action) {
+    onAdmitted = action;
+  }
+
   private List<HeldLease> leases(List<LeaseLifecycle> lifecycles) {
     return lifecycles.stream().map(this::lease).toList();
   }
@@ -256,10 +270,12 @@ final class GroupRuntime {
     if (live.isEmpty()) {
       starting.get(0).assertHeld();
     }
+    StartingLeases observed = new StartingLeases(live, clock);
+    lastStarted = observed;
     live.forEach(lease -> notifiedLeases.put(lease, true));
-    CompletionStage<?> started = listener.onAssigned(List.copyOf(live));
+    CompletionStage<?> started = listener.onAssigned(observed);
     return started.thenCompose(
-        unused -> health.get().onActivated(() -> live.stream().allMatch(HeldLease::hasEnded)));
+        unused -> health.onActivated(() -> live.stream().allMatch(HeldLease::hasEnded)));
   }
 
   private CompletionStage<?> onPassive(List<HeldLease> ended, List<Lease> toNotify, Cause cause)
@@ -306,8 +322,22 @@ final class GroupRuntime {
   void recordFailure(String reason) {
     failure = reason;
     crashLoop.onFailure();
+    cause = lastThrown();
+  }
+
+  /** Returns the exception of the latest call, or null if there is none. */
+  @Nullable Throwable lastThrown() {
     CallbackRun last = calls.currentCall();
-    cause = last == null ? null : last.thrown();
+    return last == null ? null : last.thrown();
+  }
+
+  /** Returns why the group's latest claim was rejected, or null if it was not. Thread-safe. */
+  @Nullable AgentProblem claimRejection() {
+    return claimRejection;
+  }
+
+  void claimRejection(@Nullable AgentProblem rejection) {
+    claimRejection = rejection == null ? null : rejection.inGroup(settings.group());
   }
 
   /** Returns the exception that caused the given failure, or null if there is none. */
@@ -374,8 +404,7 @@ final class GroupRuntime {
    * Returns the reason if the latest call threw a {@link ForcedStopException}, and null otherwise.
    */
   @Nullable String forcedStopReason() {
-    CallbackRun last = calls.currentCall();
-    Throwable thrown = last == null ? null : last.thrown();
+    Throwable thrown = lastThrown();
     if (thrown instanceof CompletionException) {
       thrown = thrown.getCause();
     }
@@ -399,7 +428,7 @@ final class GroupRuntime {
       return;
     }
     admitWork(lifecycle);
-    deferred.accept(() -> health.get().onResumed(heldLeases::isEmpty));
+    deferred.accept(() -> health.onResumed(heldLeases::isEmpty));
   }
 
   /** Repeats the effects of a lease's latest change, which an error may have cut short. */
@@ -417,6 +446,7 @@ final class GroupRuntime {
     heldLeases.put(lifecycle.slot(), lease);
     if (lifecycle.phase() == LeaseLifecycle.Phase.ACTIVE) {
       active.add(lease);
+      onAdmitted.accept(lease);
     }
   }
 
@@ -425,7 +455,7 @@ final class GroupRuntime {
     active.remove(lease);
     deferred.accept(() -> gate.interruptEndless(lease));
     if (heldLeases.isEmpty()) {
-      deferred.accept(() -> health.get().onDeactivated(heldLeases::isEmpty));
+      deferred.accept(() -> health.onDeactivated(heldLeases::isEmpty));
     }
   }
 
@@ -438,7 +468,7 @@ final class GroupRuntime {
       }
       case ACTIVE -> {
         if (!lifecycle.isReleaseRequested()) {
-          active.add(lease(lifecycle));
+          admitWork(lifecycle);
         }
       }
       case STOPPING -> stopAdmittingWork(lease(lifecycle));

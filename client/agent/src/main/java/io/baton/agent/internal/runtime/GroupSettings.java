@@ -1,5 +1,6 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.agent.ActiveTask;
 import io.baton.agent.AsyncShardListener;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.health.HealthSettings;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The validated settings of one of an agent's groups, as collected by the builder.
  *
  * @param batched whether the listener takes several leases in one call
+ * @param slotTask the task to run for each slot, or null
  * @param ownershipCondition must be true for the member to own the slots of its leases
  * @param managed whether the program set SYNCING explicitly, and so manages readiness itself
  * @param replicatedService the service whose data the members replicate, or null
@@ -24,6 +26,7 @@ public record GroupSettings(
     String member,
     AsyncShardListener listener,
     boolean batched,
+    @Nullable ActiveTask slotTask,
     BooleanSupplier ownershipCondition,
     String address,
     Map<String, String> metadata,

@@ -26,6 +26,7 @@ final class GroupSubscriptions implements WatchOwner {
   /** The watches of local mode, each with the action that brings it up to date. */
   private final Map<GroupWatch, Runnable> local = new ConcurrentHashMap<>();
 
+  private final Map<GroupWatch, GroupEngine> groups = new ConcurrentHashMap<>();
   private volatile String clusterId = "";
   private volatile boolean suspended;
   private volatile boolean closed;
@@ -36,29 +37,38 @@ final class GroupSubscriptions implements WatchOwner {
   }
 
   /** Opens a watch. This may load classes, so the caller must not hold the agent's lock. */
-  GroupWatch open(String group, List<String> coordinators, Consumer<GroupUpdate> subscriber) {
-    requireOpen();
+  GroupWatch open(GroupEngine group, List<String> coordinators, Consumer<GroupUpdate> subscriber) {
+    requireOpen(group);
     RunningGroupWatch watch =
         RunningGroupWatch.ownedBy(
-            this, new WatchSettings(coordinators, group, snapshot -> {}, subscriber, runtime));
+            this,
+            new WatchSettings(coordinators, group.name(), snapshot -> {}, subscriber, runtime));
     remote.put(watch, watch);
+    groups.put(watch, group);
     watch.followOwner();
-    if (closed) {
+    if (closed || group.departure().hasLeft()) {
       watch.close();
     }
     return watch;
   }
 
   /** Opens a watch in local mode. Called under the agent's lock. */
-  GroupWatch openLocal(GroupRuntime group, Consumer<GroupUpdate> subscriber) {
-    requireOpen();
-    String name = group.settings().group();
+  GroupWatch openLocal(GroupEngine group, Consumer<GroupUpdate> subscriber) {
+    requireOpen(group);
+    String name = group.name();
     LatestValueMailbox<Runnable> calls =
         new LatestValueMailbox<>(
             "a listener", (unused, call) -> call.run(), runtime.observers(), runtime.log());
     SingleMemberWatch watch =
         new SingleMemberWatch(name, subscriber, call -> calls.changed(name, call), this::onClosed);
-    Runnable update = () -> watch.update(memberOf(group), group.membersView().active());
+    GroupRuntime state = group.runtime();
+    Runnable update =
+        () ->
+            watch.update(
+                memberOf(state),
+                Math.max(1, state.membersView().slots()),
+                state.membersView().active());
+    groups.put(watch, group);
     local.put(watch, update);
     update.run();
     return watch;
@@ -78,9 +88,10 @@ final class GroupSubscriptions implements WatchOwner {
         settings.site().zone());
   }
 
-  private void requireOpen() {
-    if (closed) {
-      throw new IllegalStateException("the agent is closed");
+  private void requireOpen(GroupEngine group) {
+    if (closed || group.departure().hasLeft()) {
+      throw new IllegalStateException(
+          closed ? "the agent is closed" : "the agent has left group " + group.name());
     }
   }
 
@@ -116,11 +127,20 @@ final class GroupSubscriptions implements WatchOwner {
   public void onClosed(GroupWatch watch) {
     remote.remove(watch);
     local.remove(watch);
+    groups.remove(watch);
+  }
+
+  void closeAllOf(GroupEngine left) {
+    groups.forEach(
+        (watch, group) -> {
+          if (group == left) {
+            watch.close();
+          }
+        });
   }
 
   void close() {
     closed = true;
-    remote.keySet().forEach(GroupWatch::close);
-    local.keySet().forEach(GroupWatch::close);
+    groups.keySet().forEach(GroupWatch::close);
   }
 }

@@ -11,7 +11,9 @@ public record GroupTimes(Duration ttl, Duration promoteDeadline, Duration demote
   public static Optional<GroupTimes> of(Agent agent, String group) {
     return ((RunningAgent) agent)
         .engine()
-        .assignment(group)
+        .groups()
+        .get(group)
+        .assignment()
         .map(Assignment::timing)
         .map(
             each ->

@@ -13,6 +13,16 @@ final class HeldLease implements Lease {
   private final AgentClock clock;
   private final AtomicInteger tasksInFlight = new AtomicInteger();
 
+  /** Guarded by the agent's lock. */
+  private SlotTask slotTask = SlotTask.NONE;
+
+  /** The state of the thread that {@link SlotTasks} runs for this lease. */
+  enum SlotTask {
+    NONE,
+    RUNNING,
+    RETURNED
+  }
+
   HeldLease(LeaseLifecycle lifecycle, AgentClock clock) {
     this.lifecycle = lifecycle;
     this.clock = clock;
@@ -100,6 +110,18 @@ final class HeldLease implements Lease {
   /** Uncounts a task, and returns whether a release may have been waiting for this task alone. */
   boolean taskEnded() {
     return tasksInFlight.decrementAndGet() == 0 && lifecycle.isReleaseRequested();
+  }
+
+  LeaseLifecycle lifecycle() {
+    return lifecycle;
+  }
+
+  SlotTask slotTask() {
+    return slotTask;
+  }
+
+  void slotTask(SlotTask next) {
+    slotTask = next;
   }
 
   boolean hasTasksInFlight() {

@@ -81,7 +81,7 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
     deliver(
         engine,
         new InboundMessage.Ack(SESSION, 1, 1, List.of(covered), new Ticket(1, 1, 2 * TTL_MILLIS)));
-    CallbackRun onActive = engine.groupRuntimes().get(GROUP).calls().currentCall();
+    CallbackRun onActive = engine.groups().get(GROUP).runtime().calls().currentCall();
     if (onActive != null) {
       onActive.run();
     }

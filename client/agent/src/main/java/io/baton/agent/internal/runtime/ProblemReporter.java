@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks the problems that prevent an agent from working, or its members from becoming active. A
  * problem is visible to queries immediately. It is logged once at WARN, and its resolution is
- * logged too. Called under the agent's lock, except for {@link #claimResponded}.
+ * logged too. Called under the agent's lock.
  */
 final class ProblemReporter {
   /** How long a member may be not ready yet, or drained, before that is logged. */
@@ -29,7 +28,6 @@ final class ProblemReporter {
 
   private final AsyncLog log;
   private final Map<String, AgentProblem> rejections = new HashMap<>();
-  private final Map<String, AgentProblem> claimRejections = new ConcurrentHashMap<>();
   private final Map<String, Problem> groupProblems = new LinkedHashMap<>();
   private @Nullable AgentProblem agentProblem;
 
@@ -66,9 +64,10 @@ final class ProblemReporter {
     }
   }
 
-  /** Records why the group's latest claim was rejected, or null if it was not. */
-  void claimResponded(String group, @Nullable AgentProblem rejection) {
-    set(claimRejections, group, rejection);
+  /** Drops the problems of a group that the agent has left. */
+  void forget(String group) {
+    rejections.remove(group);
+    groupProblems.remove(group);
   }
 
   private static void set(
@@ -157,7 +156,8 @@ final class ProblemReporter {
    *
    * @param notReady returns the code for a group whose member has joined, but is not ready
    */
-  List<AgentProblem> list(Function<String, ProblemCode> notReady) {
+  List<AgentProblem> list(
+      Function<String, ProblemCode> notReady, List<AgentProblem> claimRejections) {
     if (agentProblem != null) {
       return List.of(agentProblem);
     }
@@ -167,7 +167,7 @@ final class ProblemReporter {
             all.add(
                 rejections.getOrDefault(
                     group, new AgentProblem(notReady.apply(group), group, "", problem.text))));
-    all.addAll(claimRejections.values());
+    all.addAll(claimRejections);
     return List.copyOf(all);
   }
 

@@ -3,25 +3,32 @@ package io.baton.agent.internal.runtime;
 import io.baton.agent.ActiveObserver;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentProblem;
+import io.baton.agent.GroupBuilder;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.internal.identity.StateDirectory;
 import io.baton.agent.internal.port.RoleSnapshot;
+import io.baton.agent.internal.settings.GroupDefaults;
+import io.baton.agent.internal.settings.GroupDefinition;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link Agent} by delegating to an {@link AgentEngine}. */
 public final class RunningAgent extends AbstractAgent {
   private final AgentEngine engine;
   private final AgentShutdown shutdown;
-  private final Map<String, GroupHandle> handles = new ConcurrentHashMap<>();
+  private final GroupDefaults defaults;
 
-  private RunningAgent(AgentEngine engine, AgentShutdown shutdown) {
+  /** The name of the only group that the agent was built with, or null. */
+  private final @Nullable String mainGroup;
+
+  private RunningAgent(AgentEngine engine, AgentShutdown shutdown, AgentSettings settings) {
+    this.defaults = settings.defaults();
+    this.mainGroup = settings.groups().size() == 1 ? settings.groups().get(0).group() : null;
     this.engine = engine;
     this.shutdown = shutdown;
   }
@@ -40,7 +47,8 @@ public final class RunningAgent extends AbstractAgent {
     try {
       SharedRuntime runtime = shared;
       if (runtime == null) {
-        runtime = own = new SharedRuntime(Math.max(4, settings.groups().size() + 1));
+        // The calls of a group run one at a time, so the number of groups limits the threads.
+        runtime = own = new SharedRuntime(Integer.MAX_VALUE);
       }
       return start(settings, runtime, directory);
     } catch (RuntimeException | Error e) {
@@ -65,7 +73,7 @@ public final class RunningAgent extends AbstractAgent {
         shutdown.registerShutdownHook();
       }
       // Initializes the probes' classes, which would fail for good if the heap were full later.
-      boolean unused = engine.roleSnapshot(settings.groups().get(0).group()).needsRestart();
+      boolean unused = engine.isBroken();
       engine.start();
     } catch (RuntimeException | Error e) {
       engine.stop();
@@ -84,7 +92,7 @@ public final class RunningAgent extends AbstractAgent {
           .log()
           .info("the agent's threads are daemon threads, so they do not keep the process alive");
     }
-    return new RunningAgent(engine, shutdown);
+    return new RunningAgent(engine, shutdown, settings);
   }
 
   AgentEngine engine() {
@@ -93,13 +101,23 @@ public final class RunningAgent extends AbstractAgent {
 
   @Override
   public Set<String> groups() {
-    return engine.groupRuntimes().names();
+    return engine.groups().names();
   }
 
   @Override
   public GroupHandle group(String name) {
-    GroupRuntime runtime = engine.groupRuntimes().get(name);
-    return handles.computeIfAbsent(name, unused -> new RunningGroup(engine, shutdown, runtime));
+    return engine.groups().get(name).handle();
+  }
+
+  @Override
+  public GroupHandle group() {
+    GroupEngine main = mainGroup == null ? null : engine.groups().find(mainGroup);
+    return main == null ? super.group() : main.handle();
+  }
+
+  @Override
+  public GroupHandle join(String name, Consumer<GroupBuilder> settings) {
+    return engine.join(GroupDefinition.configure(name, settings, defaults)).handle();
   }
 
   @Override
@@ -116,13 +134,14 @@ public final class RunningAgent extends AbstractAgent {
 
   @Override
   public boolean isBroken() {
-    return engine.errors().isBroken()
-        || groups().stream().map(engine::roleSnapshot).anyMatch(RoleSnapshot::needsRestart);
+    return engine.isBroken();
   }
 
   @Override
   public boolean isRolloutBlocked() {
-    return groups().stream().map(engine::roleSnapshot).anyMatch(RoleSnapshot::isRolloutBlocked);
+    return engine.configuredGroups().stream()
+        .map(GroupEngine::snapshot)
+        .anyMatch(RoleSnapshot::isRolloutBlocked);
   }
 
   @Override

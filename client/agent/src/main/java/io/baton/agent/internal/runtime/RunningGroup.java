@@ -10,6 +10,7 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.job.GroupJobs;
 import io.baton.agent.internal.lock.ClusterJobStore;
 import io.baton.agent.internal.lock.GroupLocks;
+import io.baton.agent.internal.protocol.GroupMembership;
 import io.baton.agent.job.Jobs;
 import io.baton.agent.lock.Locks;
 import io.baton.agent.watch.GroupUpdate;
@@ -18,25 +19,30 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link GroupHandle} by delegating to an {@link AgentEngine}. Thread-safe. */
 final class RunningGroup implements GroupHandle {
+  /** How long a second {@link #leave} waits for the coordinators to confirm the first. */
+  private static final long CONFIRMATION_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
   private final AgentEngine engine;
-  private final AgentShutdown shutdown;
+  private final GroupEngine group;
   private final GroupRuntime runtime;
   private final String name;
   private @Nullable Locks locks;
-  private @Nullable Jobs jobs;
+  private volatile @Nullable GroupJobs jobs;
+  private boolean jobsStopped;
   private volatile boolean roleIsUsed;
 
-  RunningGroup(AgentEngine engine, AgentShutdown shutdown, GroupRuntime runtime) {
+  RunningGroup(AgentEngine engine, GroupEngine group) {
     this.engine = engine;
-    this.shutdown = shutdown;
-    this.runtime = runtime;
-    this.name = runtime.settings().group();
+    this.group = group;
+    this.runtime = group.runtime();
+    this.name = group.name();
   }
 
   @Override
@@ -46,12 +52,13 @@ final class RunningGroup implements GroupHandle {
 
   @Override
   public Duration demoteDeadline() {
-    return Duration.ofNanos(engine.demoteNanos(name));
+    return Duration.ofNanos(
+        group.read(core -> core.demoteNanos(name), GroupMembership.DEFAULT_DEMOTE_NANOS));
   }
 
   @Override
   public boolean isDrained() {
-    return engine.isDrained(name);
+    return group.read(core -> core.isDrained(name), false);
   }
 
   @Override
@@ -63,7 +70,7 @@ final class RunningGroup implements GroupHandle {
   /** Gives up a lease that the declared mode forbids, before the caller can work under it. */
   private void useRole() {
     if (runtime.settings().role().singleActive() && !roleIsUsed) {
-      engine.drive((c, now) -> c.requireSingleActive(now, name));
+      group.drive((c, now) -> c.requireSingleActive(now, name));
       roleIsUsed = true;
     }
   }
@@ -122,7 +129,7 @@ final class RunningGroup implements GroupHandle {
             runtime,
             engine.log(),
             (lease, failed, detail) ->
-                engine.drive((c, now) -> c.resign(now, name, lease.epoch(), failed, detail)))
+                group.drive((c, now) -> c.resign(now, name, lease.epoch(), failed, detail)))
         .run(name, task);
   }
 
@@ -139,12 +146,12 @@ final class RunningGroup implements GroupHandle {
 
   @Override
   public void resign(String reason) {
-    engine.drive((c, now) -> c.resign(now, name, false, reason));
+    group.drive((c, now) -> c.resign(now, name, false, reason));
   }
 
   @Override
   public void fail(String reason) {
-    engine.drive((c, now) -> c.fail(now, name, reason));
+    group.drive((c, now) -> c.fail(now, name, reason));
   }
 
   @Override
@@ -153,41 +160,59 @@ final class RunningGroup implements GroupHandle {
       useRole();
     }
     String reported = runtime.settings().reasonFor(readiness, reason);
-    engine.updateReadiness(name, evaluator -> evaluator.serviceReadiness(readiness, reported));
+    group.updateReadiness(evaluator -> evaluator.serviceReadiness(readiness, reported));
   }
 
   @Override
   public void progress(String loop) {
-    engine.healthOf(name).recordHeartbeat(loop);
+    group.health().recordHeartbeat(loop);
   }
 
   @Override
   public void position(long position) {
-    engine.position(name, position);
+    group.position(position);
   }
 
   @Override
   public void resyncing(double fraction) {
-    engine.resyncing(name, fraction);
+    group.resyncing(fraction);
   }
 
   @Override
   public synchronized Locks locks() {
     if (locks == null) {
-      locks = new GroupLocks(engine, name);
+      locks = new GroupLocks(group);
     }
     return locks;
   }
 
   @Override
   public synchronized Jobs jobs() {
-    if (jobs == null) {
-      GroupJobs created = new GroupJobs(new ClusterJobStore(engine, name), engine.errors());
-      engine.effects().observeRequestedJobs(name, created::onRequested);
-      shutdown.whenClosed(created::shutDown);
-      jobs = created;
+    GroupJobs existing = jobs;
+    if (existing != null) {
+      return existing;
     }
-    return jobs;
+    GroupJobs created = new GroupJobs(new ClusterJobStore(group), engine.errors());
+    if (jobsStopped) {
+      created.shutDown();
+    }
+    jobs = created;
+    return created;
+  }
+
+  /** Wakes the jobs that have a run waiting to be claimed. Does not block. */
+  void onJobsRequested(List<String> names) {
+    GroupJobs existing = jobs;
+    if (existing != null) {
+      existing.onRequested(names);
+    }
+  }
+
+  synchronized void stopJobs() {
+    jobsStopped = true;
+    if (jobs != null) {
+      jobs.shutDown();
+    }
   }
 
   @Override
@@ -196,11 +221,42 @@ final class RunningGroup implements GroupHandle {
     List<String> coordinators;
     synchronized (engine) {
       if (engine.isLocal()) {
-        return engine.subscriptions().openLocal(runtime, subscriber);
+        return engine.subscriptions().openLocal(group, subscriber);
       }
       coordinators = engine.coordinators();
     }
-    return engine.subscriptions().open(name, coordinators, subscriber);
+    return engine.subscriptions().open(group, coordinators, subscriber);
+  }
+
+  @Override
+  public void leave() {
+    beginLeaving();
+    long timeoutNanos =
+        group.driveAndGet(
+            (core, now) -> core.leaveAsIfClosing(now, name), CONFIRMATION_TIMEOUT_NANOS);
+    if (!runtime.runsOnThisThread() && !group.departure().await(timeoutNanos)) {
+      engine
+          .log()
+          .warn(
+              "leaving group "
+                  + name
+                  + " takes longer than the close timeout; its leases and locks"
+                  + " are renewed until their work has stopped");
+    }
+  }
+
+  @Override
+  public CompletableFuture<Void> leaveAsync(Duration interruptAfter) {
+    long nanos = AgentSettings.nanos(interruptAfter);
+    beginLeaving();
+    group.drive((core, now) -> core.leave(now, name, nanos));
+    return AgentShutdown.onNewThread(group.departure().done());
+  }
+
+  private void beginLeaving() {
+    group.departure().begin();
+    group.health().close();
+    runtime.active().close();
   }
 
   @Override

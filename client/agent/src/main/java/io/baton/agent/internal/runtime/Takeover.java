@@ -14,18 +14,18 @@ import java.time.Duration;
  * {@link #confirmAfter} before the member becomes READY. Both outlast leases and memberships.
  */
 public final class Takeover {
-  private final AgentEngine engine;
+  private final GroupEngine engine;
   private final String group;
   private final CrashLoop crashLoop;
 
-  private Takeover(AgentEngine engine, String group) {
+  private Takeover(GroupEngine engine) {
     this.engine = engine;
-    this.group = group;
-    this.crashLoop = engine.groupRuntimes().get(group).crashLoop();
+    this.group = engine.name();
+    this.crashLoop = engine.runtime().crashLoop();
   }
 
   public static Takeover of(Agent agent, String group) {
-    return new Takeover(((RunningAgent) agent).engine(), group);
+    return new Takeover(((RunningAgent) agent).engine().groups().get(group));
   }
 
   /** Reports ROLE_NOT_REQUESTED or CANNOT_START, in place of any earlier obstacle. */
@@ -67,7 +67,7 @@ public final class Takeover {
    */
   public boolean isOnTrial() {
     return engine
-        .assignment(group)
+        .assignment()
         .filter(
             each ->
                 !each.leases().isEmpty()
@@ -78,6 +78,6 @@ public final class Takeover {
 
   /** Returns whether the group is known to have health checks. */
   public boolean hasChecks() {
-    return engine.assignment(group).filter(each -> !each.checks().isEmpty()).isPresent();
+    return engine.assignment().filter(each -> !each.checks().isEmpty()).isPresent();
   }
 }

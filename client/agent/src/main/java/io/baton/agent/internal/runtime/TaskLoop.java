@@ -78,7 +78,7 @@ final class TaskLoop {
    * Returns whether the exception is a failure. An interrupt and a {@link NotActiveException} are
    * the expected ways for a task to stop.
    */
-  private static boolean isFailure(Throwable thrown) {
+  static boolean isFailure(Throwable thrown) {
     return !(thrown instanceof InterruptedException) && !(thrown instanceof NotActiveException);
   }
 

@@ -8,7 +8,7 @@ public final class Vacancies {
 
   /** Returns whether the group is known to have a slot that no other member holds. */
   public static boolean existIn(Agent agent, String group) {
-    GroupRuntime runtime = ((RunningAgent) agent).engine().groupRuntimes().get(group);
+    GroupRuntime runtime = ((RunningAgent) agent).engine().groups().get(group).runtime();
     return runtime.membersView().hasSlotFor(runtime.settings().member());
   }
 }

@@ -44,15 +44,14 @@ final class WitnessLink {
     if (secret == null) {
       return;
     }
-    GroupSettings first = settings.groups().get(0);
+    String subject =
+        settings.groups().stream()
+            .findFirst()
+            .map(first -> "member " + first.member() + " of group " + first.group())
+            .orElse("member " + settings.defaults().member());
     CrashWitnesses started =
         CrashWitnesses.start(
-            settings.witness(),
-            secret,
-            "member " + first.member() + " of group " + first.group(),
-            settings.stateDirectory(),
-            socket,
-            runtime.log());
+            settings.witness(), secret, subject, settings.stateDirectory(), socket, runtime.log());
     if (started != null) {
       witnesses = started;
       updates =
@@ -65,18 +64,20 @@ final class WitnessLink {
   }
 
   /** Passes on changes of the coordinators. Called under the engine's lock. */
-  void afterInput(AgentCore core, Set<String> coordinators) {
+  void afterInput(AgentCore core, Set<String> coordinators, AgentGroups groups) {
     LatestValueMailbox<Set<String>> mailbox = updates;
     if (mailbox == null || !core.isConnected()) {
       return;
     }
-    String group = settings.groups().get(0).group();
     if (!coordinators.equals(published)) {
       published = coordinators;
-      mailbox.changed(group, coordinators);
+      mailbox.changed("", coordinators);
     }
     if (!levelChecked && settings.witness().startsProcess()) {
-      core.assignment(group).ifPresent(this::checkLevel);
+      groups.all().stream()
+          .findFirst()
+          .flatMap(GroupEngine::assignment)
+          .ifPresent(this::checkLevel);
     }
   }
 

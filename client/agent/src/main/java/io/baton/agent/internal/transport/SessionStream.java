@@ -106,6 +106,7 @@ public final class SessionStream {
 
   private final class Listener extends ClientCall.Listener<CoordinatorMessage> {
     private final Receiver receiver;
+    private final HolderViews views = new HolderViews();
 
     Listener(Receiver receiver) {
       this.receiver = receiver;
@@ -121,7 +122,7 @@ public final class SessionStream {
       if (message.hasWelcome()) {
         cluster = message.getWelcome().getClusterId();
       }
-      InboundMessage inbound = InboundCodec.message(message);
+      InboundMessage inbound = views.decode(message);
       if (inbound != null) {
         receiver.received(number, inbound);
       }

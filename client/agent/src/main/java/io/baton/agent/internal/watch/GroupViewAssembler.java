@@ -10,22 +10,32 @@ import io.baton.proto.v1.GroupOutline;
 import io.baton.proto.v1.PresentMember;
 import io.baton.proto.v1.WatchGroupResponse;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
 
 /**
  * Builds the view of a group from a coordinator's watch messages. The messages of an incomplete
  * update are buffered until its last one arrives, so a stream that breaks midway leaves the last
- * complete view intact. Not thread-safe.
+ * complete view intact. Successive views share what has not changed, so the cost of an update does
+ * not grow with the group. Not thread-safe.
  */
 final class GroupViewAssembler {
   private final String group;
   private final List<WatchGroupResponse> buffered = new ArrayList<>();
-  private final TreeMap<Integer, ActiveSlot> actives = new TreeMap<>();
-  private final TreeMap<String, PresentMember> members = new TreeMap<>();
+  private final Map<Integer, ActiveSlot> leases = new HashMap<>();
+  private final Map<String, Set<Integer>> slotsByMember = new HashMap<>();
+  private TreePMap<String, GroupMember> members = TreePMap.empty();
+  private TreePMap<String, Long> joinRevisions = TreePMap.empty();
+  private TreePMap<Integer, ActiveMember> actives = TreePMap.empty();
+  private TreePMap<Integer, ActiveMember> releasing = TreePMap.empty();
+  private Set<String> touchedMembers = new HashSet<>();
+  private Set<Integer> touchedSlots = new HashSet<>();
   private @Nullable GroupOutline outline;
   private long revision;
 
@@ -83,55 +93,89 @@ final class GroupViewAssembler {
       outline = changes.getGroup();
     }
     put(changes.getActivesList(), changes.getMembersList());
-    changes.getFreeSlotsList().forEach(actives::remove);
-    changes.getGoneMembersList().forEach(members::remove);
+    changes.getFreeSlotsList().forEach(this::free);
+    changes.getGoneMembersList().forEach(this::remove);
   }
 
   private void clear() {
     outline = null;
-    actives.clear();
-    members.clear();
+    List.copyOf(leases.keySet()).forEach(this::free);
+    members.keySet().forEach(this::remove);
   }
 
   private void put(List<ActiveSlot> slots, List<PresentMember> present) {
-    slots.forEach(slot -> actives.put(slot.getSlot(), slot));
-    present.forEach(member -> members.put(member.getId(), member));
-  }
-
-  GroupSnapshot snapshot() {
-    TreeMap<Integer, ActiveMember> active = new TreeMap<>();
-    TreeMap<Integer, ActiveMember> releasing = new TreeMap<>();
-    for (ActiveSlot slot : actives.values()) {
-      PresentMember holder = members.get(slot.getMember());
-      if (holder == null || holder.getJoinRevision() != slot.getJoinRevision()) {
-        continue;
-      }
-      if (!slot.getRevoked()) {
-        active.put(slot.getSlot(), active(slot, holder));
-      } else if (slot.getReleasing()) {
-        releasing.put(slot.getSlot(), active(slot, holder));
-      }
+    for (ActiveSlot slot : slots) {
+      free(slot.getSlot());
+      leases.put(slot.getSlot(), slot);
+      slotsByMember.computeIfAbsent(slot.getMember(), first -> new HashSet<>()).add(slot.getSlot());
     }
-    TreeMap<String, GroupMember> present = new TreeMap<>();
-    members.forEach((id, member) -> present.put(id, member(member)));
+    for (PresentMember member : present) {
+      members = members.plus(member.getId(), member(member));
+      joinRevisions = joinRevisions.plus(member.getId(), member.getJoinRevision());
+      touch(member.getId());
+    }
+  }
+
+  private void free(int slot) {
+    ActiveSlot lease = leases.remove(slot);
+    if (lease != null) {
+      slotsByMember.computeIfPresent(
+          lease.getMember(), (id, slots) -> slots.remove(slot) && slots.isEmpty() ? null : slots);
+    }
+    touchedSlots.add(slot);
+  }
+
+  private void remove(String member) {
+    members = members.minus(member);
+    joinRevisions = joinRevisions.minus(member);
+    touch(member);
+  }
+
+  private void touch(String member) {
+    touchedMembers.add(member);
+    touchedSlots.addAll(slotsByMember.getOrDefault(member, Set.of()));
+  }
+
+  /** Returns the last complete view, with what was touched since the previous call. */
+  AssembledView takeView() {
+    touchedSlots.forEach(this::updateHolder);
     int slots = outline == null ? 0 : outline.getSlots();
-    return new GroupSnapshot(group, revision, outline != null, slots, active, present, releasing);
+    AssembledView view =
+        new AssembledView(
+            new GroupSnapshot(group, revision, outline != null, slots, actives, members, releasing),
+            joinRevisions,
+            touchedMembers,
+            touchedSlots);
+    touchedMembers = new HashSet<>();
+    touchedSlots = new HashSet<>();
+    return view;
   }
 
-  /** Returns the revision at which each member of the snapshot joined. */
-  Map<String, Long> joinRevisions() {
-    return members.values().stream()
-        .collect(
-            Collectors.toUnmodifiableMap(PresentMember::getId, PresentMember::getJoinRevision));
+  /** A lease can outlast its membership, and then has no holder in the view. */
+  private void updateHolder(int slot) {
+    actives = actives.minus(slot);
+    releasing = releasing.minus(slot);
+    ActiveSlot lease = leases.get(slot);
+    GroupMember holder = lease == null ? null : members.get(lease.getMember());
+    if (lease == null
+        || holder == null
+        || !Objects.equals(joinRevisions.get(holder.id()), lease.getJoinRevision())) {
+      return;
+    }
+    if (!lease.getRevoked()) {
+      actives = actives.plus(slot, active(lease, holder));
+    } else if (lease.getReleasing()) {
+      releasing = releasing.plus(slot, active(lease, holder));
+    }
   }
 
-  private static ActiveMember active(ActiveSlot slot, PresentMember holder) {
+  private static ActiveMember active(ActiveSlot slot, GroupMember holder) {
     return new ActiveMember(
         slot.getSlot(),
         slot.getEpoch(),
         slot.getMember(),
-        holder.getAddress(),
-        holder.getMetadataMap(),
+        holder.address(),
+        holder.metadata(),
         slot.getStarted());
   }
 

@@ -33,13 +33,12 @@ import org.jspecify.annotations.Nullable;
  * Implements {@link GroupWatch} with one stream at a time, to any coordinator.
  *
  * <p>The watch moves to the next coordinator if the stream is closed, or if it delivers nothing
- * useful for three bookmark intervals. A bookmark is not useful if its coordinator is behind the
- * highest revision seen, or has no leader. After its first view, the watch follows the runtime's
- * leader watches, which discover coordinators and keep connections to them. Thread-safe. The
- * listener is called on a separate thread.
+ * that {@link WatchedView} finds useful for three bookmark intervals. After its first view, the
+ * watch follows the runtime's leader watches, which discover coordinators and keep connections to
+ * them. Thread-safe. The listener is called on a separate thread.
  */
 public final class RunningGroupWatch implements GroupWatch {
-  private static final long STALL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final long STALL_TIMEOUT_NANOS = WatchedView.STALL_TIMEOUT_NANOS;
   private static final long STALL_CHECK_MILLIS = 250;
   private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -56,7 +55,7 @@ public final class RunningGroupWatch implements GroupWatch {
   /** The address to which the watch returns whenever it can, or an empty string. */
   private final String home;
 
-  private final GroupViewAssembler assembler;
+  private final WatchedView view;
   private final CountDownLatch firstView = new CountDownLatch(1);
   private final ScheduledFuture<?> stallCheckTask;
   private final Backoff backoff =
@@ -68,27 +67,10 @@ public final class RunningGroupWatch implements GroupWatch {
   private List<String> subscribed = List.of();
   private long openedAtNanos;
   private long lastReceivedNanos;
-  private long lastConnectedNanos = System.nanoTime();
-  private boolean outageReported;
-
-  /**
-   * Whether the next stream must start with a snapshot, because the history has been compacted past
-   * the last revision seen.
-   */
-  private boolean needsSnapshot;
-
-  /** The highest revision of a complete view from any coordinator. */
-  private long highestRevision;
-
-  /** Whether the view has changed since it was last published. */
-  private boolean unpublished;
-
-  private long lastProgressNanos;
 
   /** When the next stream is due, while there is none. */
   private long connectAtNanos = System.nanoTime();
 
-  private boolean confirmed;
   private boolean closed;
 
   /** Whether the watch has no stream, because its owner has no cluster. */
@@ -113,7 +95,7 @@ public final class RunningGroupWatch implements GroupWatch {
             new SplittableRandom().nextInt(settings.endpoints().size()),
             this::hasConnection);
     this.replacement = new ClusterReplacement(settings.endpoints());
-    this.assembler = new GroupViewAssembler(settings.group());
+    this.view = new WatchedView(settings.group(), this::publish, System.nanoTime());
     this.latest = GroupSnapshot.unknown(settings.group());
     this.stallCheckTask =
         runtime
@@ -165,8 +147,7 @@ public final class RunningGroupWatch implements GroupWatch {
     endStream("the agent has changed its cluster");
     paused = wanted.isEmpty();
     if (!paused && !wanted.equals(cluster.id())) {
-      needsSnapshot = true;
-      highestRevision = 0;
+      view.startOver();
       selector.reset();
       replacement.onOwnCluster();
       cluster.bind(wanted);
@@ -177,8 +158,7 @@ public final class RunningGroupWatch implements GroupWatch {
   private void endStream(String reason) {
     ClientCall<?, ?> ended = call;
     call = null;
-    confirmed = false;
-    assembler.discardBuffered();
+    view.onStreamEnded();
     if (ended != null) {
       ended.cancel(reason, null);
     }
@@ -205,20 +185,11 @@ public final class RunningGroupWatch implements GroupWatch {
             .channelTo(route)
             .newCall(WatchServiceGrpc.getWatchGroupMethod(), CallOptions.DEFAULT);
     call = next;
-    lastProgressNanos = System.nanoTime();
+    WatchGroupRequest request = view.beginStream(cluster.id(), openedAtNanos);
     next.start(new ResponseListener(next), new Metadata());
     next.request(1);
-    next.sendMessage(request());
+    next.sendMessage(request);
     next.halfClose();
-  }
-
-  private WatchGroupRequest request() {
-    boolean snapshot = needsSnapshot || assembler.revision() == 0;
-    return WatchGroupRequest.newBuilder()
-        .setGroup(settings.group())
-        .setFromRevision(snapshot ? 0 : assembler.revision() + 1)
-        .setClusterId(cluster.id())
-        .build();
   }
 
   private synchronized void onResponse(ClientCall<?, ?> source, WatchGroupResponse message) {
@@ -233,40 +204,26 @@ public final class RunningGroupWatch implements GroupWatch {
       return;
     }
     replacement.onOwnCluster();
-    boolean fresh = !message.getMore() && message.getRevision() >= highestRevision;
+    WatchedView.Verdict verdict;
     try {
-      if (assembler.accept(message)) {
-        needsSnapshot = false;
-        unpublished = true;
-      }
+      verdict = view.onMessage(message, lastReceivedNanos);
     } catch (Error e) {
-      needsSnapshot = true; // the view may be half updated
-      unpublished = false;
       call = null;
       throw e;
     }
-    if (fresh) {
-      highestRevision = message.getRevision();
-      publish();
-    }
-    if (!message.hasBookmark() || (fresh && message.getBookmark().getLeaderKnown())) {
-      lastProgressNanos = System.nanoTime();
-      confirmed = message.getMore() ? confirmed : fresh;
+    if (verdict == WatchedView.Verdict.USEFUL) {
       problem = null;
       backoff.reset();
       selector.onSuccess();
-    } else if (!message.getBookmark().getLeaderKnown()) {
+    } else if (verdict == WatchedView.Verdict.NO_LEADER) {
       problem = address + " reports no leader";
     }
   }
 
-  private void publish() {
-    if (unpublished) {
-      latest = assembler.snapshot();
-      firstView.countDown();
-      notifier.onView(latest, assembler::joinRevisions);
-      unpublished = false;
-    }
+  private void publish(AssembledView next) {
+    latest = next.snapshot();
+    firstView.countDown();
+    notifier.onView(next);
   }
 
   /**
@@ -289,7 +246,7 @@ public final class RunningGroupWatch implements GroupWatch {
       runtime.leaderWatches().check(0);
     }
     ClientCall<?, ?> current = call;
-    if (current != null && System.nanoTime() - lastProgressNanos > STALL_TIMEOUT_NANOS) {
+    if (current != null && view.isStalled(System.nanoTime())) {
       if (subscribed.isEmpty() && settings.runtime() == null) {
         // Before the first view, there is no other route through a balancer.
         runtime.channels().reconnect(route, STALL_TIMEOUT_NANOS / 3);
@@ -303,7 +260,6 @@ public final class RunningGroupWatch implements GroupWatch {
         && !address.equals(home)
         && System.nanoTime() - openedAtNanos > STALL_TIMEOUT_NANOS
         && runtime.channels().isConnected(home)) {
-      assembler.discardBuffered();
       openStream(home);
       current.cancel("returning to " + home, null);
     }
@@ -323,7 +279,7 @@ public final class RunningGroupWatch implements GroupWatch {
   /** Waits for the first view, which tells the cluster whose hints count. */
   private void followCoordinators() {
     List<String> known = selector.known();
-    if (highestRevision > 0 && !known.equals(subscribed)) {
+    if (view.hasView() && !known.equals(subscribed)) {
       runtime.leaderWatches().subscribe(hintListener, Set.copyOf(known));
       subscribed = known;
     }
@@ -331,15 +287,11 @@ public final class RunningGroupWatch implements GroupWatch {
   }
 
   private void reportConnection() {
-    if (isConnected()) {
-      lastConnectedNanos = System.nanoTime();
-    }
-    boolean outage = System.nanoTime() - lastConnectedNanos > STALL_TIMEOUT_NANOS;
-    if (outage == outageReported) {
+    if (!view.updateStaleness(System.nanoTime())) {
       return;
     }
     String subject = "the watch of group " + settings.group();
-    if (outage) {
+    if (view.isStale()) {
       runtime
           .log()
           .warn(
@@ -351,15 +303,15 @@ public final class RunningGroupWatch implements GroupWatch {
     } else {
       runtime.log().info(subject + " is connected to " + address);
     }
-    notifier.onConnection(!outage);
-    outageReported = outage;
+    notifier.onConnection(!view.isStale());
   }
 
   private synchronized void onStreamClosed(
       ClientCall<?, ?> source, String reason, @Nullable ErrorCode code) {
     if (call == source) {
-      needsSnapshot |= code == ErrorCode.ERROR_CODE_COMPACTED;
-      if (code == ErrorCode.ERROR_CODE_WRONG_CLUSTER) {
+      if (code == ErrorCode.ERROR_CODE_COMPACTED) {
+        view.onCompacted();
+      } else if (code == ErrorCode.ERROR_CODE_WRONG_CLUSTER) {
         replacement.onForeignCluster(address, System.nanoTime());
       } else if (code == null) {
         replacement.onUnreachable(address);
@@ -370,9 +322,8 @@ public final class RunningGroupWatch implements GroupWatch {
 
   private void switchCoordinator(String reason) {
     call = null;
-    confirmed = false;
     problem = reason;
-    assembler.discardBuffered();
+    view.onStreamEnded();
     selector.onFailure(address);
     if (!closed) {
       long delayNanos = backoff.next();
@@ -424,7 +375,7 @@ public final class RunningGroupWatch implements GroupWatch {
 
   @Override
   public synchronized boolean isConnected() {
-    return confirmed && System.nanoTime() - lastProgressNanos <= STALL_TIMEOUT_NANOS;
+    return view.isConnected(System.nanoTime());
   }
 
   @Override

@@ -14,9 +14,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * The watch of a group that has one slot, one member and no coordinators, as in local mode and in
- * the test kit's fake. Its owner calls {@link #update} under a lock, and once before the watch is
- * used. The other methods are thread-safe.
+ * The watch of a group that has one member and no coordinators, as in local mode and in the test
+ * kit's fake. Its owner calls {@link #update} under a lock, and once before the watch is used. The
+ * other methods are thread-safe.
  */
 public final class SingleMemberWatch implements GroupWatch {
   private static final long JOIN_REVISION = 1;
@@ -50,14 +50,16 @@ public final class SingleMemberWatch implements GroupWatch {
   }
 
   /** Notifies the subscriber if the state differs from the last one. */
-  public void update(GroupMember member, List<ActiveMember> holders) {
+  public void update(GroupMember member, int slots, List<ActiveMember> holders) {
     TreeMap<Integer, ActiveMember> actives = new TreeMap<>();
     holders.forEach(holder -> actives.put(holder.slot(), holder));
     TreeMap<String, GroupMember> members = new TreeMap<>(Map.of(member.id(), member));
     GroupSnapshot last = latest;
-    if (!actives.equals(last.actives()) || !members.equals(last.members())) {
-      latest = new GroupSnapshot(last.group(), last.revision() + 1, true, 1, actives, members);
-      updates.offer(latest, Map.of(member.id(), JOIN_REVISION), true);
+    if (slots != last.slots()
+        || !actives.equals(last.actives())
+        || !members.equals(last.members())) {
+      latest = new GroupSnapshot(last.group(), last.revision() + 1, true, slots, actives, members);
+      updates.offer(latest, Map.of(member.id(), JOIN_REVISION));
     }
   }
 

@@ -3,11 +3,8 @@ package io.baton.agent.internal.watch;
 import io.baton.agent.internal.runtime.LatestValueMailbox;
 import io.baton.agent.internal.runtime.SharedRuntime;
 import io.baton.agent.watch.GroupListener;
-import io.baton.agent.watch.GroupSnapshot;
 import io.baton.agent.watch.GroupUpdate;
-import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,39 +15,34 @@ final class WatchNotifier {
   private final GroupListener listener;
   private final LatestValueMailbox<Runnable> mailbox;
   private final @Nullable UpdateFeed updates;
-  private GroupSnapshot view;
-  private Map<String, Long> joinRevisions = Map.of();
-  private boolean current = true;
+  private final String group;
 
   WatchNotifier(WatchSettings settings, SharedRuntime runtime) {
-    String group = settings.group();
+    this.group = settings.group();
     Consumer<GroupUpdate> subscriber = settings.subscriber();
     LatestValueMailbox<Runnable> calls =
         new LatestValueMailbox<>(
             "a listener", (unused, call) -> call.run(), runtime.observers(), runtime.log());
+    String updatesKey = group + " (updates)";
     this.listener = settings.listener();
     this.mailbox = calls;
-    this.view = GroupSnapshot.unknown(group);
     this.updates =
         subscriber == null
             ? null
-            : new UpdateFeed(group, subscriber, call -> calls.changed(group + " (updates)", call));
+            : new UpdateFeed(group, subscriber, call -> calls.changed(updatesKey, call));
   }
 
-  void onView(GroupSnapshot next, Supplier<Map<String, Long>> nextJoinRevisions) {
-    mailbox.changed(next.group(), () -> listener.changed(next));
+  void onView(AssembledView next) {
     if (updates != null) {
-      joinRevisions = nextJoinRevisions.get();
-      view = next;
-      updates.offer(view, joinRevisions, current);
+      updates.offer(next);
     }
+    mailbox.changed(group, () -> listener.changed(next.snapshot()));
   }
 
   void onConnection(boolean connected) {
-    mailbox.changed(view.group() + " (connection)", () -> listener.connectionChanged(connected));
-    current = connected;
+    mailbox.changed(group + " (connection)", () -> listener.connectionChanged(connected));
     if (updates != null) {
-      updates.offer(view, joinRevisions, current);
+      updates.setCurrent(connected);
     }
   }
 

@@ -8,8 +8,10 @@ import io.baton.agent.internal.protocol.takeover.Candidacy;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 final class RoleEndpointsTest {
@@ -116,11 +118,33 @@ final class RoleEndpointsTest {
   void liveAndReadyCoverAllGroups() {
     RoleSnapshot stuck = snapshot(0, true, true, true, Readiness.READY);
     RoleEndpoints endpoints =
-        new RoleEndpoints(
-            new TreeSet<>(Set.of("a", "b", "c")), group -> group.equals("b") ? stuck : ACTIVE);
+        endpoints(
+            Set.of("a", "b", "c"),
+            Set.of("a", "b", "c"),
+            group -> group.equals("b") ? stuck : ACTIVE);
 
     assertThat(endpoints.respond("GET", URI.create("/live")).status()).isEqualTo(503);
     assertThat(endpoints.respond("GET", URI.create("/ready")).status()).isEqualTo(200);
+  }
+
+  @Test
+  void aGroupThatIsJoinedLaterTakesTheProcessOutOfNoBalancer() {
+    RoleSnapshot syncing = snapshot(0, false, true, false, Readiness.SYNCING);
+    RoleEndpoints endpoints =
+        endpoints(Set.of("a"), Set.of("a", "b"), group -> group.equals("a") ? ACTIVE : syncing);
+
+    assertThat(endpoints.respond("GET", URI.create("/active")).status()).isEqualTo(200);
+    assertThat(endpoints.respond("GET", URI.create("/ready")).status()).isEqualTo(200);
+    assertThat(endpoints.respond("GET", URI.create("/groups/b/ready")).status()).isEqualTo(503);
+  }
+
+  @Test
+  void anAgentWithoutGroupsIsLiveAndReadyButNotActive() {
+    RoleEndpoints endpoints = endpoints(Set.of("a"), Set.of(), group -> ACTIVE);
+
+    assertThat(endpoints.respond("GET", URI.create("/live")).status()).isEqualTo(200);
+    assertThat(endpoints.respond("GET", URI.create("/ready")).status()).isEqualTo(200);
+    assertThat(endpoints.respond("GET", URI.create("/active")).status()).isEqualTo(404);
   }
 
   private static int status(RoleSnapshot snapshot, String path) {
@@ -128,7 +152,29 @@ final class RoleEndpointsTest {
   }
 
   private static RoleEndpoints endpoints(RoleSnapshot snapshot, Set<String> groups) {
-    return new RoleEndpoints(groups, group -> snapshot);
+    return endpoints(groups, groups, group -> snapshot);
+  }
+
+  private static RoleEndpoints endpoints(
+      Set<String> configured, Set<String> current, Function<String, RoleSnapshot> snapshots) {
+    return new RoleEndpoints(
+        configured,
+        new RoleEndpoints.Groups() {
+          @Override
+          public Set<String> names() {
+            return new TreeSet<>(current);
+          }
+
+          @Override
+          public Optional<RoleSnapshot> snapshot(String group) {
+            return Optional.of(group).filter(current::contains).map(snapshots);
+          }
+
+          @Override
+          public boolean isBroken() {
+            return false;
+          }
+        });
   }
 
   private static RoleSnapshot snapshot(

@@ -150,6 +150,7 @@ class AgentCorePropertiesTest {
               Readiness.READY,
               false,
               false,
+              false,
               null,
               StartConfirmation.DEFAULT_TRIAL_NANOS);
       core =

@@ -129,6 +129,7 @@ public final class CoreScript implements CoreEffects {
         Readiness.READY,
         batched,
         false,
+        false,
         null,
         StartConfirmation.DEFAULT_TRIAL_NANOS);
   }

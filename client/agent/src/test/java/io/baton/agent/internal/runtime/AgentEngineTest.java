@@ -15,6 +15,7 @@ import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.ReportedLocation;
 import io.baton.agent.internal.runtime.ManualThreads.Behavior;
+import io.baton.agent.internal.settings.GroupDefaults;
 import io.baton.agent.internal.witness.WitnessSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,6 +79,7 @@ class AgentEngineTest {
             "m",
             ListenerAdapter.NO_OP,
             false,
+            null,
             () -> true,
             "",
             Map.of(),
@@ -93,6 +95,7 @@ class AgentEngineTest {
     return new AgentSettings(
         List.of("nowhere:1"),
         List.of(group),
+        GroupDefaults.of("m"),
         null,
         true,
         WitnessSettings.DEFAULT,

@@ -60,7 +60,8 @@ final class OldCoordinatorTest {
                     assertThat(listener.calls())
                         .containsExactly(
                             "active " + firstEpoch, "passive SWITCHOVER", "active " + secondEpoch));
-        assertThat(agent.group().lease().orElseThrow().epoch()).isEqualTo(secondEpoch);
+        await()
+            .until(() -> agent.group().lease().filter(l -> l.epoch() == secondEpoch).isPresent());
       }
       assertThat(listener.calls()).endsWith("passive CLOSING");
       assertThat(coordinator.isFinished()).isTrue();

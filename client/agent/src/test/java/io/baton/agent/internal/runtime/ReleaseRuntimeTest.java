@@ -84,10 +84,10 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
           .runIfActive(
               lease -> {
                 coordinator.requestRelease(GROUP, true);
-                await().until(() -> !engine.roleSnapshot(GROUP).isActive());
+                await().until(() -> !engine.groups().get(GROUP).snapshot().isActive());
                 assertThat(lease.isValid()).isTrue();
                 assertThat(lease.demoteDeadline()).isEqualTo(Duration.ofSeconds(30));
-                assertThat(engine.roleSnapshot(GROUP).stopping()).isTrue();
+                assertThat(engine.groups().get(GROUP).snapshot().stopping()).isTrue();
                 assertThat(registry.get("baton.agent.active").gauge().value()).isZero();
                 assertThat(agent.group().owns(0)).isFalse();
               });

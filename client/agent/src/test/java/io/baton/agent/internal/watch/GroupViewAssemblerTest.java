@@ -22,7 +22,7 @@ final class GroupViewAssemblerTest {
             .addMembers(PresentMember.newBuilder().setId("a"));
     assertThat(assembler.accept(WatchGroupResponse.newBuilder().setChanges(changes).build()))
         .isTrue();
-    return assembler.snapshot();
+    return assembler.takeView().snapshot();
   }
 
   @Test

@@ -122,7 +122,7 @@ final class UpdateFeedTest {
 
   private void offer() {
     GroupSnapshot snapshot = new GroupSnapshot("g", ++revision, true, 3, actives, members);
-    feed.offer(snapshot, Map.copyOf(joinRevisions), true);
+    feed.offer(snapshot, Map.copyOf(joinRevisions));
   }
 
   private GroupUpdate deliver() {

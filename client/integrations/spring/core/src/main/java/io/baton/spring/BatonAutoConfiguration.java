@@ -122,9 +122,10 @@ public final class BatonAutoConfiguration {
   Coordination batonCoordination(
       BatonProperties properties,
       ExtendedProperties extended,
+      ConfiguredGroups groups,
       ObjectProvider<AgentRuntime> runtime) {
     return extended.local()
-        ? new LocalCoordination(properties)
+        ? new LocalCoordination(properties, groups)
         : new ClusterCoordination(properties, extended, runtime);
   }
 

@@ -29,6 +29,7 @@ final class PropertyCoverageTest {
       Set.of(
           "check",
           "crashWitnessMarker",
+          "defaultMember",
           "emergencyHook",
           "forOneCommand",
           "listener",
@@ -36,6 +37,7 @@ final class PropertyCoverageTest {
           "ownsSlotsOnlyIf",
           "readiness",
           "replicatedService",
+          "runPerSlot",
           "runtime",
           "shards",
           "shutdownHook",

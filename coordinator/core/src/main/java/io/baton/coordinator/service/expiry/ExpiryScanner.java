@@ -13,10 +13,13 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Finds the deadlines that have passed according to the leader's own {@link RenewalTimes}. These
@@ -31,7 +34,7 @@ public final class ExpiryScanner {
   private final RenewalTimes renewalTimes;
 
   /** Supplies the shortest TTL by which any session can expire. */
-  private final LongSupplier shortestTtlMillis;
+  private final Supplier<ShortestTtl> shortestTtl;
 
   /** Supplies the lease time by which a slow log may delay a renewal. */
   private final LongSupplier slownessNanos;
@@ -39,10 +42,10 @@ public final class ExpiryScanner {
   public ExpiryScanner(
       LeaseTiming timing,
       RenewalTimes renewalTimes,
-      LongSupplier shortestTtlMillis,
+      Supplier<ShortestTtl> shortestTtl,
       LongSupplier slownessNanos) {
     this.slownessNanos = slownessNanos;
-    this.shortestTtlMillis = shortestTtlMillis;
+    this.shortestTtl = shortestTtl;
     this.timing = timing;
     this.renewalTimes = renewalTimes;
   }
@@ -67,7 +70,7 @@ public final class ExpiryScanner {
   public long earliestExpiryNanos() {
     Iterator<RenewalTimes.LastRenewal> oldest = renewalTimes.oldestRenewalsFirst();
     return oldest.hasNext()
-        ? oldest.next().atNanos + timing.expiryNanos(shortestTtlMillis.getAsLong())
+        ? oldest.next().atNanos + timing.expiryNanos(shortestTtl.get().millis())
         : 0;
   }
 
@@ -90,8 +93,7 @@ public final class ExpiryScanner {
    * lease only in a group that sets {@code disconnect-grace} (protocol rule 19).
    */
   private void addDisconnects(ClusterState state, long leaseNanos, List<Command> due) {
-    renewalTimes
-        .disconnected()
+    disconnectedWithGrace()
         .forEach(
             (id, sinceNanos) -> {
               Session session = state.session(id);
@@ -100,6 +102,11 @@ public final class ExpiryScanner {
                 addDisconnectsOfSession(state, session, entry, sinceNanos, leaseNanos, due);
               }
             });
+  }
+
+  /** Spares every scan the thousands of sessions of a lost site, if no group has that setting. */
+  private Map<Long, Long> disconnectedWithGrace() {
+    return shortestTtl.get().hasDisconnectGrace() ? renewalTimes.disconnected() : Map.of();
   }
 
   private static void addDisconnectsOfSession(
@@ -127,7 +134,7 @@ public final class ExpiryScanner {
   private void addExpiries(
       ClusterState state, long leaseNanos, long readyNanos, List<Command> due) {
     long windowNanos = LeaseTiming.reconnectWindowMillis(state) * 1_000_000L;
-    long shortest = timing.expiryNanos(shortestTtlMillis.getAsLong());
+    long shortest = timing.expiryNanos(shortestTtl.get().millis());
     for (Iterator<RenewalTimes.LastRenewal> i = renewalTimes.oldestRenewalsFirst(); i.hasNext(); ) {
       RenewalTimes.LastRenewal entry = i.next();
       if (leaseNanos - entry.atNanos <= shortest) {
@@ -194,26 +201,27 @@ public final class ExpiryScanner {
    * Returns the sessions that are likely to expire soon. These are the sessions that have not
    * renewed for more than half of their shortest TTL, and those that have been disconnected for
    * more than half of a {@code disconnect-grace}.
+   *
+   * @param counts tells which sessions to consider
    */
-  public Set<Long> atRiskSessions(ClusterState state, long leaseNanos) {
+  public Set<Long> atRiskSessions(ClusterState state, long leaseNanos, LongPredicate counts) {
     Set<Long> atRiskSessions = new TreeSet<>();
-    renewalTimes
-        .disconnected()
+    disconnectedWithGrace()
         .forEach(
             (id, sinceNanos) -> {
-              Session session = state.session(id);
+              Session session = counts.test(id) ? state.session(id) : null;
               if (session != null && hasUsedHalfOfGrace(state, session, leaseNanos - sinceNanos)) {
                 atRiskSessions.add(id);
               }
             });
-    long shortest = timing.expiryNanos(shortestTtlMillis.getAsLong()) / 2;
+    long shortest = timing.expiryNanos(shortestTtl.get().millis()) / 2;
     for (Iterator<RenewalTimes.LastRenewal> i = renewalTimes.oldestRenewalsFirst(); i.hasNext(); ) {
       RenewalTimes.LastRenewal entry = i.next();
       long age = leaseNanos - entry.atNanos - slownessNanos.getAsLong();
       if (age <= shortest) {
         return atRiskSessions;
       }
-      Session session = state.session(entry.session);
+      Session session = counts.test(entry.session) ? state.session(entry.session) : null;
       if (session != null && age > timing.expiryNanos(shortestTtl(state, session)) / 2) {
         atRiskSessions.add(entry.session);
       }

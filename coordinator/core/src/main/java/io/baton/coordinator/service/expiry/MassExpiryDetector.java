@@ -64,6 +64,11 @@ public final class MassExpiryDetector {
     lost.remove(session);
   }
 
+  /** Returns whether the loss of a session would count. */
+  public boolean counts(long session) {
+    return renewed.contains(session);
+  }
+
   /** Records that a session has ended. A session that expired still counts as lost. */
   public void ended(long session, boolean expired) {
     if (!expired) {

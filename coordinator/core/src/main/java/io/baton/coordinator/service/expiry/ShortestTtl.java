@@ -3,9 +3,12 @@ package io.baton.coordinator.service.expiry;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +23,12 @@ public final class ShortestTtl {
   /** The number of groups that use each TTL. */
   private final TreeMap<Long, Integer> counts = new TreeMap<>();
 
+  private final Set<String> withDisconnectGrace = new HashSet<>();
   private long defaultTtlMillis;
 
   public ShortestTtl(ClusterState state) {
     defaultTtlMillis = state.cluster().defaultTtlMillis();
-    state.groups().forEach((name, group) -> put(name, group.info().spec().ttlMillis()));
+    state.groups().forEach((name, group) -> put(name, group.info().spec()));
   }
 
   /**
@@ -36,12 +40,18 @@ public final class ShortestTtl {
     touched.forEach(
         (key, entity) -> {
           if (key.kind() == Entity.Kind.GROUP) {
-            put(key.name(), entity.map(e -> ((GroupInfo) e).spec().ttlMillis()).orElse(null));
+            put(key.name(), entity.map(e -> ((GroupInfo) e).spec()).orElse(null));
           }
         });
   }
 
-  private void put(String group, @Nullable Long ttl) {
+  private void put(String group, @Nullable GroupSpec spec) {
+    if (spec != null && spec.failover().disconnectGraceMillis() > 0) {
+      withDisconnectGrace.add(group);
+    } else {
+      withDisconnectGrace.remove(group);
+    }
+    Long ttl = spec == null ? null : spec.ttlMillis();
     Long before = ttl == null ? ttlByGroup.remove(group) : ttlByGroup.put(group, ttl);
     if (before != null) {
       counts.computeIfPresent(before, (same, count) -> count == 1 ? null : count - 1);
@@ -53,5 +63,10 @@ public final class ShortestTtl {
 
   public long millis() {
     return counts.isEmpty() ? defaultTtlMillis : Math.min(defaultTtlMillis, counts.firstKey());
+  }
+
+  /** Returns whether a broken connection can end a lease before its TTL, in any group. */
+  public boolean hasDisconnectGrace() {
+    return !withDisconnectGrace.isEmpty();
   }
 }

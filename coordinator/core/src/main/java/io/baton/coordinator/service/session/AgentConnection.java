@@ -415,7 +415,11 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     long sentJoinRevision = sentJoinRevisions.getOrDefault(group, 0L);
     ToAgent.Assignment assignment =
         AssignmentBuilder.assignment(core.state(), session, group, sentJoinRevision);
-    sentJoinRevisions.put(group, assignment.joinRevision());
+    if (assignment.endedCause() != null && assignment.leases().isEmpty()) {
+      sentJoinRevisions.remove(group);
+    } else {
+      sentJoinRevisions.put(group, assignment.joinRevision());
+    }
     stream.send(assignment);
   }
 

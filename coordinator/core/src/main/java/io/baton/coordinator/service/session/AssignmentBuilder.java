@@ -111,7 +111,7 @@ final class AssignmentBuilder {
       for (int slot : session.slotsIn(groupName)) {
         Lease lease = group.lease(slot);
         if (lease != null) {
-          orders.add(instructionFor(lease));
+          orders.add(instructionFor(lease, Objects.requireNonNull(group.slots().get(slot))));
           joinRevision = member != null ? joinRevision : lease.joinRevision();
         }
       }
@@ -178,7 +178,7 @@ final class AssignmentBuilder {
    * Returns the order for one lease. A release that the holder started itself is included only once
    * the lease is revoked and the holder must stop early.
    */
-  private static ToAgent.LeaseInstruction instructionFor(Lease lease) {
+  private static ToAgent.LeaseInstruction instructionFor(Lease lease, Slot slot) {
     Lease.Revocation revocation = lease.revocation();
     GracefulRelease release = lease.release();
     GracefulRelease ordered =
@@ -189,7 +189,8 @@ final class AssignmentBuilder {
         revocation == null ? 0 : revocation.revision(),
         revocation == null ? null : causeForAgents(revocation.cause()),
         ordered == null ? 0 : ordered.revision(),
-        ordered == null ? null : causeForAgents(ordered.cause()));
+        ordered == null ? null : causeForAgents(ordered.cause()),
+        slot.failures() != null);
   }
 
   /** Listeners know a fixed set of causes, in which these moves are switchovers. */

@@ -162,6 +162,7 @@ public sealed interface ToAgent {
    *
    * @param releaseRevision if not 0, the holder must finish its work and then stop; if the lease is
    *     also revoked, it must stop immediately
+   * @param retry whether the slot has failed recently
    */
   record LeaseInstruction(
       int slot,
@@ -169,7 +170,8 @@ public sealed interface ToAgent {
       long revokedRevision,
       @Nullable ChangeCause revokeCause,
       long releaseRevision,
-      @Nullable ChangeCause releaseCause) {}
+      @Nullable ChangeCause releaseCause,
+      boolean retry) {}
 
   /** Confirms that the renewal with the keepalive number {@code number} has been applied. */
   record Ack(

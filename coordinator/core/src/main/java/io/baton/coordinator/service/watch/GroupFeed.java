@@ -4,11 +4,8 @@ import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.GroupViewUpdate;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.model.HistoryEvent;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongFunction;
 
 /**
  * Delivers a group's view to one watch, followed by the changes to it.
@@ -28,7 +25,7 @@ final class GroupFeed extends WatchRegistry.Cursor {
 
   private final String clusterId;
   private final CoordinatorApi.GroupSink sink;
-  private final LongFunction<List<HistoryEvent>> historyFrom;
+  private final GroupChangeCache changes;
   private final BooleanSupplier leaderKnown;
   private final GroupViewCursor snapshotCursor;
   private boolean sendingSnapshot;
@@ -37,6 +34,9 @@ final class GroupFeed extends WatchRegistry.Cursor {
   /** Whether the updates delivered so far do not yet form a complete view. */
   private boolean incomplete;
 
+  /** The value in the last bookmark. Without it, steady changes would hide a coordinator's lag. */
+  private boolean reportedLeader = true;
+
   private long lastDeliveryNanos;
 
   /**
@@ -44,21 +44,19 @@ final class GroupFeed extends WatchRegistry.Cursor {
    *
    * @param from the revision of the first change to deliver, or 0 to start with a snapshot
    * @param clusterId the cluster that the reader expects, or an empty string for any
-   * @param historyFrom returns a batch of events in order, starting at a revision; an empty batch
-   *     means that there are no more events yet
    */
   GroupFeed(
       String group,
       long from,
       String clusterId,
       CoordinatorApi.GroupSink sink,
-      LongFunction<List<HistoryEvent>> historyFrom,
+      GroupChangeCache changes,
       BooleanSupplier leaderKnown,
       long nowNanos) {
     super(group, from);
     this.clusterId = clusterId;
     this.sink = sink;
-    this.historyFrom = historyFrom;
+    this.changes = changes;
     this.leaderKnown = leaderKnown;
     this.snapshotCursor = new GroupViewCursor(group);
     this.sendingSnapshot = from == 0;
@@ -86,9 +84,14 @@ final class GroupFeed extends WatchRegistry.Cursor {
         deliverChanges(state, nowNanos);
       }
     }
-    boolean due = incomplete || nowNanos - lastDeliveryNanos >= BOOKMARK_INTERVAL_NANOS;
+    boolean hasLeader = leaderKnown.getAsBoolean();
+    boolean due =
+        incomplete
+            || hasLeader != reportedLeader
+            || nowNanos - lastDeliveryNanos >= BOOKMARK_INTERVAL_NANOS;
     if (due && !isBehind(state) && canDeliver()) {
-      deliver(new GroupViewUpdate.Bookmark(state.revision(), leaderKnown.getAsBoolean()), nowNanos);
+      deliver(new GroupViewUpdate.Bookmark(state.revision(), hasLeader), nowNanos);
+      reportedLeader = hasLeader;
       incomplete = false;
     }
     return !ended;
@@ -127,12 +130,9 @@ final class GroupFeed extends WatchRegistry.Cursor {
   }
 
   private void deliverChanges(ClusterState state, long nowNanos) {
-    List<HistoryEvent> events = historyFrom.apply(nextRevision);
-    long reached = events.isEmpty() ? state.revision() : events.get(events.size() - 1).revision();
-    nextRevision = reached + 1;
-    boolean more = isBehind(state);
-    List<GroupViewUpdate.Update> parts = new AffectedParts(state, group, events).toUpdates(more);
-    for (GroupViewUpdate.Update part : parts) {
+    GroupChangeCache.Changes next = changes.since(state, group, nextRevision);
+    nextRevision = next.through() + 1;
+    for (GroupViewUpdate.Update part : next.updates()) {
       incomplete = part.more();
       deliver(part, nowNanos);
     }

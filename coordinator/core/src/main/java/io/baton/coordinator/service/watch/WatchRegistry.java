@@ -25,6 +25,7 @@ public final class WatchRegistry {
 
   private final EventStore store;
   private final WatchTopics watches = new WatchTopics();
+  private final GroupChangeCache groupChanges = new GroupChangeCache(this::read);
 
   /**
    * The newest events, without gaps. Watches that keep up are served from here and never read the
@@ -108,7 +109,7 @@ public final class WatchRegistry {
       Supplier<ClusterState> state,
       long now) {
     return begin(
-        new GroupFeed(group, from, clusterId, sink, this::read, leaderKnown, now), state, now);
+        new GroupFeed(group, from, clusterId, sink, groupChanges, leaderKnown, now), state, now);
   }
 
   private CoordinatorApi.Subscription begin(Cursor watch, Supplier<ClusterState> state, long now) {

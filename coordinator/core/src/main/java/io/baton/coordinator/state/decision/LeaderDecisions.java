@@ -225,6 +225,8 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
           OLD_COPY,
           RECOVERY,
           FAILED_START,
+          SLOT_BACKOFF,
+          SLOT_RECOVERY,
           POSITIONS ->
           List.of(passed);
       case CATCH_UP -> List.of(catchUpEnded(delay));

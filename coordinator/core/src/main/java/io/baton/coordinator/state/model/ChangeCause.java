@@ -104,6 +104,11 @@ public enum ChangeCause {
     return failure || this == FAILOVER;
   }
 
+  /** Returns whether the holder is alive, and has reported that its work failed. */
+  public boolean isFailureOfWork() {
+    return this == PROMOTION_FAILED || this == SERVICE_FAILED;
+  }
+
   /** Returns whether an operator explicitly moved or revoked the lease. */
   public boolean isOperatorCommand() {
     return this == SWITCHOVER || this == REVOKED || this == FAILOVER;

@@ -48,6 +48,7 @@ public enum FailoverRule {
   RESTORED(Kind.HOLDS_BACK, "the cluster was restored, and all earlier leases must expire first"),
   LOCK_DELAY(
       Kind.HOLDS_BACK, "the previous holder did not report a stop, so lock-delay must pass first"),
+  SLOT_BACKOFF(Kind.HOLDS_BACK, "the slot keeps failing, so its next attempt waits for up to 30 s"),
   DATA_UNVERIFIED(
       Kind.HOLDS_BACK,
       "the records of the members' data may be outdated, so an operator must choose the primary"),

@@ -69,7 +69,11 @@ public record PendingDelay(
     /** The drain ends. */
     DRAIN,
     /** A session's failed start no longer keeps planned moves away from it. */
-    FAILED_START
+    FAILED_START,
+    /** A slot that keeps failing is granted again. */
+    SLOT_BACKOFF,
+    /** A slot has worked for long enough, so its failures are forgotten. */
+    SLOT_RECOVERY
   }
 
   /** Creates a delay that has just begun. */

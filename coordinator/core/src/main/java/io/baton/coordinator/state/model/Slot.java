@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param home the zone of the current or last holder, or null if the slot has never been held or
  *     the group's cross-zone failover is automatic
  * @param move the planned move that is waiting for a working holder, or null if there is none
+ * @param failures the recent failures of this slot in a sharded group, or null if there are none
  */
 public record Slot(
     String group,
@@ -23,7 +24,8 @@ public record Slot(
     @Nullable Planned planned,
     long withheldRevision,
     @Nullable HomeZone home,
-    @Nullable PlannedMove move)
+    @Nullable PlannedMove move,
+    @Nullable SlotFailures failures)
     implements Entity {
 
   /**
@@ -92,7 +94,7 @@ public record Slot(
 
   /** Creates a slot that has never been held. */
   public static Slot fresh(String group, int index) {
-    return new Slot(group, index, null, null, null, 0, null, null);
+    return new Slot(group, index, null, null, null, 0, null, null, null);
   }
 
   /** Returns the intended next holder, or an empty string if there is none. */
@@ -126,7 +128,13 @@ public record Slot(
     return handover != null
         && handover.cause().isFailure()
         && !handover.approved()
-        && !handover.resumed();
+        && !handover.resumed()
+        && !(isFailing() && handover.cause().isFailureOfWork());
+  }
+
+  /** Returns whether the slot has failed again on a retry, which is not held against a member. */
+  public boolean isFailing() {
+    return failures != null && failures.count() > 1;
   }
 
   /**
@@ -171,11 +179,11 @@ public record Slot(
   }
 
   public Slot grant(Lease next) {
-    return new Slot(group, index, next, handover, null, 0, home, move);
+    return new Slot(group, index, next, handover, null, 0, home, move, failures);
   }
 
   public Slot start(Lease started) {
-    return new Slot(group, index, started, null, planned, withheldRevision, home, move);
+    return new Slot(group, index, started, null, planned, withheldRevision, home, move, failures);
   }
 
   /**
@@ -183,31 +191,36 @@ public record Slot(
    * switchover.
    */
   public Slot leave(Lease leaving) {
-    return new Slot(group, index, leaving, handover, null, 0, home, move);
+    return new Slot(group, index, leaving, handover, null, 0, home, move, failures);
   }
 
   public Slot with(Lease changed) {
-    return new Slot(group, index, changed, handover, planned, withheldRevision, home, move);
+    return new Slot(
+        group, index, changed, handover, planned, withheldRevision, home, move, failures);
   }
 
   public Slot free(Handover nextHandover) {
-    return new Slot(group, index, null, nextHandover, null, 0, home, move);
+    return new Slot(group, index, null, nextHandover, null, 0, home, move, failures);
   }
 
   public Slot plan(@Nullable Planned next) {
-    return new Slot(group, index, lease, handover, next, withheldRevision, home, move);
+    return new Slot(group, index, lease, handover, next, withheldRevision, home, move, failures);
   }
 
   public Slot withhold(long revision) {
-    return new Slot(group, index, lease, handover, planned, revision, home, move);
+    return new Slot(group, index, lease, handover, planned, revision, home, move, failures);
   }
 
   public Slot withMove(@Nullable PlannedMove next) {
-    return new Slot(group, index, lease, handover, planned, withheldRevision, home, next);
+    return new Slot(group, index, lease, handover, planned, withheldRevision, home, next, failures);
+  }
+
+  public Slot withFailures(@Nullable SlotFailures next) {
+    return new Slot(group, index, lease, handover, planned, withheldRevision, home, move, next);
   }
 
   public Slot withHome(@Nullable HomeZone next) {
-    return new Slot(group, index, lease, handover, planned, withheldRevision, next, move);
+    return new Slot(group, index, lease, handover, planned, withheldRevision, next, move, failures);
   }
 
   @Override

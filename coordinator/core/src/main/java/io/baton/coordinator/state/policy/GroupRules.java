@@ -318,6 +318,9 @@ public final class GroupRules {
     if (isLockDelayed(slot.index())) {
       return FailoverRule.LOCK_DELAY;
     }
+    if (isBackingOff(slot)) {
+      return FailoverRule.SLOT_BACKOFF;
+    }
     SuccessionRules succession = succession();
     FailoverRule replicationRule = succession == null ? null : succession.blockingRule();
     if (replicationRule != null) {
@@ -326,6 +329,13 @@ public final class GroupRules {
     FailoverRule operatorRule = operatorBlockingRule(slot);
     FailoverRule rule = operatorRule != null ? operatorRule : reservationRule(slot);
     return rule == null && mustCrossZones(slot) ? FailoverRule.CROSS_ZONE : rule;
+  }
+
+  /** The return to a holder that was working is not delayed. */
+  private boolean isBackingOff(Slot slot) {
+    return slot.isFailing()
+        && hasPendingDelay(PendingDelay.Kind.SLOT_BACKOFF, slot.index())
+        && MoveReturns.returningHolder(forSlot(slot), slot) == null;
   }
 
   /** Returns whether only members in other zones could get the slot, even as a last resort. */
@@ -457,10 +467,13 @@ public final class GroupRules {
 
   /**
    * Returns whether the slot is being handed over. A free slot for which there is no candidate does
-   * not count as moving.
+   * not count as moving, and neither do the endless retries of a failing one.
    */
   private boolean isMoving(Slot slot) {
     Lease lease = slot.lease();
+    if (slot.isFailing() && (lease == null || !lease.started())) {
+      return false;
+    }
     if (lease != null && lease.isLeaving()) {
       return true;
     }

@@ -8,6 +8,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PlannedMove;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.model.SlotFailures;
 import io.baton.coordinator.state.spec.Feature;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -124,7 +125,9 @@ public final class ShardRebalancer {
   /** The plan lets a member keep its first slots, so those that cannot move must come first. */
   private Comparator<Slot> immovableFirst() {
     return Comparator.comparing(
-        slot -> isOwn(slot) && (slot.lease() == null || !slot.lease().isPinned()));
+        slot ->
+            isOwn(slot)
+                && (slot.lease() == null || (!slot.lease().isPinned() && slot.failures() == null)));
   }
 
   private int[] plan(IntStream owners) {
@@ -183,11 +186,27 @@ public final class ShardRebalancer {
         boolean listsCandidates = !candidatesListed && slot.countsAsFailover();
         candidatesListed |= listsCandidates;
         Placement placement = listsCandidates ? new Placement(rules) : onlyChosen;
-        Member owner = members.get(plan[i]);
+        Member owner = ownerOfFree(slot, plan[i]);
         grants.add(SlotGrant.granted(slot, owner, placement.shardChoice(slot, owner)));
       }
     }
     return grants;
+  }
+
+  /**
+   * Returns the planned owner of a free slot, unless the slot has failed there. It then goes to a
+   * member on which it has not failed, or else to the one on which it failed longest ago.
+   */
+  private Member ownerOfFree(Slot slot, int planned) {
+    SlotFailures failures = slot.failures();
+    if (failures == null || !failures.members().contains(members.get(planned).id())) {
+      return members.get(planned);
+    }
+    // The slot's index spreads the slots that have failed together.
+    return IntStream.range(0, members.size())
+        .mapToObj(i -> members.get((slot.index() + i) % members.size()))
+        .min(Comparator.comparingInt(member -> failures.members().indexOf(member.id())))
+        .orElseThrow();
   }
 
   /**
@@ -264,6 +283,10 @@ public final class ShardRebalancer {
     if (lease == null) {
       return rules.blockingRuleFor(slot) == null;
     }
+    if (slot.isFailing()) {
+      // If each of its attempts counted toward a share, working slots would move to make room.
+      return releases.allows(lease);
+    }
     return lease.needsNewHolder()
         || memberIndexes.containsKey(lease.member())
         || releases.allows(lease);
@@ -313,6 +336,6 @@ public final class ShardRebalancer {
         plan(
             slots.stream()
                 .mapToInt(s -> s.index() == free.index() ? memberIndex(s.target()) : owner(s)));
-    return members.get(owners[slots.indexOf(free)]);
+    return ownerOfFree(free, owners[slots.indexOf(free)]);
   }
 }

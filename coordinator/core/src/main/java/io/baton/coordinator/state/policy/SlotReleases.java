@@ -9,6 +9,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.Feature;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,12 +29,17 @@ import org.jspecify.annotations.Nullable;
 final class SlotReleases {
   private final GroupRules rules;
   private final Set<Long> releasingSessions;
+  private final Set<Long> startingSessions;
   private final Set<String> leavingMembers;
 
   SlotReleases(GroupRules rules) {
     this.rules = rules;
     this.releasingSessions =
         rules.releasingLeases().stream().map(Lease::session).collect(Collectors.toSet());
+    this.startingSessions =
+        rules.members().clusterHas(Feature.SLOT_FAILURES)
+            ? sessionsWith(lease -> !lease.started() && !lease.isLeaving())
+            : Set.of();
     this.leavingMembers = leavingMembers();
   }
 
@@ -86,9 +92,17 @@ final class SlotReleases {
     return !lease.isPinned()
             && !isOnTrial(lease)
             && mayBeMoved(holder)
-            && (leaves || !hasNegativePriority(holder))
+            && (leaves || (!hasNegativePriority(holder) && isSettled(lease)))
         ? ChangeCause.REBALANCED
         : null;
+  }
+
+  /**
+   * Returns whether the slot may move only for balance. One that has failed recently stays where it
+   * works. A holder that is starting slots is left alone, because a stop would interrupt that.
+   */
+  private boolean isSettled(Lease lease) {
+    return rules.slotOf(lease).failures() == null && !startingSessions.contains(lease.session());
   }
 
   private boolean isTakenByDrain(Member holder, Lease lease) {

@@ -118,6 +118,8 @@ public enum Feature {
       "Planned moves that avoid members that cannot work, and return the role if the "
           + "successor fails. [Rollouts](../guides/rollouts.md)."),
   RESTORE_KEEPS_UNUSED_SLOTS(5, "Groups for jobs and locks that are not down after a restore."),
+  SLOT_FAILURES(
+      5, "[Bad and slow slots](../concepts/failover.md#failing-slots) that spare the others."),
   PLACEMENT_BY_AGE(5, "At most two handovers when all members are replaced one by one.");
 
   private final int level;

@@ -80,7 +80,8 @@ final class AgentStreamRegistryTest {
     assertThat(only.endedCause()).isNull();
     assertThat(only.leases())
         .containsExactly(
-            new ToAgent.LeaseInstruction(0, cluster.requireLease().epoch(), 0, null, 0, null));
+            new ToAgent.LeaseInstruction(
+                0, cluster.requireLease().epoch(), 0, null, 0, null, false));
     assertThat(agent.stream.kinds(0)).containsExactly("Welcome", "CompleteSet", "GroupView");
   }
 

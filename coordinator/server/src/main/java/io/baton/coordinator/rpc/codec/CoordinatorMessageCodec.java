@@ -9,14 +9,12 @@ import io.baton.coordinator.service.extension.Ticket;
 import io.baton.coordinator.service.session.ToAgent;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.proto.v1.Ack;
-import io.baton.proto.v1.ActiveMember;
 import io.baton.proto.v1.Assignment;
 import io.baton.proto.v1.Claims;
 import io.baton.proto.v1.CompleteSet;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.Coverage;
 import io.baton.proto.v1.ErrorDetail;
-import io.baton.proto.v1.GroupView;
 import io.baton.proto.v1.Join;
 import io.baton.proto.v1.JoinAnswer;
 import io.baton.proto.v1.Order;
@@ -33,13 +31,9 @@ import java.util.List;
  * encoding a leader hint reads the state.
  */
 public final class CoordinatorMessageCodec {
-  /** The maximum size of a group view: half of the largest message that an agent accepts. */
-  static final int MAX_VIEW_BYTES = 8 << 20;
-
   private final LeaderHintResolver hints;
   private final boolean devCluster;
-  private List<ToAgent.Active> lastActive = List.of();
-  private GroupView lastView = GroupView.getDefaultInstance();
+  private final HolderViewCodec views = new HolderViewCodec();
 
   /**
    * Creates a codec for a cluster that is not a development cluster. All streams of a coordinator
@@ -75,7 +69,7 @@ public final class CoordinatorMessageCodec {
     } else if (message instanceof ToAgent.JoinAnswer answer) {
       wire.setJoinAnswer(joinAnswer(answer));
     } else if (message instanceof ToAgent.GroupView view) {
-      wire.setGroupView(groupView(view));
+      wire.setGroupView(views.encode(view, null));
     } else if (message instanceof ToAgent.SessionGone gone) {
       wire.setSessionGone(sessionGone(gone));
     } else if (message instanceof ToAgent.Leader leader) {
@@ -84,6 +78,11 @@ public final class CoordinatorMessageCodec {
       throw new IllegalArgumentException("no protobuf encoding is defined for " + message);
     }
     return wire.build();
+  }
+
+  /** Encodes a view for an agent that has the given holders, as their changes. */
+  public CoordinatorMessage encodeChanges(ToAgent.GroupView view, List<ToAgent.Active> base) {
+    return CoordinatorMessage.newBuilder().setGroupView(views.encode(view, base)).build();
   }
 
   /** Encodes a hint for a leader watch. */
@@ -174,14 +173,15 @@ public final class CoordinatorMessageCodec {
     return wire.build();
   }
 
-  private static Order encodeInstruction(ToAgent.LeaseInstruction encodeInstruction) {
+  private static Order encodeInstruction(ToAgent.LeaseInstruction instruction) {
     return Order.newBuilder()
-        .setSlot(encodeInstruction.slot())
-        .setEpoch(encodeInstruction.epoch())
-        .setRevokedAtRevision(encodeInstruction.revokedRevision())
-        .setRevokeCause(WireEnums.cause(encodeInstruction.revokeCause()))
-        .setReleaseRequestedAtRevision(encodeInstruction.releaseRevision())
-        .setReleaseCause(WireEnums.cause(encodeInstruction.releaseCause()))
+        .setSlot(instruction.slot())
+        .setEpoch(instruction.epoch())
+        .setRevokedAtRevision(instruction.revokedRevision())
+        .setRevokeCause(WireEnums.cause(instruction.revokeCause()))
+        .setReleaseRequestedAtRevision(instruction.releaseRevision())
+        .setReleaseCause(WireEnums.cause(instruction.releaseCause()))
+        .setRetry(instruction.retry())
         .build();
   }
 
@@ -251,54 +251,6 @@ public final class CoordinatorMessageCodec {
    * session, so the last encoding is reused.
    */
   @SuppressWarnings("ReferenceEquality") // copies of the same view share the list instance
-  private GroupView groupView(ToAgent.GroupView view) {
-    if (view.active() != lastActive || !view.group().equals(lastView.getGroup())) {
-      lastActive = view.active();
-      lastView = encodeWithinLimit(view);
-    }
-    return lastView.toBuilder()
-        .setSession(view.session())
-        .setRevision(view.revision())
-        .setSlots(view.slots())
-        .build();
-  }
-
-  /**
-   * Encodes a view within the size limit. If the view is too large, the metadata is omitted first,
-   * and then the addresses as well.
-   */
-  private static GroupView encodeWithinLimit(ToAgent.GroupView view) {
-    GroupView complete = groupView(view, true, true);
-    if (complete.getSerializedSize() <= MAX_VIEW_BYTES) {
-      return complete;
-    }
-    GroupView addresses = groupView(view, true, false);
-    return addresses.getSerializedSize() <= MAX_VIEW_BYTES
-        ? addresses
-        : groupView(view, false, false);
-  }
-
-  private static GroupView groupView(
-      ToAgent.GroupView view, boolean withAddresses, boolean withMetadata) {
-    GroupView.Builder wire = GroupView.newBuilder().setGroup(view.group());
-    for (ToAgent.Active active : view.active()) {
-      ActiveMember.Builder member =
-          ActiveMember.newBuilder()
-              .setSlot(active.slot())
-              .setEpoch(active.epoch())
-              .setMember(active.member())
-              .setStarted(active.started());
-      if (withAddresses) {
-        member.setAddress(active.address());
-      }
-      if (withMetadata) {
-        member.putAllMetadata(active.metadata());
-      }
-      wire.addActive(member);
-    }
-    return wire.build();
-  }
-
   private static SessionGone sessionGone(ToAgent.SessionGone gone) {
     return SessionGone.newBuilder()
         .setSession(gone.session())

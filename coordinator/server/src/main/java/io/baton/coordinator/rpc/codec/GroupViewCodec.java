@@ -11,10 +11,25 @@ import io.baton.proto.v1.GroupOutline;
 import io.baton.proto.v1.GroupSnapshot;
 import io.baton.proto.v1.PresentMember;
 import io.baton.proto.v1.WatchGroupResponse;
+import org.jspecify.annotations.Nullable;
 
-/** Converts the updates of a group watch to their protobuf form. */
+/**
+ * Converts the updates of a group watch to their protobuf form. An instance is owned by the core
+ * thread.
+ */
 public final class GroupViewCodec {
-  private GroupViewCodec() {}
+  private @Nullable GroupViewUpdate last;
+  private WatchGroupResponse lastEncoded = WatchGroupResponse.getDefaultInstance();
+
+  /** Encodes an update once for all the watches that get the same instance one after another. */
+  @SuppressWarnings("ReferenceEquality")
+  public WatchGroupResponse encodeOnce(GroupViewUpdate update) {
+    if (update != last) {
+      lastEncoded = encode(update);
+      last = update;
+    }
+    return lastEncoded;
+  }
 
   public static WatchGroupResponse encode(GroupViewUpdate update) {
     WatchGroupResponse.Builder wire =

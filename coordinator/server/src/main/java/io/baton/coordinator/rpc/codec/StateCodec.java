@@ -20,9 +20,11 @@ import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PlannedMove;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.model.SlotFailures;
 import io.baton.coordinator.state.policy.CrossZoneWait;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.policy.TakeoverRules;
+import io.baton.proto.v1.FailingSlot;
 import io.baton.proto.v1.HeldBack;
 import io.baton.proto.v1.Noted;
 import io.baton.proto.v1.Presence;
@@ -74,7 +76,7 @@ public final class StateCodec {
         .map(PlannedMove::from)
         .distinct()
         .forEach(wire::addMovingFrom);
-    wire.addAllVacancies(VacancyCodec.encode(group));
+    wire.addAllVacancies(VacancyCodec.encode(group)).addAllFailingSlots(failingSlots(group));
     wire.addAllAbsentDrained(DrainCodec.absent(view.state(), Name.Type.MEMBER, info.name()));
     wire.addAllCrossZoneWaits(crossZoneWaits(view.state(), group));
     ReplicationCodec.encode(view.state(), group).ifPresent(wire::setReplication);
@@ -112,6 +114,22 @@ public final class StateCodec {
         .setRevision(pause.revision())
         .setActor(EventCodec.actor(pause.actor()))
         .build();
+  }
+
+  private static List<FailingSlot> failingSlots(Group group) {
+    List<FailingSlot> all = new ArrayList<>();
+    for (Slot slot : group.slots().values()) {
+      SlotFailures failures = slot.failures();
+      if (failures != null && slot.isFailing()) {
+        FailingSlot.Builder entry =
+            FailingSlot.newBuilder().setSlot(slot.index()).setFailures(failures.count());
+        if (all.isEmpty()) {
+          entry.addAllMembers(failures.members()).setDetail(failures.detail());
+        }
+        all.add(entry.build());
+      }
+    }
+    return all;
   }
 
   private List<HeldBack> heldBack(Group group) {

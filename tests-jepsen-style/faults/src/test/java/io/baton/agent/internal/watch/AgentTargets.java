@@ -64,7 +64,7 @@ public final class AgentTargets {
   private static void assembleView(WatchGroupResponse message) {
     GroupViewAssembler assembler = new GroupViewAssembler("orders");
     if (assembler.accept(message)) {
-      assembler.snapshot();
+      assembler.takeView().snapshot();
     }
   }
 }

@@ -84,6 +84,13 @@ public final class LockClaims {
     return claim;
   }
 
+  /** Returns the result of a request in a group that the agent has left. */
+  public static LockClaim refuse(LockClaim.Terms terms) {
+    LockClaim claim = new LockClaim(0, terms, () -> {});
+    claim.markOver(LockClaim.Refusal.CLOSED);
+    return claim;
+  }
+
   public boolean extend(LockClaim claim, long atMostNanos, long atLeastNanos, long now) {
     if (!claim.isValidAt(now)) {
       return false;
@@ -384,6 +391,11 @@ public final class LockClaims {
   /** Returns the names of the locks that the service has yet to release. */
   public List<String> heldNames() {
     return heldByEnd.stream().map(claim -> claim.terms().name()).toList();
+  }
+
+  /** Returns whether the coordinators have confirmed the end of every claim. */
+  public boolean isEmpty() {
+    return byNumber.isEmpty();
   }
 
   /** Returns whether every pending request has been sent. */

@@ -44,6 +44,7 @@ public final class ConfiguredGroups {
         properties.member(),
         properties.address(),
         properties.metadata(),
+        extended.sharded(),
         extended.weight(),
         properties.followHealth(),
         extended.checksWhileActive(),

@@ -14,6 +14,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param local Whether to run without coordinators, for development. The instance is then always
  *     active, leases and locks work within the process, and the fence is off.
+ * @param sharded Whether the group is sharded, and this instance serves its slots with a PerSlot
+ *     method or with OwnedSlots.
  * @param weight This member's share of a sharded group, from 1 to 1000.
  * @param margin How much earlier than the coordinators the agent considers a lease expired. If not
  *     set, a tenth of the group's TTL, and at least 250 ms.
@@ -46,6 +48,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("baton")
 public record ExtendedProperties(
     boolean local,
+    boolean sharded,
     @DefaultValue("1") int weight,
     @Nullable Duration margin,
     boolean expectRestart,
@@ -106,6 +109,7 @@ public record ExtendedProperties(
       @DefaultValue("") String member,
       @DefaultValue("") String address,
       @DefaultValue Map<String, String> metadata,
+      boolean sharded,
       @DefaultValue("1") int weight,
       @DefaultValue List<String> followHealth,
       boolean checksWhileActive,

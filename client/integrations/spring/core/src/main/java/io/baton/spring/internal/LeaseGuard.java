@@ -3,13 +3,14 @@ package io.baton.spring.internal;
 import io.baton.agent.Agent;
 import io.baton.agent.Lease;
 import io.baton.agent.LeaseTask;
+import io.baton.spring.OwnedSlots;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Runs application code under a group's lease, so that a handover waits for it. Thread-safe. */
-public final class LeaseGuard {
+public final class LeaseGuard implements OwnedSlots {
   private final Supplier<Agent> agent;
   private final Function<String, Optional<Lease>> preparedLease;
   private final Supplier<TransactionFencing> fencing;
@@ -46,6 +47,17 @@ public final class LeaseGuard {
     }
     return GroupHandles.of(agent.get(), group).runIfActive(lease -> runUnder(lease, task))
         || runIfPrepared(group, task);
+  }
+
+  @Override
+  public <E extends Exception> boolean runIfOwned(String group, int slot, LeaseTask<E> task)
+      throws E {
+    Optional<Lease> enclosing = GrantScope.lease(group).filter(lease -> lease.slot() == slot);
+    if (enclosing.isPresent()) {
+      task.run(enclosing.get());
+      return true;
+    }
+    return GroupHandles.of(agent.get(), group).runIfActive(slot, lease -> runUnder(lease, task));
   }
 
   /**

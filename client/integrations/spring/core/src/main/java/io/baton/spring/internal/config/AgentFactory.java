@@ -92,6 +92,7 @@ public final class AgentFactory {
         .weight(settings.weight())
         .checksWhileActive(settings.checksWhileActive())
         .allowSpecCommands(settings.allowSpecCommands());
+    roles.slotTask(membership.group()).ifPresent(builder::runPerSlot);
     settings.metadata().forEach(builder::metadata);
     settings.progress().forEach(builder::progress);
     if (!settings.createGroup().isEmpty()) {

@@ -3,6 +3,7 @@ package io.baton.spring.internal.config;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.spring.BatonProperties;
+import io.baton.spring.internal.ConfiguredGroups;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,11 +18,13 @@ public final class LocalCoordination implements Coordination {
   private static final Logger LOG = LoggerFactory.getLogger(LocalCoordination.class);
 
   private final BatonProperties properties;
+  private final ConfiguredGroups groups;
 
   /**
    * Creates the local mode, which ignores the properties that need a cluster or a prepared machine.
    */
-  public LocalCoordination(BatonProperties properties) {
+  public LocalCoordination(BatonProperties properties, ConfiguredGroups groups) {
+    this.groups = groups;
     this.properties = properties;
   }
 
@@ -32,7 +35,7 @@ public final class LocalCoordination implements Coordination {
 
   @Override
   public void afterReady(Agent agent) {
-    agent.groups().forEach(group -> awaitPromotion(agent, group));
+    groups.all().forEach(each -> awaitPromotion(agent, each.group()));
   }
 
   /**

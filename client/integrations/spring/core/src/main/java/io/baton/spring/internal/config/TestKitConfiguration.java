@@ -5,9 +5,11 @@ import io.baton.agent.AgentBuilder;
 import io.baton.agent.ProblemCode;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
+import io.baton.spring.internal.ExtendedProperties;
 import io.baton.spring.internal.role.ApplicationRoles;
 import io.baton.testkit.FakeAgent;
 import io.baton.testkit.TestCluster;
+import io.baton.testkit.TestGroup;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -34,9 +36,8 @@ public final class TestKitConfiguration {
       @Override
       public void configure(AgentBuilder builder) {
         groups.all().stream()
-            .map(ConfiguredGroups.Membership::group)
-            .filter(group -> !cluster.hasGroup(group))
-            .forEach(cluster::createGroup);
+            .filter(each -> !cluster.hasGroup(each.group()))
+            .forEach(each -> cluster.createGroup(each.group(), kindOf(each.settings())));
         builder
             .endpoints(cluster.endpoint())
             .runtime(cluster.runtimeOf(groups.defaultGroup().member()));
@@ -51,6 +52,13 @@ public final class TestKitConfiguration {
         }
       }
     };
+  }
+
+  private static TestGroup kindOf(ExtendedProperties.Group settings) {
+    return settings.sharded()
+        ? TestGroup.sharded(
+            Integer.parseInt(settings.createGroup().getOrDefault("slots", "16").strip()))
+        : TestGroup.activePassive();
   }
 
   /** Polls if a mode is declared, because waiting for the role would count as work under it. */
@@ -84,6 +92,9 @@ public final class TestKitConfiguration {
               + group
               + "\". For several groups, use a TestCluster bean.");
     }
-    return () -> agent.listener(roles.attach(group));
+    return () -> {
+      agent.listener(roles.attach(group));
+      roles.slotTask(group).ifPresent(agent::runPerSlot);
+    };
   }
 }

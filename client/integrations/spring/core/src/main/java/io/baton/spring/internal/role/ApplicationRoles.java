@@ -1,10 +1,12 @@
 package io.baton.spring.internal.role;
 
+import io.baton.agent.ActiveTask;
 import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import io.baton.spring.OnActive;
 import io.baton.spring.OnPassive;
+import io.baton.spring.PerSlot;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.TransactionFencing;
@@ -29,10 +31,21 @@ import org.springframework.context.SmartLifecycle;
  * role methods and message listeners before any listener has received a message.
  */
 public final class ApplicationRoles implements SmartLifecycle, AutoCloseable {
+  /** The listener of a sharded group, which has no role. */
+  private static final RoleListener NO_ROLE =
+      new RoleListener() {
+        @Override
+        public void onActive(Lease lease) {}
+
+        @Override
+        public void onPassive(Cause cause) {}
+      };
+
   private final ConfiguredGroups groups;
   private final RoleUsage usage;
   private final ConfigurableListableBeanFactory beans;
   private final Map<String, GroupRole> roles = new LinkedHashMap<>();
+  private final Map<String, GroupSlots> slots = new LinkedHashMap<>();
   private final Set<String> attached = ConcurrentHashMap.newKeySet();
   private final CountDownLatch destroyed = new CountDownLatch(1);
   private volatile boolean started;
@@ -49,13 +62,21 @@ public final class ApplicationRoles implements SmartLifecycle, AutoCloseable {
       // The events do not name a group, so only the default group publishes them.
       ApplicationEventPublisher events = each.equals(groups.defaultGroup()) ? context : event -> {};
       roles.put(each.group(), new GroupRole(events, fencing));
+      if (each.settings().sharded()) {
+        slots.put(each.group(), new GroupSlots(fencing));
+      }
     }
   }
 
   /** Returns the listener of a group, which the caller must register with the agent. */
   public RoleListener attach(String group) {
     attached.add(group);
-    return role(group);
+    return slots.containsKey(group) ? NO_ROLE : role(group);
+  }
+
+  /** Returns the task of a sharded group's slots, which the caller must register with the agent. */
+  public Optional<ActiveTask> slotTask(String group) {
+    return Optional.ofNullable(slots.get(group));
   }
 
   /** Returns the lease whose {@code @OnActive} methods have returned, until the demotion begins. */
@@ -75,15 +96,20 @@ public final class ApplicationRoles implements SmartLifecycle, AutoCloseable {
   public void start() {
     List<RoleMethod> onActive = RoleMethods.find(OnActive.class, Lease.class, groups, beans);
     List<RoleMethod> onPassive = RoleMethods.find(OnPassive.class, Cause.class, groups, beans);
-    boolean anyParticipant = false;
+    List<RoleMethod> perSlot = RoleMethods.find(PerSlot.class, Lease.class, groups, beans);
+    boolean anyParticipant = !perSlot.isEmpty();
     for (ConfiguredGroups.Membership each : groups.all()) {
       GroupRole.Participants participants =
           new GroupRole.Participants(
               ofGroup(onActive, each), ofGroup(onPassive, each), GroupListeners.of(each, beans));
-      if (!participants.isEmpty() && !attached.contains(each.group())) {
+      List<RoleMethod> slotMethods = ofGroup(perSlot, each);
+      setSlotMethod(each, slotMethods, !participants.isEmpty() || usage.existsIn(each));
+      if (!(participants.isEmpty() && slotMethods.isEmpty()) && !attached.contains(each.group())) {
         throw new ConfigurationException(
             "The application's own Agent bean",
-            "would never call @OnActive methods or start listeners",
+            slotMethods.isEmpty()
+                ? "would never call @OnActive methods or start listeners"
+                : "would never call the @PerSlot method",
             "Remove that bean, and declare an AgentStarter instead.");
       }
       if (attached.contains(each.group())) {
@@ -96,6 +122,32 @@ public final class ApplicationRoles implements SmartLifecycle, AutoCloseable {
       keepJvmAlive();
     }
     started = true;
+  }
+
+  private void setSlotMethod(
+      ConfiguredGroups.Membership membership, List<RoleMethod> methods, boolean hasRoleWork) {
+    String property = membership.prefix() + ".sharded";
+    GroupSlots group = slots.get(membership.group());
+    if (group == null && !methods.isEmpty()) {
+      throw new ConfigurationException(
+          methods.get(0).method().toString(),
+          "serves the slots of group " + membership.group() + ", which is not declared as sharded",
+          "Set " + property + "=true.");
+    } else if (methods.size() > 1) {
+      throw new ConfigurationException(
+          methods.get(1).method().toString(),
+          "is a second @PerSlot method for group " + membership.group(),
+          "Keep one, and let it do both jobs, or use another group.");
+    } else if (group != null && hasRoleWork) {
+      throw new ConfigurationException(
+          property,
+          "is true, but group "
+              + membership.group()
+              + " also has work for one active instance, such as an @OnlyWhileActive method, which would run on all of them",
+          "Move that work to an active-passive group under baton.groups, or use @PerSlot or OwnedSlots.");
+    } else if (group != null) {
+      group.setMethod(methods.isEmpty() ? null : methods.get(0));
+    }
   }
 
   private static List<RoleMethod> ofGroup(

@@ -181,8 +181,16 @@ public final class GracefulShutdown
 
   private static Duration longestDemoteDeadline(Agent agent) {
     return agent.groups().stream()
-        .map(group -> GroupHandles.of(agent, group).demoteDeadline())
+        .map(group -> demoteDeadline(agent, group))
         .max(Comparator.naturalOrder())
         .orElse(Duration.ZERO);
+  }
+
+  private static Duration demoteDeadline(Agent agent, String group) {
+    try {
+      return GroupHandles.of(agent, group).demoteDeadline();
+    } catch (IllegalArgumentException leftMeanwhile) {
+      return Duration.ZERO;
+    }
   }
 }

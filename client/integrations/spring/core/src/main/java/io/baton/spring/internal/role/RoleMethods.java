@@ -22,7 +22,10 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.OrderUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Finds the bean methods that are annotated with {@link OnActive} or {@link OnPassive}. */
+/**
+ * Finds the bean methods that are annotated with {@link OnActive}, {@link OnPassive} or {@code
+ * PerSlot}.
+ */
 final class RoleMethods {
   private RoleMethods() {}
 

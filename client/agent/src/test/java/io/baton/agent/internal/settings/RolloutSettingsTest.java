@@ -1,8 +1,9 @@
-package io.baton.agent;
+package io.baton.agent.internal.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.baton.agent.InvalidSettingException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
-package io.baton.agent;
+package io.baton.agent.internal.settings;
 
+import io.baton.agent.InvalidSettingException;
 import io.baton.agent.internal.identity.MemberIds;
 import io.baton.agent.internal.protocol.CoreConfig;
 import io.baton.tls.CoordinatorAddresses;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Validates the builder's values against the limits that every coordinator enforces on a join, so
  * that a mistake fails at startup. Each method throws {@link InvalidSettingException}.
  */
-final class SettingRules {
+public final class SettingRules {
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,62}");
   private static final Pattern PEER_ADDRESS =
       Pattern.compile("(\\[[0-9a-fA-F:.%]+]|[^\\s:\\[\\]]+):[1-9]\\d{0,4}");
@@ -30,7 +31,7 @@ final class SettingRules {
   private SettingRules() {}
 
   /** Returns the endpoints as host:port, without duplicates. */
-  static List<String> endpoints(List<String> endpoints) {
+  public static List<String> endpoints(List<String> endpoints) {
     try {
       return CoordinatorAddresses.parse(endpoints);
     } catch (IllegalArgumentException e) {
@@ -38,7 +39,7 @@ final class SettingRules {
     }
   }
 
-  static void crashWitnessMarker(@Nullable Path stateDirectory, String name) {
+  public static void crashWitnessMarker(@Nullable Path stateDirectory, String name) {
     if (stateDirectory == null) {
       throw new InvalidSettingException("crashWitnessMarker", "requires a state directory");
     }
@@ -69,6 +70,10 @@ final class SettingRules {
           group);
     }
     name("member", id, group);
+  }
+
+  public static void defaultMember(String id) {
+    name("defaultMember", id, "");
   }
 
   private static void name(String setting, String name, String group) {
@@ -119,7 +124,7 @@ final class SettingRules {
   }
 
   /** Validates a host or a zone. */
-  static void site(String setting, String value) {
+  public static void site(String setting, String value) {
     length(setting, value, MAX_SITE_CHARS, null);
   }
 
@@ -137,7 +142,7 @@ final class SettingRules {
   }
 
   /** Validates the margin. Zero selects the default. */
-  static void margin(Duration margin) {
+  public static void margin(Duration margin) {
     if (!margin.isZero()
         && (margin.compareTo(MIN_MARGIN) < 0 || margin.compareTo(MAX_MARGIN) > 0)) {
       throw new InvalidSettingException(
@@ -149,7 +154,7 @@ final class SettingRules {
   }
 
   /** Validates an address to listen on. */
-  static void bind(String setting, String address) {
+  public static void bind(String setting, String address) {
     try {
       HostPort.parse(address);
     } catch (IllegalArgumentException e) {
@@ -158,7 +163,7 @@ final class SettingRules {
   }
 
   /** Validates the address that other members connect to. */
-  static void peerAddress(String address) {
+  public static void peerAddress(String address) {
     bind("peers", address);
     site("peers", address);
     if (!PEER_ADDRESS.matcher(address).matches()) {

@@ -1,5 +1,6 @@
-package io.baton.agent;
+package io.baton.agent.internal.settings;
 
+import io.baton.agent.InvalidSettingException;
 import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import io.baton.files.Quantities;
 import java.time.Duration;
@@ -11,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id an empty string for none
  */
-record RolloutSettings(String id, Duration trial) {
-  static final RolloutSettings NONE =
+public record RolloutSettings(String id, Duration trial) {
+  public static final RolloutSettings NONE =
       new RolloutSettings("", Duration.ofNanos(StartConfirmation.DEFAULT_TRIAL_NANOS));
 
   private static final String ID_VARIABLE = "BATON_ROLLOUT";
@@ -21,7 +22,7 @@ record RolloutSettings(String id, Duration trial) {
   private static final Duration MAX_TRIAL = Duration.ofHours(1);
 
   /** Takes each value that is null from the environment, where an empty variable is unset. */
-  static RolloutSettings resolve(
+  public static RolloutSettings resolve(
       @Nullable String id, @Nullable Duration trial, Map<String, String> environment) {
     String inherited = environment.getOrDefault(ID_VARIABLE, "");
     if (id == null && inherited.isEmpty()) {

@@ -1,0 +1,224 @@
+package io.baton.agent.internal.protocol;
+
+import io.baton.agent.Cause;
+import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
+import io.baton.agent.internal.protocol.takeover.StartConfirmation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the service's work under the leases of one group: it handles the returns of callbacks,
+ * resignations, failures and missed deadlines, and decides which of them count against the member.
+ */
+final class LeaseSupervisor {
+  private final CoreContext context;
+  private final GroupMemberships memberships;
+  private final CallbackQueue callbacks;
+  private final ReportedState reportedState;
+  private final StartConfirmation confirmation;
+
+  LeaseSupervisor(
+      CoreContext context,
+      GroupMemberships memberships,
+      CallbackQueue callbacks,
+      ReportedState reportedState,
+      StartConfirmation confirmation) {
+    this.context = context;
+    this.memberships = memberships;
+    this.callbacks = callbacks;
+    this.reportedState = reportedState;
+    this.confirmation = confirmation;
+  }
+
+  /** Releases all started leases. After a failure the member backs off for longer. */
+  void resign(boolean failed, String detail, long now) {
+    GroupMembership membership = memberships.current();
+    if (membership != null) {
+      for (LeaseLifecycle lease : membership.leases()) {
+        resign(membership, lease, failed, detail, now);
+      }
+    }
+  }
+
+  /**
+   * Releases only the lease with the given epoch, so that a late call for an ended lease does not
+   * affect the current one.
+   */
+  void resign(long epoch, boolean failed, String detail, long now) {
+    for (GroupMembership membership : memberships.all()) {
+      for (LeaseLifecycle lease : membership.leases()) {
+        if (lease.epoch() == epoch) {
+          resign(membership, lease, failed, detail, now);
+        }
+      }
+    }
+  }
+
+  private void resign(
+      GroupMembership membership, LeaseLifecycle lease, boolean failed, String detail, long now) {
+    if (!lease.isStartingOrActive()) {
+      return;
+    }
+    if (failed) {
+      failed(lease, "its task failed: " + detail, now);
+    } else {
+      reportedState.recordResignation(now);
+    }
+    membership.relinquish(lease, Cause.RESIGNED, detail, now, false);
+  }
+
+  /** Ends all started leases immediately, and records a failure of the service. */
+  void fail(String reason, long now) {
+    for (GroupMembership membership : memberships.all()) {
+      for (LeaseLifecycle lease : membership.leases()) {
+        if (lease.isStartingOrActive()) {
+          memberFailed(lease, "the service failed: " + reason, now);
+          membership.end(lease, Cause.FAILED, reason, now);
+        }
+      }
+    }
+  }
+
+  /** Ends one lease immediately, because its slot's task has failed. */
+  void failSlot(LeaseLifecycle lease, String reason, long now) {
+    GroupMembership membership = memberships.holderOf(lease);
+    if (membership != null && lease.isStartingOrActive()) {
+      failed(lease, "the task of slot " + lease.slot() + " failed: " + reason, now);
+      membership.end(lease, Cause.FAILED, reason, now);
+    }
+  }
+
+  void onCallbackReturned(
+      int slot, long epoch, CallbackType callback, @Nullable String error, long now) {
+    for (LeaseLifecycle lease : callbacks.finishCall(slot, epoch, callback)) {
+      onCallbackReturned(lease, callback, error, now);
+    }
+  }
+
+  /** Handles the return of an {@code onPassive} that stopped the service by force. */
+  void stoppedByForce(int slot, long epoch, String reason, long now) {
+    for (LeaseLifecycle lease : callbacks.finishCall(slot, epoch, CallbackType.ON_PASSIVE)) {
+      lease.markForcedByService(reason);
+      onCallbackReturned(lease, CallbackType.ON_PASSIVE, null, now);
+    }
+  }
+
+  private void onCallbackReturned(
+      LeaseLifecycle lease, CallbackType callback, @Nullable String error, long now) {
+    GroupMembership holder = memberships.holderOf(lease);
+    if (holder == null) {
+      return;
+    }
+    if (callback == CallbackType.ON_PASSIVE) {
+      if (error != null) {
+        lease.markForced("onPassive failed: " + error);
+      }
+      if (lease.isReleaseRequested() && lease.cause() == Cause.RESIGNED) {
+        reportedState.recordResignation(
+            now); // back off from now, or the lease could come right back
+      }
+      confirmation.onLeaseStopped(lease.epoch());
+      holder.onStopped(lease);
+      if (error != null) {
+        reportedState.recordStopFailure(
+            context.effects().leaseFailed(lease, "onPassive failed: " + error));
+      }
+    } else if (lease.phase() == Phase.STARTING) {
+      if (error == null) {
+        reportedState.clearFailure();
+        confirmation.onLeaseStarted(lease.epoch(), now);
+        holder.onStarted(lease, now);
+      } else {
+        onActivationFailed(holder, lease, error, now);
+      }
+    }
+    if (error != null) {
+      context.effects().log(lease + ": " + callback + " failed: " + error);
+    }
+  }
+
+  /**
+   * Handles a failed {@code onActive}. A call that was interrupted so that another lease could stop
+   * does not count as a failure of the member.
+   */
+  private void onActivationFailed(
+      GroupMembership holder, LeaseLifecycle lease, String error, long now) {
+    if (callbacks.wasInterrupted()) {
+      reportedState.recordResignation(now);
+      holder.end(lease, Cause.RESIGNED, error, now);
+    } else {
+      failed(lease, "could not be started: " + error, now);
+      holder.end(lease, Cause.PROMOTION_FAILED, error, now);
+    }
+  }
+
+  /** The coordinators delay the retries of a slot, so the member need not back off for those. */
+  private void failed(LeaseLifecycle lease, String reason, long now) {
+    if (lease.isRetry()) {
+      confirmation.onLeaseFailed(lease.epoch());
+      context.effects().retryFailed(lease, reason);
+    } else {
+      memberFailed(lease, reason, now);
+    }
+  }
+
+  private void memberFailed(LeaseLifecycle lease, String reason, long now) {
+    confirmation.onLeaseFailed(lease.epoch());
+    long activeFor = lease.phase() == Phase.ACTIVE ? now - lease.activeSince() : 0;
+    reportedState.recordFailure(context.effects().leaseFailed(lease, reason), now, activeFor);
+  }
+
+  /**
+   * Abandons promotions that take too long, and escalates against callbacks that overrun an ended
+   * lease (protocol rule 15).
+   */
+  void enforceDeadlines(GroupMembership membership, long now) {
+    for (LeaseLifecycle lease : membership.leases()) {
+      OverrunEscalation escalation = lease.escalation();
+      if (escalation != null) {
+        if (escalation.run(lease.work(), now, context.effects(), context.haltWhenStuck())) {
+          onInterrupted(lease);
+        }
+      } else if (isPromotion(lease) && now >= lease.promoteBy()) {
+        lease.postponePromotion(callbacks.promoteDeadline(lease, membership.promoteNanos()));
+        if (now >= lease.promoteBy()) {
+          promotionTimedOut(membership, lease, now);
+        }
+      }
+    }
+  }
+
+  private void onInterrupted(LeaseLifecycle lease) {
+    callbacks.interrupted(OverrunEscalation.OVERRUN_REASON);
+    if (!callbacks.isRunning(lease)) {
+      context.effects().interruptTasks(lease);
+    }
+  }
+
+  /**
+   * Ends a lease that missed its promote deadline. If it was only waiting for another lease's
+   * graceful stop, it is released without counting as a failure.
+   */
+  private void promotionTimedOut(GroupMembership membership, LeaseLifecycle lease, long now) {
+    if (lease.phase() == Phase.WAITING && callbacks.isReleasing()) {
+      reportedState.recordResignation(now);
+      membership.end(lease, Cause.RESIGNED, "the member is still stopping another lease", now);
+      return;
+    }
+    if (lease.hasBegun()) {
+      lease.markForced("onActive was interrupted at promote-deadline");
+      context.effects().interrupt(lease);
+    }
+    failed(lease, "could not be started: onActive did not return in time", now);
+    membership.end(lease, Cause.PROMOTION_TIMEOUT, "", now);
+  }
+
+  /**
+   * Returns whether the promote deadline applies. A release does not lift it for an {@code
+   * onActive} that is still running.
+   */
+  boolean isPromotion(LeaseLifecycle lease) {
+    return lease.phase() == Phase.WAITING
+        || lease.phase() == Phase.STARTING
+        || callbacks.isStarting(lease);
+  }
+}

@@ -1,0 +1,346 @@
+package io.baton.agent.internal.runtime;
+
+import io.baton.agent.AgentProblem;
+import io.baton.agent.ProblemCode;
+import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.concurrent.InternalErrors;
+import io.baton.agent.internal.health.MemberHealth;
+import io.baton.agent.internal.health.ProgressRules;
+import io.baton.agent.internal.health.ReadinessEvaluator;
+import io.baton.agent.internal.port.RoleSnapshot;
+import io.baton.agent.internal.protocol.AgentCore;
+import io.baton.agent.internal.protocol.AgentInstant;
+import io.baton.agent.internal.protocol.CheckDefinition;
+import io.baton.agent.internal.protocol.InboundMessage;
+import io.baton.agent.internal.protocol.replica.ReplicationView;
+import io.baton.agent.internal.protocol.takeover.Candidacy;
+import io.baton.agent.internal.replication.ReplicaDriver;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of an {@link AgentEngine} that serves one group, from its join until the agent leaves
+ * it. All inputs that concern the group pass through here. Those that arrive after it was left are
+ * dropped, because the agent may have joined a group of that name again. Thread-safe.
+ */
+public final class GroupEngine {
+  private static final int PERMILLE_SCALE = 1_000;
+
+  private final AgentEngine engine;
+  private final SharedRuntime shared;
+  private final String name;
+  private final GroupRuntime runtime;
+  private final MemberHealth health;
+  private final @Nullable ReplicaDriver replica;
+  private final AgentCounters.GroupCounters counters = new AgentCounters.GroupCounters();
+  private final GroupDeparture departure = new GroupDeparture();
+  private final RunningGroup handle;
+  private volatile boolean joinedOnce;
+
+  GroupEngine(AgentEngine engine, SharedRuntime shared, GroupSettings settings) {
+    this.engine = engine;
+    this.shared = shared;
+    this.name = settings.group();
+    this.replica =
+        settings.replicatedService() == null
+            ? null
+            : new ReplicaDriver(
+                name,
+                settings.member(),
+                settings.replicatedService(),
+                shared.log(),
+                shared.errors(),
+                this::updateReplica);
+    this.health = new MemberHealth(settings, shared, new HealthListener());
+    this.runtime =
+        new GroupRuntime(
+            settings,
+            shared.clock(),
+            new CallbackDispatcher(shared.callbacks(), shared.spare()),
+            engine::defer,
+            health,
+            this::onTasksReturned,
+            replica);
+    if (settings.slotTask() != null) {
+      runtime.onAdmitted(new SlotTasks(this, settings.slotTask(), shared.log())::start);
+    }
+    this.handle = new RunningGroup(engine, this);
+  }
+
+  /** Starts the checks and the replica driver, once the core has the group. */
+  void start() {
+    updateReadiness(evaluator -> evaluator); // passes the reason to the core as well
+    health.start();
+    if (replica != null) {
+      replica.start();
+    }
+  }
+
+  /** Frees what the group has used, apart from its entries in the engine. */
+  void stop() {
+    health.close();
+    if (replica != null) {
+      replica.close();
+    }
+    handle.stopJobs();
+  }
+
+  // ------------------------------------------------------------------ inputs
+
+  /** Submits an input to the core, unless the agent has left the group. */
+  public void drive(BiConsumer<AgentCore, AgentInstant> input) {
+    engine.drive(unlessLeft(input));
+  }
+
+  /** Like {@link #drive}, but returns the input's result, or {@code ifLeft}. */
+  public <T> T driveAndGet(BiFunction<AgentCore, AgentInstant, T> input, T ifLeft) {
+    AtomicReference<T> result = new AtomicReference<>(ifLeft);
+    drive((core, now) -> result.set(input.apply(core, now)));
+    return Objects.requireNonNull(result.get());
+  }
+
+  /** See {@link AgentEngine#submitCallbackResult}. */
+  void submitCallbackResult(BiConsumer<AgentCore, AgentInstant> result) {
+    engine.submitCallbackResult(unlessLeft(result));
+  }
+
+  private BiConsumer<AgentCore, AgentInstant> unlessLeft(
+      BiConsumer<AgentCore, AgentInstant> input) {
+    return (core, now) -> {
+      if (!departure.hasLeft()) {
+        input.accept(core, now);
+      }
+    };
+  }
+
+  void onTasksReturned() {
+    submitCallbackResult((core, now) -> core.onTasksReturned(now, name));
+  }
+
+  void defer(Runnable action) {
+    engine.defer(action);
+  }
+
+  void updateReadiness(UnaryOperator<ReadinessEvaluator> change) {
+    drive(
+        (core, now) -> {
+          runtime.readinessEvaluator(change.apply(runtime.readinessEvaluator()));
+          ReadinessEvaluator.Result effective = runtime.readinessEvaluator().evaluate();
+          core.setReadiness(now, name, effective.readiness(), effective.detail());
+        });
+  }
+
+  /** Takes the snapshot under the lock, so that an older one cannot overwrite a newer one. */
+  private void updateReplica() {
+    drive(
+        (core, now) -> {
+          ReplicaDriver.Snapshot state = Objects.requireNonNull(replica).snapshot();
+          if (state.failure() != null) {
+            core.fail(now, name, state.failure());
+          }
+          runtime.readinessEvaluator(runtime.readinessEvaluator().replica(state.verdict()));
+          ReadinessEvaluator.Result effective = runtime.readinessEvaluator().evaluate();
+          if (!departure.hasLeft()) {
+            core.setReplica(now, name, state.update(), effective.readiness(), effective.detail());
+          }
+        });
+  }
+
+  void position(long position) {
+    ProgressRules.checkPosition(position);
+    drive((core, now) -> core.setProgress(now, name, runtime.updatePosition(position)));
+  }
+
+  void resyncing(double done) {
+    ProgressRules.checkFraction(done);
+    int permille = (int) Math.round(done * PERMILLE_SCALE);
+    drive((core, now) -> core.setProgress(now, name, runtime.updateResyncProgress(permille)));
+  }
+
+  /** Records why the latest claim was rejected, or null if it was not. Takes no lock. */
+  public void claimResponded(@Nullable AgentProblem rejection) {
+    runtime.claimRejection(rejection);
+  }
+
+  // ------------------------------------------------------------------ notifications, under the
+  // lock
+
+  /** Returns whether this is the first membership. */
+  boolean onJoined() {
+    if (runtime.readinessEvaluator().resyncing()) {
+      health.resync();
+    }
+    boolean first = !joinedOnce;
+    joinedOnce = true;
+    return first;
+  }
+
+  /** The core has already updated its own readiness. */
+  void onMembershipEnded() {
+    if (health.hasResync()) {
+      health.onMembershipEnded();
+      runtime.readinessEvaluator(runtime.readinessEvaluator().resyncing(true));
+    }
+  }
+
+  /** No result of the old checks may make the member READY before the new checks have passed. */
+  void onChecksChanged(List<CheckDefinition> checks) {
+    health.setSpecChecks(checks);
+    runtime.readinessEvaluator(health.applyChecks(runtime.readinessEvaluator()));
+  }
+
+  /** A promotion must never start with an older in-sync set. */
+  void onReplicationAssigned(@Nullable ReplicationView view) {
+    if (replica != null) {
+      replica.onView(view);
+      engine.defer(replica::publish);
+    }
+  }
+
+  // ------------------------------------------------------------------ queries
+
+  public String name() {
+    return name;
+  }
+
+  GroupRuntime runtime() {
+    return runtime;
+  }
+
+  MemberHealth health() {
+    return health;
+  }
+
+  AgentCounters.GroupCounters counters() {
+    return counters;
+  }
+
+  GroupDeparture departure() {
+    return departure;
+  }
+
+  RunningGroup handle() {
+    return handle;
+  }
+
+  /** Queries the core under the lock, or returns {@code ifLeft}. */
+  <T> T read(Function<AgentCore, T> query, T ifLeft) {
+    return engine.read(core -> departure.hasLeft() ? ifLeft : query.apply(core));
+  }
+
+  /** Returns the member's current state, for the role endpoints and the metrics. */
+  RoleSnapshot snapshot() {
+    return engine.read(
+        core -> {
+          RoleSnapshot.Contact contact =
+              new RoleSnapshot.Contact(
+                  joinedOnce,
+                  core.isConnected(),
+                  engine.effects().problems().isRejected(name),
+                  core.isClusterReplaced(clock().nanos()));
+          Candidacy candidacy =
+              departure.hasLeft()
+                  ? new Candidacy(null, "the agent has left the group", false)
+                  : core.candidacy(name);
+          return runtime.snapshot(contact, candidacy, errors().isBroken());
+        });
+  }
+
+  public Optional<InboundMessage.Assignment> assignment() {
+    return read(core -> core.assignment(name), Optional.empty());
+  }
+
+  /** See {@link AgentCore#outageNanos}. */
+  public long outageNanos() {
+    return read(core -> core.outageNanos(clock().reading(), name), 0L);
+  }
+
+  /** Returns why the agent cannot reach the cluster or join the group, if that is known. */
+  public Optional<AgentProblem> membershipProblem() {
+    return engine.read(core -> engine.effects().problems().ofMembership(name));
+  }
+
+  /** Returns the code of the problem that the member has joined, but is not ready. */
+  ProblemCode notReadyCode() {
+    if (read(core -> core.isRoleRefused(name), false)) {
+      return ProblemCode.PRECONDITION;
+    }
+    return replica != null && assignment().filter(each -> each.replication() == null).isPresent()
+        ? ProblemCode.GROUP_NOT_REPLICATED
+        : ProblemCode.NOT_READY;
+  }
+
+  /** Returns the exception behind a reported problem, or null if there is none. */
+  @Nullable Throwable causeOf(String reason) {
+    Throwable ofCheck = health.causeOf(reason);
+    return ofCheck == null ? runtime.causeOf(reason) : ofCheck;
+  }
+
+  public boolean isLeaving() {
+    return departure.hasBegun();
+  }
+
+  /** Returns whether the agent is closing, or is leaving this group. */
+  public boolean isClosing() {
+    return engine.isClosing() || isLeaving();
+  }
+
+  /** Returns whether the agent has begun to give up its leases in this group for good. */
+  public boolean isHandingOver() {
+    return engine.isHandingOver() || isLeaving();
+  }
+
+  /** See {@link AgentEngine#isWaitOverdue}. */
+  public boolean isWaitOverdue(long startNanos) {
+    return engine.isWaitOverdue(startNanos);
+  }
+
+  /** See {@link AgentSettings#locksFailFast}. */
+  public boolean locksFailFast() {
+    return engine.locksFailFast();
+  }
+
+  public AgentClock clock() {
+    return shared.clock();
+  }
+
+  public InternalErrors errors() {
+    return shared.errors();
+  }
+
+  /** Applies the results of health checks and resyncs to the member's readiness. */
+  private final class HealthListener implements MemberHealth.Listener {
+    @Override
+    public void changed(UnaryOperator<ReadinessEvaluator> change) {
+      updateReadiness(change);
+    }
+
+    /**
+     * Compares the generation under the lock, because a membership can end, and outdate the resync,
+     * until the lock is held.
+     */
+    @Override
+    public void resynced(long generation) {
+      updateReadiness(
+          evaluator ->
+              generation == health.resyncGeneration() ? evaluator.resyncing(false) : evaluator);
+    }
+
+    @Override
+    public void done(double fraction) {
+      resyncing(fraction);
+    }
+
+    @Override
+    public void position(long position) {
+      GroupEngine.this.position(position);
+    }
+  }
+}

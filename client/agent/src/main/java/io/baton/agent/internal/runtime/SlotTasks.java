@@ -1,0 +1,122 @@
+package io.baton.agent.internal.runtime;
+
+import io.baton.agent.ActiveTask;
+import io.baton.agent.NotActiveException;
+import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.concurrent.InternalErrors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements {@code runPerSlot}: runs a task on a thread of its own for each lease of a group. The
+ * core does not stop a lease until its thread has reported its end. Thread-safe.
+ */
+final class SlotTasks {
+  /** The polling interval while a lease admits no work, but may do so again. */
+  private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  private final GroupEngine group;
+  private final ActiveTask task;
+  private final AsyncLog log;
+
+  SlotTasks(GroupEngine group, ActiveTask task, AsyncLog log) {
+    this.group = group;
+    this.task = task;
+    this.log = log;
+  }
+
+  /** Starts the lease's thread, unless it has had one. Called under the agent's lock. */
+  void start(HeldLease lease) {
+    if (lease.slotTask() == HeldLease.SlotTask.NONE) {
+      group.defer(() -> startThread(lease));
+      lease.slotTask(HeldLease.SlotTask.RUNNING);
+    }
+  }
+
+  private void startThread(HeldLease lease) {
+    try {
+      Thread thread = new Thread(() -> run(lease), "baton-" + group.name() + "-" + lease.slot());
+      thread.setDaemon(true);
+      thread.start();
+    } catch (RuntimeException | Error e) {
+      finish(lease, e);
+    }
+  }
+
+  /** The task runs again if the release that has stopped it is withdrawn. */
+  private void run(HeldLease lease) {
+    TaskGate gate = group.runtime().gate();
+    Throwable thrown = null;
+    try {
+      while (!lease.hasEnded()) {
+        TaskGate.Task entered = admitsWork(lease) ? gate.enter(lease, true) : null;
+        if (entered != null) {
+          thrown = runOnce(lease);
+          if (!gate.exit(entered) && admitsWork(lease)) {
+            break;
+          }
+          if (thrown != null && TaskLoop.isFailure(thrown)) {
+            log.warn(lease + ": the task failed after it was asked to stop", thrown);
+          }
+        }
+        if (!lease.hasEnded()) {
+          LockSupport.parkNanos(RECHECK_NANOS);
+        }
+      }
+    } catch (Throwable e) {
+      thrown = e;
+    }
+    finish(lease, thrown);
+  }
+
+  private boolean admitsWork(HeldLease lease) {
+    return lease.isValid()
+        && !lease.isReleaseRequested()
+        && group.runtime().settings().ownershipCondition().getAsBoolean();
+  }
+
+  private @Nullable Throwable runOnce(HeldLease lease) {
+    try {
+      task.run(lease);
+      return null;
+    } catch (Throwable e) {
+      return e;
+    }
+  }
+
+  /** Waits for memory if necessary, because the lease would otherwise never stop. */
+  private void finish(HeldLease lease, @Nullable Throwable thrown) {
+    while (true) {
+      try {
+        if (!lease.hasEnded()) {
+          giveUp(lease, thrown);
+        }
+        group.submitCallbackResult(
+            (core, now) -> {
+              lease.slotTask(HeldLease.SlotTask.RETURNED);
+              core.onTasksReturned(now, group.name());
+            });
+        return;
+      } catch (OutOfMemoryError e) {
+        InternalErrors.pause();
+      }
+    }
+  }
+
+  private void giveUp(HeldLease lease, @Nullable Throwable thrown) {
+    String detail =
+        thrown == null
+            ? "the task returned before it was asked to stop"
+            : CallbackRun.describe(thrown);
+    if (thrown instanceof NotActiveException) {
+      group.submitCallbackResult(
+          (core, now) -> core.resign(now, group.name(), lease.epoch(), false, detail));
+      return;
+    }
+    group.submitCallbackResult((core, now) -> core.failSlot(now, lease.lifecycle(), detail));
+    if (thrown != null) {
+      log.warn(lease + ": the task failed; releasing the slot: " + detail, thrown);
+    }
+  }
+}

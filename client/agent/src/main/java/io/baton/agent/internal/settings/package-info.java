@@ -1,0 +1,5 @@
+/** Collects and validates the settings of an agent and of its groups. */
+@NullMarked
+package io.baton.agent.internal.settings;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,57 @@
+package io.baton.coordinator.state;
+
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.PlannedMove;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.model.SlotFailures;
+import io.baton.coordinator.state.spec.Feature;
+
+/** Keeps the {@link SlotFailures} of sharded groups, and their timers, up to date. */
+final class SlotFailureChanges {
+  /** A slot's task starts at once and may fail later, so a start alone proves nothing. */
+  private static final long RECOVERY_MILLIS = 60_000;
+
+  private final ClusterState state;
+  private final RoundChanges changes;
+
+  SlotFailureChanges(ClusterState state, RoundChanges changes) {
+    this.state = state;
+    this.changes = changes;
+  }
+
+  void onLeaseStarted(Lease lease) {
+    if (changes.slot(lease.group(), lease.slot()).failures() != null) {
+      changes.startDelay(
+          lease.group(), PendingDelay.Kind.SLOT_RECOVERY, lease.slot(), RECOVERY_MILLIS);
+    }
+  }
+
+  /** Records the end of a lease whose slot is still in the group. */
+  void onLeaseEnded(Group group, Lease lease) {
+    if (!state.cluster().has(Feature.SLOT_FAILURES) || !group.info().spec().mode().isSharded()) {
+      return;
+    }
+    changes.endDelay(
+        PendingDelay.keyOf(lease.group(), PendingDelay.Kind.SLOT_RECOVERY, lease.slot()));
+    Lease.Revocation revocation = lease.revocation();
+    if (revocation == null || !revocation.cause().isFailureOfWork()) {
+      return;
+    }
+    Slot slot = changes.slot(lease.group(), lease.slot());
+    SlotFailures failures =
+        SlotFailures.after(slot.failures(), lease.member(), revocation.detail());
+    PlannedMove move = slot.move();
+    boolean returnFailed = move != null && move.session() == lease.session();
+    changes.put(group, slot.withFailures(failures).withMove(returnFailed ? null : move));
+    if (failures.backoffMillis() > 0) {
+      changes.startDelay(
+          lease.group(), PendingDelay.Kind.SLOT_BACKOFF, lease.slot(), failures.backoffMillis());
+    }
+  }
+
+  void onRecovered(String group, int slot) {
+    changes.put(state.requireGroup(group), changes.slot(group, slot).withFailures(null));
+    changes.markAssignmentChanged(changes.lease(group, slot).session(), group);
+  }
+}
