@@ -34,6 +34,7 @@ import io.baton.simulation.invariant.OneHolderPerSlot;
 import io.baton.simulation.invariant.OnlyLaterKeepalivesConfirm;
 import io.baton.simulation.invariant.OnlyOperatorsCrossZones;
 import io.baton.simulation.invariant.OnlyTheDeadAreReported;
+import io.baton.simulation.invariant.OtherSlotsAreServed;
 import io.baton.simulation.invariant.PeersKeepPromises;
 import io.baton.simulation.invariant.PlannedMovesKeepServing;
 import io.baton.simulation.invariant.PolicyIsRespected;
@@ -47,6 +48,7 @@ import io.baton.simulation.invariant.SlotIsFilledInTime;
 import io.baton.simulation.invariant.StoppedEpochIsNeverRevived;
 import io.baton.simulation.invariant.StoppingWorkIsCovered;
 import io.baton.simulation.invariant.StoppingWorkIsNotInterrupted;
+import io.baton.simulation.invariant.SubscribersSeeTrueViews;
 import io.baton.simulation.invariant.ValidLeaseIsCovered;
 import io.baton.simulation.invariant.WatchesMatchHistory;
 import io.baton.simulation.invariant.replication.BestCopyIsPromoted;
@@ -316,6 +318,15 @@ public enum CoverageCase {
 
   RESTORED_TWICE(RestoredClustersWait.class, "backup from before an earlier restore restored"),
   GRANTED_AFTER_SHORT_WAIT(RestoredClustersWait.class, "lease granted after a shortened wait"),
+
+  BAD_SLOT_IN_BATCH(OtherSlotsAreServed.class, "bad slot failed a call with other slots"),
+  BAD_SLOT_RETRIED(OtherSlotsAreServed.class, "bad slot failed alone"),
+
+  VIEW_STALE(SubscribersSeeTrueViews.class, "subscriber told that its view is stale"),
+  VIEW_MERGED(SubscribersSeeTrueViews.class, "slow subscriber got several changes at once"),
+  VIEW_FROM_LAGGARD(
+      SubscribersSeeTrueViews.class,
+      "subscriber reached a coordinator that is behind or leaderless"),
 
   CRASH_REPORTED(OnlyTheDeadAreReported.class, "lease ended by a crash report"),
   REPORTED_AFTER_RESTART(

@@ -75,7 +75,13 @@ public enum Feature {
    * In groups without replication, members fail when they are promoted or do not ask for the role,
    * and restarts bring good and broken releases.
    */
-  BROKEN_MEMBERS(FeatureLevel.FIFTH);
+  BROKEN_MEMBERS(FeatureLevel.FIFTH),
+
+  /**
+   * Some slots of sharded groups cannot be opened, others open slowly, and all members are
+   * restarted in turn. Without {@link #MODES} and {@link #REPLICATION}, the last group is sharded.
+   */
+  BAD_SLOTS(FeatureLevel.FIFTH);
 
   private final int level;
 

@@ -4,6 +4,7 @@ import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
+import io.baton.simulation.node.BadSlots;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,7 +17,9 @@ public enum GroupShapes {
   /** Each group has a random mode and a random policy, which can change during the run. */
   ANY,
   /** Each group has one active member, replication, and a random policy that can change. */
-  REPLICATED;
+  REPLICATED,
+  /** The group is sharded, and has the default policy. */
+  SHARDED;
 
   private static final int MAX_SLOTS = 9;
   private static final long SHORT_KEEPALIVE_MILLIS = 200;
@@ -25,6 +28,8 @@ public enum GroupShapes {
   public GroupSpec randomSpec(RandomGenerator random, List<String> members) {
     if (this == PLAIN) {
       return GroupSpec.DEFAULT;
+    } else if (this == SHARDED) {
+      return GroupSpec.of(GroupMode.SHARDED, BadSlots.SLOTS);
     }
     List<GroupMode> modes = List.of(GroupMode.values());
     GroupMode mode =

@@ -121,6 +121,17 @@ public record Scenario(String option, Setup setup, Set<Feature> features, int ro
           Feature.RESTORES,
           Feature.GRAY_FAILURES);
 
+  /**
+   * Has rolling deployments and no other faults, so every slot that can be opened must be served.
+   */
+  public static final Scenario BAD_SLOTS =
+      new Scenario(
+          "--bad-slots",
+          new Setup(3, 4, 1, 3_500, DRIFT_BOUND, 60_000, FaultMix.NONE),
+          Set.of(Feature.BAD_SLOTS),
+          0,
+          FeatureLevel.LATEST);
+
   static final List<Scenario> NAMED =
       List.of(
           STANDARD,
@@ -138,7 +149,8 @@ public record Scenario(String option, Setup setup, Set<Feature> features, int ro
           REPLICATED_ZONES,
           REJOIN,
           SHORT_TTL,
-          EXTENSIONS);
+          EXTENSIONS,
+          BAD_SLOTS);
 
   public Scenario {
     features = Set.copyOf(features);
@@ -219,7 +231,12 @@ public record Scenario(String option, Setup setup, Set<Feature> features, int ro
     if (has(Feature.REPLICATION) && (group == 0 || !has(MODES))) {
       return GroupShapes.REPLICATED;
     }
-    return has(MODES) ? GroupShapes.ANY : GroupShapes.PLAIN;
+    if (has(MODES)) {
+      return GroupShapes.ANY;
+    }
+    return has(Feature.BAD_SLOTS) && group == setup.groups - 1
+        ? GroupShapes.SHARDED
+        : GroupShapes.PLAIN;
   }
 
   /** Returns the kinds of fault, including those of the features. */
@@ -237,7 +254,12 @@ public record Scenario(String option, Setup setup, Set<Feature> features, int ro
    * recover, before the next fault starts.
    */
   public boolean hasAgentFaults() {
-    return setup.faults.hasAgentFaults();
+    return setup.faults.hasAgentFaults() || has(Feature.BAD_SLOTS);
+  }
+
+  /** Returns whether nothing but the features disturbs the cluster, not even a slow callback. */
+  boolean isOtherwiseHealthy() {
+    return setup.faults.equals(FaultMix.NONE);
   }
 
   /** Returns the options of {@code scripts/simulate} that select this scenario for any seed. */

@@ -19,7 +19,9 @@ import io.baton.simulation.invariant.NewestStreamWins;
 import io.baton.simulation.invariant.ReplicasAgree;
 import io.baton.simulation.invariant.RevisionHasNoGaps;
 import io.baton.simulation.invariant.SharesAreFair;
+import io.baton.simulation.invariant.SubscribersSeeTrueViews;
 import io.baton.simulation.invariant.WatchesMatchHistory;
+import io.baton.simulation.node.BadSlots;
 import io.baton.simulation.node.DiskLosses;
 import io.baton.simulation.node.JobWorkload;
 import io.baton.simulation.node.Restores;
@@ -32,6 +34,7 @@ import io.baton.simulation.node.SimOperator;
 import io.baton.simulation.node.SimPositions;
 import io.baton.simulation.node.SimRaft;
 import io.baton.simulation.node.SimSlot;
+import io.baton.simulation.node.SimSubscriber;
 import io.baton.simulation.node.SimWitnesses;
 import io.baton.simulation.platform.DriftingClock;
 import io.baton.simulation.platform.SimLinks;
@@ -72,6 +75,8 @@ public final class SimulatedCluster {
   private final SimLinks links;
   private final SimNetwork network;
   private final Restores restores = new Restores(this);
+  private final BadSlots badSlots = new BadSlots(this);
+  private final SubscribersSeeTrueViews views = new SubscribersSeeTrueViews(this);
   private final DiskLosses diskLosses;
   private final FaultInjector faults;
   private final SimHistory history = new SimHistory(SeededHistory.events());
@@ -113,7 +118,8 @@ public final class SimulatedCluster {
     this.network = new SimNetwork(this);
     this.raft = new SimRaft(this);
     this.diskLosses = new DiskLosses(this);
-    this.faults = new FaultInjector(this, scenario.hasAgentFaults());
+    this.faults =
+        new FaultInjector(this, scenario.hasAgentFaults() && !scenario.isOtherwiseHealthy());
     this.operator = new SimOperator(this, scenario);
     this.administrator = new SimAdministrator(this);
     this.observer = new SimulationObserver(this, !scenario.hasAgentFaults());
@@ -131,6 +137,7 @@ public final class SimulatedCluster {
     invariants.addAll(operator.invariants());
     invariants.addAll(
         List.of(upgrades.invariant(), replicas, newestStream, revisions, watches, locks));
+    invariants.addAll(List.of(badSlots.invariant(), views));
     invariants.addAll(jobs.invariants());
     invariants.addAll(replication.tracker().invariants());
     this.historySeen = history.newest();
@@ -155,7 +162,7 @@ public final class SimulatedCluster {
               member,
               keepsDirectory ? "dir-" + id : "",
               location(number, id),
-              anyMode && random.nextBoolean(),
+              shapes(group) == GroupShapes.SHARDED || (anyMode && random.nextBoolean()),
               anyMode && random.nextInt(4) == 0);
       upgrades.addAgent(id, isReplicated(group));
       SimAgent agent =
@@ -230,6 +237,7 @@ public final class SimulatedCluster {
       restores.begin();
     }
     agents.stream().filter(a -> !isTwin(a)).forEach(SimAgent::start);
+    groups.forEach(group -> new SimSubscriber(this, views, group).begin());
     faults.scheduleAll(schedule);
     upgrades.begin();
     schedulePeriodicCheck();
@@ -249,6 +257,7 @@ public final class SimulatedCluster {
     }
     jobs.tracker().checkAtEnd();
     operator.checkAtEnd(finalRevision);
+    views.checkAtEnd();
     coordinators.forEach(each -> replicas.checkAtEnd(each, finalRevision));
     replication.checkAtEnd();
     checkInvariants();
@@ -303,6 +312,10 @@ public final class SimulatedCluster {
 
   public DiskLosses diskLosses() {
     return diskLosses;
+  }
+
+  public BadSlots badSlots() {
+    return badSlots;
   }
 
   public Restores restores() {
@@ -479,6 +492,7 @@ public final class SimulatedCluster {
   public void onEntryApplied(SimCoordinator coordinator, boolean first, long previousRevision) {
     history.appendNewEvents(coordinator);
     replicas.onEntryApplied(coordinator, previousRevision);
+    views.onStateChanged(coordinator.state());
     historySeen = Math.max(historySeen, history.lastCut(history.newest()));
     while (historySeen < history.newest()) {
       HistoryEvent event = history.event(++historySeen);
@@ -503,6 +517,7 @@ public final class SimulatedCluster {
     history.onRestored(restored.revision());
     historySeen = history.newest();
     replicas.onRestored();
+    views.onStateChanged(restored);
     diskLosses.onRestored();
     operator.onRestored();
     observer.onRestored(restored, vouched);
@@ -523,6 +538,10 @@ public final class SimulatedCluster {
         CHECK_INTERVAL_NANOS,
         () -> {
           observer.checkPeriodically();
+          views.checkPeriodically();
+          if (scenario.isOtherwiseHealthy()) {
+            badSlots.invariant().check();
+          }
           checkInvariants();
           schedulePeriodicCheck();
         });

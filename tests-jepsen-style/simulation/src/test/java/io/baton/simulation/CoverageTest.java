@@ -30,6 +30,7 @@ final class CoverageTest {
     run(Scenario.SITE_LOSS.withLevel(4), 1);
     run(Scenario.BEYOND_DRIFT, 5);
     run(Scenario.REJOIN, 3);
+    run(Scenario.BAD_SLOTS, 1);
     run(Scenario.EXTENSIONS, 10);
     run(Scenario.SHORT_TTL, 2);
     run(Scenario.JOBS, 3);

@@ -135,7 +135,9 @@ public record Fault(Kind kind, String target, long amount) {
     /** Switches a group between asynchronous and synchronous replication. */
     REPLICATION_MODE(TargetType.NONE, Unit.NONE, 0),
     /** Crashes two thirds of the agents at once: the target, and those that follow it. */
-    LOSE_SITE(TargetType.AGENT, Unit.MILLIS, 3);
+    LOSE_SITE(TargetType.AGENT, Unit.MILLIS, 3),
+    /** Restarts the members of the target's group one by one. Each is down for the duration. */
+    DEPLOY(TargetType.AGENT, Unit.MILLIS, 3);
 
     private final TargetType targetType;
     private final Unit unit;

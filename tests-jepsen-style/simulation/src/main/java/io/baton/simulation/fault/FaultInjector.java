@@ -129,6 +129,7 @@ public final class FaultInjector {
       case CRASH_DATABASE -> database(fault).crash(nanos, random.nextBoolean());
       case WIPE -> database(fault).wipe(nanos);
       case REPLICATION_MODE -> cluster.operator().switchReplicationMode();
+      case DEPLOY -> cluster.badSlots().deploy(agent(fault.target()), nanos);
       case LOSE_SITE -> loseSite(agent(fault.target()), nanos);
     }
   }

@@ -55,6 +55,9 @@ public record FaultMix(List<Kind> kinds) {
   /** The loss of a site that has most of the agents, but no coordinator. */
   public static final FaultMix SITES = of(List.of(Kind.LOSE_SITE));
 
+  /** No faults, apart from those of a scenario's features. */
+  public static final FaultMix NONE = of();
+
   /** Returns this mix with the faults of the given features added. */
   public FaultMix with(Set<Feature> features) {
     List<Kind> all = new ArrayList<>(kinds);
@@ -90,6 +93,7 @@ public record FaultMix(List<Kind> kinds) {
       case BUSY_COORDINATORS -> of(Collections.nCopies(5, Kind.OVERLOAD));
       case GRAY_FAILURES -> of(GRAY, GRAY);
       case BROKEN_MEMBERS -> of(List.of(Kind.SWITCHOVER, Kind.SWITCHOVER));
+      case BAD_SLOTS -> of(List.of(Kind.DEPLOY));
       case LOCKS, JOBS, WITNESSES, OLD_AGENTS, UPGRADES -> of();
     };
   }

@@ -651,7 +651,7 @@ public final class RaftPeer {
         log.term(),
         leader == null ? "" : leader.id(),
         appliedIndex,
-        commit,
+        Math.max(commit, leaderCommit),
         flushed(),
         peers,
         role == RaftRole.LEADER

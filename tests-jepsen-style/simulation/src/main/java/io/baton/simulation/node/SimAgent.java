@@ -15,6 +15,7 @@ import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.MemberProgress;
+import io.baton.agent.internal.protocol.NanoTimes;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.agent.internal.protocol.ReportedLocation;
 import io.baton.agent.internal.protocol.StreamCloseReason;
@@ -83,6 +84,7 @@ public final class SimAgent implements SimMachine {
   private ConfirmationTracker confirmations = new ConfirmationTracker();
   private AcknowledgedRenewals renewals = new AcknowledgedRenewals();
   private @Nullable SimReplicaDriver replica;
+  private long startProgressAt = NanoTimes.DISTANT_PAST;
   private long closeTimeout;
   private long closingSince = Long.MAX_VALUE;
   private boolean restartsWhenClosed;
@@ -195,6 +197,7 @@ public final class SimAgent implements SimMachine {
             setup.location,
             Readiness.READY,
             multiSlot,
+            false,
             setup.resyncs,
             null,
             StartConfirmation.DEFAULT_TRIAL_NANOS);
@@ -677,6 +680,11 @@ public final class SimAgent implements SimMachine {
 
   private final class CallbackListener implements SimCallbacks.Listener {
     @Override
+    public void turnedToSlot() {
+      startProgressAt = nanos();
+    }
+
+    @Override
     public void returned(LeaseLifecycle first, CallbackType type, @Nullable String error) {
       String outcome =
           error == null && type == CallbackType.ON_ACTIVE ? program.finishStart(first) : error;
@@ -780,6 +788,11 @@ public final class SimAgent implements SimMachine {
     @Override
     public boolean hasTasksInFlight(LeaseLifecycle lifecycle) {
       return work.hasTask(lifecycle);
+    }
+
+    @Override
+    public long lastStartProgress(LeaseLifecycle lifecycle) {
+      return startProgressAt;
     }
 
     @Override

@@ -33,6 +33,9 @@ final class SimCallbacks {
 
     /** Reports that {@code onPassive} threw a {@code ForcedStopException}. */
     void stoppedByForce(LeaseLifecycle first);
+
+    /** Reports that {@code onAssigned} has turned to the next slot of its list. */
+    void turnedToSlot();
   }
 
   /**
@@ -70,9 +73,37 @@ final class SimCallbacks {
 
   private void callService(RunningCall call) {
     boolean starts = call.type == CallbackType.ON_ACTIVE;
+    if (starts && cluster.badSlots().affect(call.lifecycles.get(0))) {
+      open(call, 0);
+      return;
+    }
     boolean fails = starts && cluster.faults().shouldFailCallback();
     long nanos = starts ? cluster.faults().callbackNanos() : work.beginStop(call.lifecycles);
     cluster.scheduler().after(nanos, () -> end(call, fails ? "simulated" : null));
+  }
+
+  /** Opens the slots of a call in turn, and fails at a bad one. */
+  private void open(RunningCall call, int index) {
+    if (!call.equals(running)) {
+      return;
+    } else if (index == call.lifecycles.size()) {
+      end(call, null);
+      return;
+    }
+    BadSlots slots = cluster.badSlots();
+    int slot = call.lifecycles.get(index).slot();
+    listener.turnedToSlot();
+    Runnable opened =
+        () -> {
+          if (slots.isBad(slot)) {
+            slots.invariant().onBadSlot(call.lifecycles.size() == 1);
+            call.lifecycles.forEach(each -> cluster.observer().moves().onBrokenStart(each.epoch()));
+            end(call, "bad slot");
+          } else {
+            open(call, index + 1);
+          }
+        };
+    cluster.scheduler().after(slots.openNanos(slot), () -> process.accept(opened));
   }
 
   /** Interrupts the lease's callback, or a graceful stop that the lease is waiting for. */

@@ -7,6 +7,7 @@ import io.baton.proto.v1.Assignment;
 import io.baton.proto.v1.CompleteSet;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.JoinAnswer;
+import io.baton.proto.v1.Order;
 import io.baton.proto.v1.Report;
 
 /**
@@ -44,7 +45,7 @@ final class OlderMessages {
           message.toBuilder()
               .setJoinAnswer(message.getJoinAnswer().toBuilder().clearTicket())
               .build());
-    } else if (level >= FeatureLevel.FOURTH) {
+    } else if (level >= FeatureLevel.FIFTH) {
       return message;
     }
     boolean first = level == FeatureLevel.FIRST;
@@ -85,11 +86,12 @@ final class OlderMessages {
 
   /** An agent that gets no details sends none, so its reports need no filter. */
   private static Assignment downgrade(int level, Assignment assignment) {
-    if (level < FeatureLevel.THIRD) {
-      return withoutRequests(assignment);
-    }
     Assignment.Builder older = assignment.toBuilder();
-    if (assignment.hasReplication()) {
+    older.getLeasesBuilderList().forEach(Order.Builder::clearRetry);
+    if (level < FeatureLevel.THIRD) {
+      return withoutRequests(older.build());
+    }
+    if (level < FeatureLevel.FOURTH && assignment.hasReplication()) {
       older.setReplication(
           assignment.getReplication().toBuilder()
               .clearAcceptsDetails()

@@ -86,7 +86,7 @@ public final class ExpectedGrants {
   /** Returns whether the manual lets a free slot wait for this delay. */
   public static boolean blocksGrants(PendingDelay delay) {
     return switch (delay.kind()) {
-      case GATHER, RETURN, POSITIONS, CATCH_UP, LOCK_DELAY -> true;
+      case GATHER, RETURN, POSITIONS, CATCH_UP, LOCK_DELAY, SLOT_BACKOFF -> true;
       default -> false;
     };
   }
@@ -99,8 +99,14 @@ public final class ExpectedGrants {
       case POSITIONS -> spec.setting(GroupSetting.POSITION_WAIT);
       case CATCH_UP -> spec.setting(GroupSetting.CATCH_UP_DEADLINE);
       case LOCK_DELAY -> spec.failover().lockDelayMillis();
+      case SLOT_BACKOFF -> 30_000;
       default -> 0;
     };
+  }
+
+  private static boolean isForOneSlot(PendingDelay delay) {
+    return delay.kind() == PendingDelay.Kind.LOCK_DELAY
+        || delay.kind() == PendingDelay.Kind.SLOT_BACKOFF;
   }
 
   private static boolean isHeldBack(ClusterState state, GroupInfo info, Slot slot) {
@@ -123,8 +129,7 @@ public final class ExpectedGrants {
                 w ->
                     w.group().equals(info.name())
                         && blocksGrants(w)
-                        && (w.kind() != PendingDelay.Kind.LOCK_DELAY
-                            || w.number() == slot.index()));
+                        && (!isForOneSlot(w) || w.number() == slot.index()));
     return waits
         || aborted
         || info.deleting()

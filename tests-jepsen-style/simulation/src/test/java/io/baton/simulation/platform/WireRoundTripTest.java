@@ -100,6 +100,7 @@ final class WireRoundTripTest {
             new io.baton.agent.internal.protocol.ReportedLocation("h", "z", 4, "h:5"),
             io.baton.agent.Readiness.READY,
             true,
+            false,
             true,
             null,
             StartConfirmation.DEFAULT_TRIAL_NANOS);
@@ -193,8 +194,8 @@ final class WireRoundTripTest {
             FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE,
             new ToAgent.PeerLists(PeerList.NONE, PEERS, true),
             List.of(
-                new ToAgent.LeaseInstruction(8, 9, 0, null, 0, null),
-                new ToAgent.LeaseInstruction(10, 11, 12, ChangeCause.LAPSED, 0, null)),
+                new ToAgent.LeaseInstruction(8, 9, 0, null, 0, null, false),
+                new ToAgent.LeaseInstruction(10, 11, 12, ChangeCause.LAPSED, 0, null, false)),
             ChangeCause.SUPERSEDED,
             List.of(),
             false,
