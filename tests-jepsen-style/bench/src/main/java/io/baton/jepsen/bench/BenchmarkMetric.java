@@ -56,6 +56,11 @@ public enum BenchmarkMetric {
   SITE_LOST_BUSY("that site is lost beside two busy loops", "s", PreferredDirection.LESS),
   PAUSE_FROZEN_IMPATIENT(
       "longest write pause, leader frozen, 100 ms per try", "s", PreferredDirection.LESS),
+  JOIN_SEEN("a join reaches the last of 1,000 subscribers, p50", "ms", PreferredDirection.LESS),
+  ALL_SEE_ALL("500 subscribing members start and see each other", "s", PreferredDirection.LESS),
+  DEATHS_SEEN("a subscriber sees 5,000 dead members go, TTL 10 s", "s", PreferredDirection.LESS),
+  CHANGE_BYTES_GROWTH("bytes per change, 1,000 members against 100", "×", PreferredDirection.LESS),
+  CHANGE_CPU_GROWTH("CPU time per change, 1,000 members against 100", "×", PreferredDirection.LESS),
   STOP_DISKS_STALL("all disks stall for 20 s, TTL 5 s", "s", PreferredDirection.LESS),
   STOP_DISKS_STALL_SHORTEST("all disks stall for 20 s, minimum TTL", "s", PreferredDirection.LESS),
   STOP_DISKS_SLOW("syncs take 1 s for 90 s, TTL 5 s", "s", PreferredDirection.LESS),

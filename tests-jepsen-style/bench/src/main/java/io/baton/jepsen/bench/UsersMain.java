@@ -1,8 +1,10 @@
 package io.baton.jepsen.bench;
 
+import io.baton.jepsen.bench.membership.MembershipBenchmark;
 import io.baton.jepsen.bench.systems.BatonNodes;
 import io.baton.jepsen.bench.systems.EtcdNodes;
 import io.baton.jepsen.bench.systems.ZooKeeperNodes;
+import io.baton.jepsen.bench.uptime.ElectionService;
 import io.baton.jepsen.machine.Await;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,11 +39,12 @@ public final class UsersMain implements Callable<Integer> {
     HANDOVERS,
     FREEZE,
     HOST,
-    SITE
+    SITE,
+    MEMBERSHIP
   }
 
   private final BenchmarkResults results = new BenchmarkResults();
-  private final List<SystemUnderTest> systems = new ArrayList<>();
+  private final List<ElectionService> systems = new ArrayList<>();
   private boolean complete = true;
 
   @Option(names = "--home")
@@ -93,7 +96,7 @@ public final class UsersMain implements Callable<Integer> {
     return complete ? 0 : 1;
   }
 
-  private void start(SystemUnderTest system) throws InterruptedException {
+  private void start(ElectionService system) throws InterruptedException {
     systems.add(system);
     system.start();
     Await.until(system.name() + "'s first write", Duration.ofMinutes(2), system::acceptsWrites);
@@ -101,9 +104,10 @@ public final class UsersMain implements Callable<Integer> {
 
   private void run(Workload workload) throws Exception {
     switch (workload) {
-      case IDLE -> IdleBenchmark.compare(systems, results);
-      case LOCKS -> new TurnBenchmark(systems, results).runLocks(WARM_UP);
-      case HANDOVERS -> new TurnBenchmark(systems, results).runHandovers(WARM_UP.dividedBy(3));
+      case IDLE -> IdleBenchmark.compare(List.copyOf(systems), results);
+      case LOCKS -> new TurnBenchmark(List.copyOf(systems), results).runLocks(WARM_UP);
+      case HANDOVERS ->
+          new TurnBenchmark(List.copyOf(systems), results).runHandovers(WARM_UP.dividedBy(3));
       case FREEZE -> {
         for (int i = 0; i < MAX_FREEZES; i++) {
           forEachSystem(this::freezeLeader);
@@ -111,6 +115,8 @@ public final class UsersMain implements Callable<Integer> {
       }
       case HOST ->
           forEachSystem(system -> new HostBenchmark(system, recorder(system)).runWithOneSession());
+      case MEMBERSHIP ->
+          forEachSystem(system -> new MembershipBenchmark(system, recorder(system)).run());
       case SITE -> forEachSystem(this::loseSites);
     }
   }
@@ -134,12 +140,12 @@ public final class UsersMain implements Callable<Integer> {
   }
 
   private interface Measurement {
-    void run(SystemUnderTest system) throws InterruptedException;
+    void run(ElectionService system) throws Exception;
   }
 
   /** A system that fails does not keep the others from being measured. */
-  private void forEachSystem(Measurement measurement) throws InterruptedException {
-    for (SystemUnderTest system : systems) {
+  private void forEachSystem(Measurement measurement) throws Exception {
+    for (ElectionService system : systems) {
       try {
         measurement.run(system);
       } catch (RuntimeException | AssertionError e) {

@@ -16,6 +16,7 @@ import io.baton.jepsen.bench.LoadClients;
 import io.baton.jepsen.bench.LockService;
 import io.baton.jepsen.bench.SessionSet;
 import io.baton.jepsen.bench.WatcherSet;
+import io.baton.jepsen.bench.membership.Roster;
 import io.baton.jepsen.bench.uptime.ElectionService;
 import io.baton.jepsen.bench.uptime.Holder;
 import io.baton.jepsen.cluster.ClusterPlan;
@@ -296,9 +297,21 @@ public final class BatonNodes implements ElectionService {
 
   @Override
   public SessionSet createSessions(int size) throws InterruptedException {
-    String group = group(BatonSessions.TTL_MILLIS);
+    return createSessions(group(BatonSessions.TTL_MILLIS), size, BatonSessions.TTL_MILLIS);
+  }
+
+  SessionSet createSessions(String group, int size, int ttlMillis) throws InterruptedException {
     return new BatonSessions(
-        cluster.harnessEndpoints().get(leader()), group, size, () -> countPresent(group, size));
+        cluster.harnessEndpoints().get(leader()),
+        group,
+        size,
+        ttlMillis,
+        () -> countPresent(group, size));
+  }
+
+  @Override
+  public Roster createRoster() throws InterruptedException {
+    return new BatonRoster(this);
   }
 
   private int countPresent(String group, int fallback) throws InterruptedException {

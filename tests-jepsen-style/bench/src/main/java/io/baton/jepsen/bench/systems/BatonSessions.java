@@ -2,6 +2,7 @@ package io.baton.jepsen.bench.systems;
 
 import io.baton.jepsen.bench.GrpcCalls;
 import io.baton.jepsen.bench.SessionSet;
+import io.baton.jepsen.bench.membership.Roster;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.Join;
@@ -9,7 +10,10 @@ import io.baton.proto.v1.KeepAlive;
 import io.baton.proto.v1.Open;
 import io.baton.proto.v1.Readiness;
 import io.baton.proto.v1.SessionServiceGrpc;
+import io.baton.tls.Dialer;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.UUID;
@@ -28,6 +32,7 @@ final class BatonSessions implements SessionSet {
   static final int TTL_MILLIS = 3_000;
 
   private final String group;
+  private final int ttlMillis;
   private final SessionCounter left;
   private final List<ManagedChannel> channels;
   private final List<SessionCall> members;
@@ -37,7 +42,8 @@ final class BatonSessions implements SessionSet {
     int now() throws InterruptedException;
   }
 
-  BatonSessions(String server, String group, int size, SessionCounter left) {
+  BatonSessions(String server, String group, int size, int ttlMillis, SessionCounter left) {
+    this.ttlMillis = ttlMillis;
     this.group = group;
     this.left = left;
     channels = Stream.generate(() -> GrpcCalls.channel(server)).limit(CONNECTIONS).toList();
@@ -57,7 +63,12 @@ final class BatonSessions implements SessionSet {
     }
 
     CompletableFuture<?> open() {
-      stream = SessionServiceGrpc.newStub(channels.get(number % CONNECTIONS)).session(this);
+      Metadata headers = new Metadata();
+      headers.put(Dialer.RELAY, "true"); // as an agent does
+      stream =
+          SessionServiceGrpc.newStub(channels.get(number % CONNECTIONS))
+              .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+              .session(this);
       Open open =
           Open.newBuilder()
               .setProtocolMin(1)
@@ -75,6 +86,7 @@ final class BatonSessions implements SessionSet {
               .setJoinId(1)
               .setGroup(group)
               .setMember("m" + number)
+              .setAddress(Roster.ADDRESS)
               .setIncarnation(UUID.randomUUID().toString())
               .setReadiness(Readiness.READINESS_SYNCING)
               .build();
@@ -142,7 +154,7 @@ final class BatonSessions implements SessionSet {
 
   @Override
   public long ttlMillis() {
-    return TTL_MILLIS;
+    return ttlMillis;
   }
 
   @Override

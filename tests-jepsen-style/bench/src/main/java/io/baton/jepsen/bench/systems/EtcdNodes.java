@@ -10,6 +10,7 @@ import io.baton.jepsen.bench.LockService;
 import io.baton.jepsen.bench.ServerProcesses;
 import io.baton.jepsen.bench.SessionSet;
 import io.baton.jepsen.bench.WatcherSet;
+import io.baton.jepsen.bench.membership.Roster;
 import io.baton.jepsen.bench.uptime.ElectionService;
 import io.baton.jepsen.bench.uptime.Holder;
 import io.baton.jepsen.machine.Await;
@@ -235,7 +236,13 @@ public final class EtcdNodes implements ElectionService {
 
   @Override
   public SessionSet createSessions(int size) {
-    return new EtcdSessions(this, size);
+    return new EtcdSessions(
+        this, "sessions-" + UUID.randomUUID() + "/", size, EtcdSessions.TTL_SECONDS);
+  }
+
+  @Override
+  public Roster createRoster() {
+    return new EtcdRoster(this);
   }
 
   /** Grants a new lease. */

@@ -13,7 +13,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -26,9 +25,10 @@ import java.util.stream.IntStream;
  */
 final class EtcdSessions implements SessionSet {
   private static final int CONNECTIONS = 15;
-  private static final long TTL_SECONDS = 3;
+  static final long TTL_SECONDS = 3;
 
-  private final String prefix = "crowd-" + UUID.randomUUID() + "/";
+  private final String prefix;
+  private final long ttlSeconds;
   private final List<Connection> connections;
 
   /** The lease id of each session, or 0 until the lease is granted. */
@@ -73,7 +73,9 @@ final class EtcdSessions implements SessionSet {
     public void onCompleted() {}
   }
 
-  EtcdSessions(EtcdNodes nodes, int size) {
+  EtcdSessions(EtcdNodes nodes, String prefix, int size, long ttlSeconds) {
+    this.prefix = prefix;
+    this.ttlSeconds = ttlSeconds;
     connections =
         IntStream.range(0, CONNECTIONS).mapToObj(nodes::address).map(Connection::new).toList();
     leases = new AtomicLongArray(size);
@@ -82,7 +84,7 @@ final class EtcdSessions implements SessionSet {
   @Override
   public CompletableFuture<?> join(int session) {
     ManagedChannel channel = connection(session).channel;
-    return EtcdNodes.lease(channel, TTL_SECONDS)
+    return EtcdNodes.lease(channel, ttlSeconds)
         .thenCompose(
             lease -> {
               leases.set(session, lease);
@@ -105,7 +107,7 @@ final class EtcdSessions implements SessionSet {
 
   @Override
   public long ttlMillis() {
-    return TimeUnit.SECONDS.toMillis(TTL_SECONDS);
+    return TimeUnit.SECONDS.toMillis(ttlSeconds);
   }
 
   @Override

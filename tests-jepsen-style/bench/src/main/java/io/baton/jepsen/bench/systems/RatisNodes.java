@@ -247,7 +247,8 @@ public final class RatisNodes implements SystemUnderTest {
 
   @Override
   public SessionSet createSessions(int size) {
-    return new BatonSessions(address(leader()), "floor", size, () -> size);
+    return new BatonSessions(
+        address(leader()), "floor", size, BatonSessions.TTL_MILLIS, () -> size);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.baton.jepsen.bench.LockService;
 import io.baton.jepsen.bench.ServerProcesses;
 import io.baton.jepsen.bench.SessionSet;
 import io.baton.jepsen.bench.WatcherSet;
+import io.baton.jepsen.bench.membership.Roster;
 import io.baton.jepsen.bench.uptime.ElectionService;
 import io.baton.jepsen.bench.uptime.Holder;
 import io.baton.jepsen.machine.Await;
@@ -272,6 +273,11 @@ public final class ZooKeeperNodes implements ElectionService {
   @Override
   public SessionSet createSessions(int size) {
     return new ZooKeeperSessions(this, size);
+  }
+
+  @Override
+  public Roster createRoster() throws Exception {
+    return new ZooKeeperRoster(this);
   }
 
   /** Checks the file descriptor limit, because each session needs its own connection. */

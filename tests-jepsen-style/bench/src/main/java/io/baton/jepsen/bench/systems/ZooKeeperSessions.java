@@ -21,13 +21,21 @@ final class ZooKeeperSessions implements SessionSet {
   private final ZooKeeperNodes nodes;
   private final ZooKeeperSession querySession;
   private final String parent;
+  private final int ttlMillis;
   private final AtomicReferenceArray<@Nullable ZooKeeperRawSession> sessions;
   private final Selector selector;
 
   ZooKeeperSessions(ZooKeeperNodes nodes, int size) {
+    this(nodes, null, size, TTL_MILLIS);
+  }
+
+  /** Creates sessions whose znodes are under the given one, or under a new one if it is null. */
+  ZooKeeperSessions(ZooKeeperNodes nodes, @Nullable String path, int size, int ttlMillis) {
     this.nodes = nodes;
+    this.ttlMillis = ttlMillis;
     querySession = new ZooKeeperSession(nodes.address(0));
-    parent = ZooKeeperNodes.create(querySession.handle(), CreateMode.PERSISTENT);
+    parent =
+        path != null ? path : ZooKeeperNodes.create(querySession.handle(), CreateMode.PERSISTENT);
     sessions = new AtomicReferenceArray<>(size);
     try {
       selector = Selector.open();
@@ -44,7 +52,7 @@ final class ZooKeeperSessions implements SessionSet {
     try {
       SocketChannel channel = SocketChannel.open(nodes.socket(session));
       ZooKeeperRawSession rawSession =
-          new ZooKeeperRawSession(channel, TTL_MILLIS, parent + "/" + session);
+          new ZooKeeperRawSession(channel, ttlMillis, parent + "/" + session);
       sessions.set(session, rawSession);
       channel.configureBlocking(false);
       channel.register(selector, SelectionKey.OP_READ, rawSession);
@@ -80,7 +88,7 @@ final class ZooKeeperSessions implements SessionSet {
 
   @Override
   public long ttlMillis() {
-    return TTL_MILLIS;
+    return ttlMillis;
   }
 
   @Override

@@ -1,12 +1,16 @@
 package io.baton.jepsen.bench.uptime;
 
 import io.baton.jepsen.bench.SystemUnderTest;
+import io.baton.jepsen.bench.membership.Roster;
 
-/** A system whose holders can be observed during an {@link Outage}. */
+/** A system with members, and with holders that can be observed during an {@link Outage}. */
 public interface ElectionService extends SystemUnderTest {
   /** Starts a holder that knows all nodes, on connections of its own. */
   Holder startHolder(int ttlMillis) throws InterruptedException;
 
   /** Returns the port on which the node serves clients. */
   int clientPort(int node);
+
+  /** Creates an empty group, and connects its clients. */
+  Roster createRoster() throws Exception;
 }
