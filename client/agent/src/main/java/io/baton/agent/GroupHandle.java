@@ -132,6 +132,18 @@ public interface GroupHandle {
   Optional<ActiveMember> ownerOf(String key);
 
   /**
+   * Runs the task as {@link #runIfActive(int, LeaseTask)} does, if this member {@linkplain #ownerOf
+   * serves the key}.
+   *
+   * @return whether the task ran
+   * @throws E if the task throws it
+   */
+  default <E extends Exception> boolean runIfOwned(String key, LeaseTask<E> task) throws E {
+    Optional<ActiveMember> owner = ownerOf(key);
+    return owner.isPresent() && runIfActive(owner.get().slot(), task);
+  }
+
+  /**
    * Blocks until the member's role in the group is {@link Role#ACTIVE}.
    *
    * @param timeout the maximum time to wait
@@ -328,7 +340,7 @@ public interface GroupHandle {
    *
    * <p>Calls are made one at a time, on a thread of the agent. They may block without delaying
    * renewals or other subscribers; the changes of that time arrive in one update. If a call throws,
-   * the exception is logged, and the next update repeats that call's changes.
+   * the exception is logged, and that call's changes are repeated within about 5 s.
    *
    * <p>A subscription uses the agent's connections. Without one, the agent receives nothing about
    * passive members.

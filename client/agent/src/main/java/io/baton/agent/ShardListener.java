@@ -25,7 +25,8 @@ public interface ShardListener {
    * @param leases one lease per slot, already valid. Use its epoch to fence every write
    * @throws Exception if the slots cannot be served. The agent then releases all of them, and the
    *     member is not a candidate for 1 s to 30 s. From feature level 5 on, each is then retried in
-   *     a call of its own, whose failure affects only that slot
+   *     a call of its own, whose failure affects only that slot. That call is interrupted if it
+   *     keeps other slots waiting for 3 s
    */
   void onAssigned(List<Lease> leases) throws Exception;
 

@@ -306,6 +306,7 @@ final class AgentContractTest {
         assertThat(events.poll()).isEqualTo("passive CLOSING");
         assertThat(lease.isHeld()).isFalse();
         assertThat(watch.isConnected()).isFalse();
+        assertThat(tenant.activeMembers()).isEmpty();
         assertThat(tenant.awaitActive(Duration.ofDays(1))).isEmpty();
         assertThat(agent.groups()).containsExactly(GROUP);
         assertThatThrownBy(() -> tenant.locks().tryLock("any"))

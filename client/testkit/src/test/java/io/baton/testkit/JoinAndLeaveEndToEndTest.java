@@ -60,7 +60,7 @@ final class JoinAndLeaveEndToEndTest {
   @Test
   void leavingKeepsTheLeaseForARunningTaskAndThenHandsOver() throws Exception {
     GroupHandle tenant = join();
-    tenant.awaitActive(TIMEOUT).orElseThrow();
+    assertThat(tenant.awaitActive(TIMEOUT)).isPresent();
     Agent b = cluster.agent(TENANT, "b").start();
     GroupWatch members = b.group().subscribe();
     cluster.awaitReady(TENANT, "b");
@@ -82,7 +82,7 @@ final class JoinAndLeaveEndToEndTest {
   @Test
   void aGroupThatIsLeftDuringAnOutageIsLeftAfterwards() throws InterruptedException {
     GroupHandle tenant = join();
-    tenant.awaitActive(TIMEOUT).orElseThrow();
+    assertThat(tenant.awaitActive(TIMEOUT)).isPresent();
     cluster.agent(TENANT, "b").start();
     cluster.awaitReady(TENANT, "b");
 

@@ -200,4 +200,25 @@ final class SlotIsolationTest {
     mayClose.release();
     await(() -> served.values().stream().filter("b"::equals).count() == 4);
   }
+
+  @Test
+  void aGroupWithOtherSlotsThanDeclaredIsReportedAndKeysStillFindTheirSlots() {
+    createGroup(4);
+    Agent a =
+        cluster
+            .agent(GROUP, "a")
+            .createGroup(Map.of("mode", "sharded", "slots", "48"))
+            .runPerSlot(lease -> new CountDownLatch(1).await())
+            .start();
+
+    await(
+        () ->
+            IntStream.range(0, 100)
+                .allMatch(key -> a.group().runIfOwned("k" + key, Lease::assertValid)));
+
+    assertThat(a.problems())
+        .singleElement()
+        .asString()
+        .contains("expects 48 slots, but the group has 4");
+  }
 }

@@ -3,6 +3,7 @@ package io.baton.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Agent;
+import io.baton.agent.GroupHandle;
 import io.baton.agent.Lease;
 import io.baton.agent.watch.GroupMember;
 import io.baton.agent.watch.GroupUpdate;
@@ -14,6 +15,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -104,6 +106,27 @@ final class SubscriptionsEndToEndTest {
     assertThat(holderIn(next(update -> !update.isCurrent()))).isEqualTo("a");
     cluster.heal("a");
     assertThat(holderIn(next(GroupUpdate::isCurrent))).isEqualTo("b");
+  }
+
+  @Test
+  @Tag(Tier.SLOW)
+  void aSubscriberThatThrowsIsCalledAgainInAQuietGroup() throws InterruptedException {
+    cluster.createGroup("quiet");
+    GroupHandle quiet = a.join("quiet", group -> {});
+    Awaitility.await()
+        .atMost(TIMEOUT)
+        .until(quiet.subscribe()::latest, view -> !view.members().isEmpty());
+    AtomicBoolean failed = new AtomicBoolean();
+
+    quiet.subscribe(
+        update -> {
+          if (!failed.getAndSet(true)) {
+            throw new IllegalStateException("cannot connect");
+          }
+          updates.add(update);
+        });
+
+    assertThat(next(update -> true).joined()).extracting(GroupMember::id).containsExactly("a");
   }
 
   @Test

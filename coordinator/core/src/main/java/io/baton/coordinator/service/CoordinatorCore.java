@@ -165,6 +165,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     long now = ports.ticker().nanos();
     advanceLeaseClock(now);
     journalPublisher.detectReplayEnd();
+    following.detectReplayEnd(now);
     if (isLeader()) {
       checkStepDown(now);
       streams.sendViews(now);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,8 @@ final class CallbackQueue {
   /** The order of a call's leases. It allows a binary search, because there may be thousands. */
   private static final Comparator<LeaseLifecycle> BY_EPOCH =
       Comparator.comparingLong(LeaseLifecycle::epoch);
+
+  private static final long RETRY_GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final CoreEffects effects;
   private final boolean batched;
@@ -105,11 +108,28 @@ final class CallbackQueue {
    */
   void dispatchNext(
       List<GroupMembership> past, @Nullable GroupMembership current, long now, long startFrom) {
+    if (current != null) {
+      limitRetry(current, now);
+    }
     if (!isIdle() || stopNext(past)) {
       return;
     }
     if (current != null && !stopNextOf(current) && now >= startFrom) {
       startNextOf(current, now);
+    }
+  }
+
+  /** Shortens the start of a slot that may hang again, while others wait that have not failed. */
+  private void limitRetry(GroupMembership membership, long now) {
+    if (running.size() != 1) {
+      return;
+    }
+    LeaseLifecycle lease = running.get(0);
+    if (lease.isRetry()
+        && isStarting(lease)
+        && lease.promoteBy() > now + RETRY_GRACE_NANOS
+        && waiting(membership, Phase.WAITING, false).stream().anyMatch(other -> !other.isRetry())) {
+      lease.setPromoteBy(now + RETRY_GRACE_NANOS);
     }
   }
 

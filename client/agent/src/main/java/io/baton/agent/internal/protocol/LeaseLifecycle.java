@@ -237,7 +237,7 @@ public final class LeaseLifecycle {
     return promoteBy;
   }
 
-  void postponePromotion(long deadline) {
+  void setPromoteBy(long deadline) {
     promoteBy = deadline;
   }
 

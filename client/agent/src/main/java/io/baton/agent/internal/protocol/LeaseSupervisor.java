@@ -179,7 +179,7 @@ final class LeaseSupervisor {
           onInterrupted(lease);
         }
       } else if (isPromotion(lease) && now >= lease.promoteBy()) {
-        lease.postponePromotion(callbacks.promoteDeadline(lease, membership.promoteNanos()));
+        lease.setPromoteBy(callbacks.promoteDeadline(lease, membership.promoteNanos()));
         if (now >= lease.promoteBy()) {
           promotionTimedOut(membership, lease, now);
         }

@@ -528,12 +528,17 @@ final class AgentEngine {
             () ->
                 effects
                     .problems()
-                    .list(group -> groups.get(group).notReadyCode(), claimRejections()));
+                    .list(group -> groups.get(group).notReadyCode(), otherProblems()));
   }
 
-  private List<AgentProblem> claimRejections() {
+  private List<AgentProblem> otherProblems() {
     return groups.all().stream()
-        .flatMap(group -> Stream.ofNullable(group.runtime().claimRejection()))
+        .map(GroupEngine::runtime)
+        .flatMap(
+            group ->
+                Stream.concat(
+                    Stream.ofNullable(group.claimRejection()),
+                    Stream.ofNullable(group.slotMismatch())))
         .toList();
   }
 

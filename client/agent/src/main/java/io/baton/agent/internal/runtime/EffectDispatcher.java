@@ -363,7 +363,13 @@ final class EffectDispatcher implements CoreEffects {
 
   @Override
   public void viewChanged(String group, int slots, List<ActiveMember> active) {
-    groups.get(group).runtime().updateView(slots, active);
+    GroupRuntime runtime = groups.get(group).runtime();
+    boolean resized = slots != runtime.membersView().slots();
+    runtime.updateView(slots, active);
+    AgentProblem mismatch = resized ? runtime.slotMismatch() : null;
+    if (mismatch != null) {
+      log.warn(mismatch.toString());
+    }
     for (LatestValueMailbox<List<ActiveMember>> observer : observers) {
       observer.changed(group, active);
     }

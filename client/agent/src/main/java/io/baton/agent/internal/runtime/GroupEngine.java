@@ -85,6 +85,7 @@ public final class GroupEngine {
 
   /** Frees what the group has used, apart from its entries in the engine. */
   void stop() {
+    runtime().updateView(0, List.of());
     health.close();
     if (replica != null) {
       replica.close();

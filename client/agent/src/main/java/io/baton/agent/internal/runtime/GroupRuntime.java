@@ -7,6 +7,7 @@ import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.agent.LeaseTask;
+import io.baton.agent.ProblemCode;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.health.CrashLoop;
@@ -24,6 +25,7 @@ import io.baton.files.internal.MetadataKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -167,6 +169,22 @@ final class GroupRuntime {
 
   void updateView(int slots, List<ActiveMember> activeMembers) {
     membersView = new ActiveMembersView(slots, activeMembers);
+  }
+
+  /** Returns the problem of a member whose tasks expect other slots than the group has, or null. */
+  @Nullable AgentProblem slotMismatch() {
+    int slots = membersView.slots();
+    Map<String, String> declared = Objects.requireNonNullElse(settings.createGroup(), Map.of());
+    String expected = declared.getOrDefault("slots", slots == 1 ? "several" : "" + slots).strip();
+    if (settings.slotTask() == null || slots == 0 || expected.equals("" + slots)) {
+      return null;
+    }
+    return new AgentProblem(
+        ProblemCode.INVALID,
+        settings.group(),
+        "slots",
+        "the member expects %s slots, but the group has %d; create a sharded group with the slots that you need"
+            .formatted(expected, slots));
   }
 
   /** Returns the slot's lease if it is currently valid and not being released. Thread-safe. */

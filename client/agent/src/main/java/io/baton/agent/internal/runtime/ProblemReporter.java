@@ -152,12 +152,12 @@ final class ProblemReporter {
   }
 
   /**
-   * Returns the problems behind {@link #text}, followed by the rejections of claims.
+   * Returns the problems behind {@link #text}, followed by the others, which keep no member
+   * passive.
    *
    * @param notReady returns the code for a group whose member has joined, but is not ready
    */
-  List<AgentProblem> list(
-      Function<String, ProblemCode> notReady, List<AgentProblem> claimRejections) {
+  List<AgentProblem> list(Function<String, ProblemCode> notReady, List<AgentProblem> others) {
     if (agentProblem != null) {
       return List.of(agentProblem);
     }
@@ -167,7 +167,7 @@ final class ProblemReporter {
             all.add(
                 rejections.getOrDefault(
                     group, new AgentProblem(notReady.apply(group), group, "", problem.text))));
-    all.addAll(claimRejections);
+    all.addAll(others);
     return List.copyOf(all);
   }
 

@@ -73,6 +73,16 @@ public final class UpdateFeed {
     deliveries.execute(this::deliver);
   }
 
+  /** Repeats the changes of a call that has thrown, if no later update has done so. */
+  void retry() {
+    synchronized (this) {
+      if (!pending) {
+        return;
+      }
+    }
+    deliveries.execute(this::deliver);
+  }
+
   private void deliver() {
     GroupUpdate before;
     GroupUpdate update;

@@ -4,6 +4,7 @@ import io.baton.agent.internal.runtime.LatestValueMailbox;
 import io.baton.agent.internal.runtime.SharedRuntime;
 import io.baton.agent.watch.GroupListener;
 import io.baton.agent.watch.GroupUpdate;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -12,10 +13,13 @@ import org.jspecify.annotations.Nullable;
  * watch's monitor.
  */
 final class WatchNotifier {
+  private static final long REPEAT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   private final GroupListener listener;
   private final LatestValueMailbox<Runnable> mailbox;
   private final @Nullable UpdateFeed updates;
   private final String group;
+  private long lastRepeatNanos = System.nanoTime();
 
   WatchNotifier(WatchSettings settings, SharedRuntime runtime) {
     this.group = settings.group();
@@ -46,8 +50,12 @@ final class WatchNotifier {
     }
   }
 
-  /** Retries a call for which no thread was available. */
+  /** Retries a call for which no thread was available, and now and then one that has thrown. */
   void retry() {
+    if (updates != null && System.nanoTime() - lastRepeatNanos >= REPEAT_INTERVAL_NANOS) {
+      lastRepeatNanos = System.nanoTime();
+      updates.retry();
+    }
     mailbox.retry();
   }
 

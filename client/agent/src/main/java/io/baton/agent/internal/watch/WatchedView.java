@@ -2,6 +2,7 @@ package io.baton.agent.internal.watch;
 
 import io.baton.proto.v1.WatchGroupRequest;
 import io.baton.proto.v1.WatchGroupResponse;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -38,6 +39,11 @@ public final class WatchedView {
   /** Whether the stream's last bookmark has denied that its coordinator follows a leader. */
   private boolean leaderless;
 
+  private boolean published;
+
+  /** When a first view that no coordinator confirms is better than none. It is then stale. */
+  private OptionalLong firstViewDueNanos = OptionalLong.empty();
+
   private boolean confirmed;
   private long lastProgressNanos;
   private long lastConnectedNanos;
@@ -65,6 +71,10 @@ public final class WatchedView {
 
   /** Handles the next message of the current stream. */
   public Verdict onMessage(WatchGroupResponse message, long nowNanos) {
+    leaderless = message.hasBookmark() ? !message.getBookmark().getLeaderKnown() : leaderless;
+    if (leaderless && firstViewDueNanos.isEmpty()) {
+      firstViewDueNanos = OptionalLong.of(nowNanos + STALL_TIMEOUT_NANOS);
+    }
     boolean fresh = !message.getMore() && message.getRevision() >= highestRevision;
     try {
       if (assembler.accept(message)) {
@@ -73,14 +83,17 @@ public final class WatchedView {
       }
       if (fresh) {
         highestRevision = message.getRevision();
-        publish();
+        if (!leaderless
+            || published
+            || (stale && nowNanos - firstViewDueNanos.orElseThrow() >= 0)) {
+          publish();
+        }
       }
     } catch (Error e) {
       needsSnapshot = true; // the view may be half updated
       unpublished = false;
       throw e;
     }
-    leaderless = message.hasBookmark() ? !message.getBookmark().getLeaderKnown() : leaderless;
     if (leaderless) {
       return Verdict.NO_LEADER;
     } else if (message.hasBookmark() && !fresh) {
@@ -95,6 +108,7 @@ public final class WatchedView {
     if (unpublished) {
       publisher.accept(assembler.takeView());
       unpublished = false;
+      published = true;
     }
   }
 

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.proto.v1.GroupBookmark;
 import io.baton.proto.v1.GroupChanges;
 import io.baton.proto.v1.WatchGroupResponse;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Tests when a view counts as stale. */
 final class WatchedViewTest {
-  private final WatchedView view = new WatchedView("g", unused -> {}, 0);
+  private final List<AssembledView> published = new ArrayList<>();
+  private final WatchedView view = new WatchedView("g", published::add, 0);
   private long revision;
   private long nowNanos;
 
@@ -54,5 +57,26 @@ final class WatchedViewTest {
     changesFor(2);
 
     assertThat(view.isStale()).isFalse();
+  }
+
+  @Test
+  void theFirstViewWaitsUntilItsCoordinatorHasCaughtUp() {
+    bookmark(false);
+    changesFor(2);
+    assertThat(published).isEmpty();
+    assertThat(view.isConnected(nowNanos)).isFalse();
+
+    bookmark(true);
+    assertThat(published).hasSize(1);
+  }
+
+  @Test
+  void withoutAQuorumTheFirstViewComesLateAndIsStale() {
+    bookmark(false);
+    changesFor(4);
+    bookmark(false);
+
+    assertThat(published).hasSize(1);
+    assertThat(view.isStale()).isTrue();
   }
 }

@@ -8,7 +8,7 @@ import io.baton.agent.LeaseTask;
  * Inject this bean. It is thread-safe.
  *
  * <pre>{@code
- * if (!slots.runIfOwned("orders", Slots.of(customer, 48), lease -> orders.add(customer, item))) {
+ * if (!slots.runIfOwned("orders", customer, lease -> orders.add(customer, item))) {
  *   redirectTo(agent.group("orders").ownerOf(customer));
  * }
  * }</pre>
@@ -25,4 +25,10 @@ public interface OwnedSlots {
    * @throws E if the task throws it
    */
   <E extends Exception> boolean runIfOwned(String group, int slot, LeaseTask<E> task) throws E;
+
+  /**
+   * Runs the task as {@link #runIfOwned(String, int, LeaseTask)} does, for the {@linkplain
+   * io.baton.agent.GroupHandle#ownerOf slot of a key}.
+   */
+  <E extends Exception> boolean runIfOwned(String group, String key, LeaseTask<E> task) throws E;
 }

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.annotation.Transactional;
 
 /** Tests applications that serve the slots of a sharded group, with the fence. */
 @Tag(Tier.SLOW)
@@ -154,7 +155,10 @@ final class ShardedGroupTest {
                         }))
         .isInstanceOf(FencedException.class);
 
-    assertThat(b.getBean(OwnedSlots.class).runIfOwned(GROUP, 0, lease -> pay(b, "new"))).isTrue();
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () -> b.getBean(OwnedSlots.class).runIfOwned(GROUP, "any key", lease -> pay(b, "new")));
     assertThat(applications.payments()).containsExactly("early", "new");
   }
 
@@ -176,5 +180,22 @@ final class ShardedGroupTest {
                 applications.start(
                     "a", JdbcFencingContract::addJdbc, "baton.group=orders", "baton.sharded=true"))
         .hasStackTraceContaining("would run on all of them");
+  }
+
+  static class Endless {
+    @PerSlot(group = GROUP)
+    @Transactional
+    public void serve() {}
+  }
+
+  @Test
+  void aTransactionalSlotMethodIsRefused() {
+    assertThatThrownBy(
+            () ->
+                applications.instances.start(
+                    "a",
+                    beans -> beans.registerBean(Endless.class),
+                    "baton.groups.orders.sharded=true"))
+        .hasStackTraceContaining("would not commit");
   }
 }

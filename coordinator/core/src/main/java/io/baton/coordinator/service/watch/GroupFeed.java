@@ -72,6 +72,13 @@ final class GroupFeed extends WatchRegistry.Cursor {
       sink.refuse(new RequestFailure.WrongCluster(ownId));
       return false;
     }
+    boolean hasLeader = leaderKnown.getAsBoolean();
+    if (reportedLeader && !hasLeader && !incomplete && isBehind(state) && canDeliver()) {
+      // The reader must know before it gets a view that may be old.
+      deliver(
+          new GroupViewUpdate.Bookmark(sendingSnapshot ? 0 : nextRevision - 1, false), nowNanos);
+      reportedLeader = false;
+    }
     for (int step = 0; step < MAX_STEPS_PER_PUMP && isBehind(state) && canDeliver(); step++) {
       if (isCompacted(state)) {
         end();
@@ -84,7 +91,6 @@ final class GroupFeed extends WatchRegistry.Cursor {
         deliverChanges(state, nowNanos);
       }
     }
-    boolean hasLeader = leaderKnown.getAsBoolean();
     boolean due =
         incomplete
             || hasLeader != reportedLeader

@@ -5,8 +5,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Detects a coordinator that hears the leader but does not apply its entries, as with a stalled
- * disk. Such a coordinator must not confirm a view as current. Owned by the core thread.
+ * Detects a coordinator that hears the leader, but has not applied its entries: after a restart, or
+ * with a stalled disk. Such a coordinator must not confirm a view as current. Owned by the core
+ * thread.
  */
 public final class LogFollowing {
   private static final long MAX_LAG_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -15,7 +16,11 @@ public final class LogFollowing {
   private static final long SAMPLE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final Supplier<LogStatus> log;
-  private boolean sampled;
+
+  /** The end of the log when the first leader was known. A truncation can lower it. */
+  private long replayEndIndex = Long.MAX_VALUE;
+
+  private boolean replayed;
   private long sampledAtNanos;
 
   /** An entry that was known to be committed at {@link #awaitedSinceNanos}. */
@@ -30,22 +35,38 @@ public final class LogFollowing {
     this.log = log;
   }
 
-  /** Returns whether every entry that was committed two seconds ago has been applied. */
-  public boolean keepsUp(long nowNanos) {
-    if (!sampled || nowNanos - sampledAtNanos >= SAMPLE_INTERVAL_NANOS) {
-      sampled = true;
-      sampledAtNanos = nowNanos;
-      LogStatus status = log.get();
-      behind |=
-          awaitedIndex > status.appliedIndex() && nowNanos - awaitedSinceNanos >= MAX_LAG_NANOS;
-      if (status.appliedIndex() >= awaitedIndex) {
-        behind &=
-            nowNanos - awaitedSinceNanos >= MAX_LAG_NANOS
-                && status.appliedIndex() < status.committedIndex();
-        awaitedIndex = status.committedIndex();
-        awaitedSinceNanos = nowNanos;
-      }
+  /** Checks whether the replay after the start has ended. Does nothing once it has. */
+  public void detectReplayEnd(long nowNanos) {
+    if (replayed) {
+      return;
     }
-    return !behind;
+    LogStatus status = log.get();
+    if (!status.leaderId().isEmpty()) {
+      replayEndIndex =
+          Math.min(replayEndIndex, Math.max(status.committedIndex(), status.flushedIndex()));
+      replayed = status.appliedIndex() >= replayEndIndex;
+      sampledAtNanos = nowNanos;
+    }
+  }
+
+  /** Returns whether the log has been replayed, and entries are applied within two seconds. */
+  public boolean keepsUp(long nowNanos) {
+    detectReplayEnd(nowNanos);
+    if (replayed && nowNanos - sampledAtNanos >= SAMPLE_INTERVAL_NANOS) {
+      sampledAtNanos = nowNanos;
+      sample(log.get(), nowNanos);
+    }
+    return replayed && !behind;
+  }
+
+  private void sample(LogStatus status, long nowNanos) {
+    boolean late = nowNanos - awaitedSinceNanos >= MAX_LAG_NANOS;
+    if (status.appliedIndex() < awaitedIndex) {
+      behind |= late;
+    } else {
+      behind &= late && status.appliedIndex() < status.committedIndex();
+      awaitedIndex = status.committedIndex();
+      awaitedSinceNanos = nowNanos;
+    }
   }
 }

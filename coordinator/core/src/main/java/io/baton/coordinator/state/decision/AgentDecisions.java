@@ -123,7 +123,8 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
           "shares_out",
           "group "
               + command.group()
-              + " is sharded, but this member's agent or listener does not support sharded groups");
+              + " is sharded, but this member's agent or listener does not support sharded groups;"
+              + " it needs runPerSlot, a ShardListener, or Spring's baton.sharded");
     }
     Decision rejoin = rejoin(command, session, group);
     if (rejoin != null) {

@@ -256,6 +256,14 @@ final class GroupFeedTest {
   }
 
   @Test
+  void aViewThatMayBeOldIsPrecededByABookmark() {
+    follower.node.leaderChanged(cluster.term() + 1, "");
+    follower.node.watchGroup(Cluster.GROUP, 0, "", reader);
+
+    assertThat(reader.updates.get(0)).isEqualTo(new GroupViewUpdate.Bookmark(0, false));
+  }
+
+  @Test
   void aLaggingCoordinatorSendsOnlyBookmarksUntilItCatchesUp() {
     follower.cutOff = true;
     join(Cluster.GROUP, "a", "");

@@ -11,12 +11,13 @@ import org.junit.jupiter.api.Test;
 final class LogFollowingTest {
   private long applied;
   private long committed;
+  private long flushed;
   private long millis;
   private final LogFollowing following =
       new LogFollowing(
           () ->
               new LogStatus(
-                  LogStatus.RaftRole.FOLLOWER, 1, "n1", applied, committed, applied, List.of()));
+                  LogStatus.RaftRole.FOLLOWER, 1, "n1", applied, committed, flushed, List.of()));
 
   /** Lets time pass while each 100 ms commit and apply some entries. */
   private boolean keepsUpAfter(int seconds, int commits, int applies) {
@@ -31,6 +32,23 @@ final class LogFollowingTest {
   }
 
   @Test
+  void aRestartedCoordinatorIsBehindUntilItHasReplayedItsLog() {
+    flushed = 100;
+    assertThat(keepsUpAfter(1, 0, 0)).as("before the commit index is known").isFalse();
+    committed = 100;
+    assertThat(keepsUpAfter(1, 0, 9)).isFalse();
+    assertThat(keepsUpAfter(1, 0, 9)).isTrue();
+  }
+
+  @Test
+  void entriesThatTheLeaderHasTruncatedAreNotAwaited() {
+    flushed = 100;
+    assertThat(keepsUpAfter(1, 1, 1)).isFalse();
+    flushed = 10;
+    assertThat(keepsUpAfter(1, 0, 1)).isTrue();
+  }
+
+  @Test
   void aFollowerThatIsAlwaysAFewEntriesBehindKeepsUp() {
     committed = 30;
 
@@ -39,6 +57,7 @@ final class LogFollowingTest {
 
   @Test
   void aStalledFollowerIsBehindUntilItHasCaughtUp() {
+    assertThat(keepsUpAfter(1, 0, 0)).isTrue();
     assertThat(keepsUpAfter(1, 1, 0)).isTrue();
     assertThat(keepsUpAfter(2, 1, 0)).isFalse();
     assertThat(keepsUpAfter(1, 1, 100)).isTrue();
@@ -46,6 +65,7 @@ final class LogFollowingTest {
 
   @Test
   void aFollowerThatAdvancesFarBehindNeverKeepsUp() {
+    assertThat(keepsUpAfter(1, 0, 0)).isTrue();
     committed = 1_000;
     boolean unused = keepsUpAfter(3, 10, 10);
 

@@ -1,5 +1,6 @@
 package io.baton.spring.internal;
 
+import io.baton.agent.ActiveMember;
 import io.baton.agent.Agent;
 import io.baton.agent.Lease;
 import io.baton.agent.LeaseTask;
@@ -47,6 +48,13 @@ public final class LeaseGuard implements OwnedSlots {
     }
     return GroupHandles.of(agent.get(), group).runIfActive(lease -> runUnder(lease, task))
         || runIfPrepared(group, task);
+  }
+
+  @Override
+  public <E extends Exception> boolean runIfOwned(String group, String key, LeaseTask<E> task)
+      throws E {
+    Optional<ActiveMember> owner = GroupHandles.of(agent.get(), group).ownerOf(key);
+    return owner.isPresent() && runIfOwned(group, owner.get().slot(), task);
   }
 
   @Override

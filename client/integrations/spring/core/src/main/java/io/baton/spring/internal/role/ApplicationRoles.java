@@ -12,6 +12,8 @@ import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.TransactionFencing;
 import io.baton.spring.internal.listeners.GroupListeners;
 import io.baton.spring.internal.role.RoleMethods.RoleMethod;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +23,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.annotation.MergedAnnotations;
 
 /**
  * Holds the role listener of each group. It starts in the earliest lifecycle phase, so it finds the
@@ -124,6 +128,15 @@ public final class ApplicationRoles implements SmartLifecycle, AutoCloseable {
     started = true;
   }
 
+  private static boolean isTransactional(Method method) {
+    return Stream.<AnnotatedElement>of(method, method.getDeclaringClass())
+        .map(each -> MergedAnnotations.from(each, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY))
+        .anyMatch(
+            found ->
+                found.isPresent("org.springframework.transaction.annotation.Transactional")
+                    || found.isPresent("jakarta.transaction.Transactional"));
+  }
+
   private void setSlotMethod(
       ConfiguredGroups.Membership membership, List<RoleMethod> methods, boolean hasRoleWork) {
     String property = membership.prefix() + ".sharded";
@@ -138,6 +151,11 @@ public final class ApplicationRoles implements SmartLifecycle, AutoCloseable {
           methods.get(1).method().toString(),
           "is a second @PerSlot method for group " + membership.group(),
           "Keep one, and let it do both jobs, or use another group.");
+    } else if (!methods.isEmpty() && isTransactional(methods.get(0).method())) {
+      throw new ConfigurationException(
+          methods.get(0).method().toString(),
+          "is a transactional @PerSlot method, which would not commit until its slot moves",
+          "Move @Transactional to the methods of another bean that it calls.");
     } else if (group != null && hasRoleWork) {
       throw new ConfigurationException(
           property,
