@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +19,7 @@ final class CallbackQueue {
   private static final Comparator<LeaseLifecycle> BY_EPOCH =
       Comparator.comparingLong(LeaseLifecycle::epoch);
 
-  private static final long RETRY_GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final long RETRY_GRACE_NANOS = 3_000_000_000L;
 
   private final CoreEffects effects;
   private final boolean batched;
