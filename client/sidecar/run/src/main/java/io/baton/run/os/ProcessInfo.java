@@ -131,7 +131,8 @@ public record ProcessInfo(
     return pid + "@" + startTicks;
   }
 
-  static String read(int pid, String file) {
+  /** Returns a file of {@code /proc/PID}, or an empty string if the process is gone. */
+  public static String read(int pid, String file) {
     try (InputStream input = new FileInputStream("/proc/" + pid + "/" + file)) {
       return new String(input.readAllBytes(), ISO_8859_1);
     } catch (IOException processIsGone) {

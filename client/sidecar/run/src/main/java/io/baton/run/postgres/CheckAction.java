@@ -178,7 +178,7 @@ final class CheckAction {
   private static boolean isSupervised(int pid) {
     int parent = ProcessInfo.of(pid).map(ProcessInfo::parent).orElse(0);
     return parent != 0
-        && (ServerProcesses.read(parent, "cmdline").contains(GuardMain.class.getName())
+        && (ProcessInfo.read(parent, "cmdline").contains(GuardMain.class.getName())
             || isSupervised(parent));
   }
 

@@ -52,7 +52,7 @@ final class PendingWrite {
     if (postmaster.isPresent()) {
       for (ProcessInfo child : Descendants.childrenOf(postmaster.get().pid())) {
         if (DiskWaits.isWaiting(child.pid())
-            && !BACKGROUND.matcher(ServerProcesses.read(child.pid(), "cmdline")).find()) {
+            && !BACKGROUND.matcher(ProcessInfo.read(child.pid(), "cmdline")).find()) {
           waits.add(new Wait(child.pid(), ServerProcesses.waits(child.pid())));
         }
       }

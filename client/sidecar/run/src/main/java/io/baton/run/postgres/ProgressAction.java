@@ -1,6 +1,7 @@
 package io.baton.run.postgres;
 
 import io.baton.run.os.Descendants;
+import io.baton.run.os.ProcessInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ final class ProgressAction {
 
   private String describeRepair() throws IOException {
     for (int pid : ServerProcesses.ofMachine()) {
-      String name = ServerProcesses.read(pid, "comm").strip();
+      String name = ProcessInfo.read(pid, "comm").strip();
       boolean own = name.startsWith("pg_") && namesData(pid);
       if (own && name.equals("pg_rewind")) {
         return describe("rewind", List.of(pid), "rchar", "read");
@@ -52,7 +53,7 @@ final class ProgressAction {
   }
 
   private boolean namesData(int pid) {
-    return List.of(ServerProcesses.read(pid, "cmdline").split("\0", -1)).stream()
+    return List.of(ProcessInfo.read(pid, "cmdline").split("\0", -1)).stream()
         .anyMatch(word -> (word + "/").startsWith(node.data + "/"));
   }
 

@@ -1,12 +1,9 @@
 package io.baton.run.postgres;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
+import io.baton.run.os.ProcessInfo;
 import io.baton.run.os.Signal;
 import io.baton.run.postgres.io.StateFiles;
-import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -97,12 +94,13 @@ final class ServerProcesses {
 
   /** Returns the PID by which the server knows the process. */
   static int serverPidOf(int pid) {
-    Matcher last = Pattern.compile("(?m)^NSpid:.*\\s([0-9]+)$").matcher(read(pid, "status"));
+    Matcher last =
+        Pattern.compile("(?m)^NSpid:.*\\s([0-9]+)$").matcher(ProcessInfo.read(pid, "status"));
     return last.find() ? Integer.parseInt(last.group(1)) : pid;
   }
 
   boolean isServerProcess(int pid) {
-    String name = read(pid, "comm").strip();
+    String name = ProcessInfo.read(pid, "comm").strip();
     try {
       return (name.equals("postgres") || name.equals("postmaster"))
           && Files.isSameFile(Path.of("/proc/" + pid + "/cwd"), data.path());
@@ -125,7 +123,8 @@ final class ServerProcesses {
 
   /** Returns a number from a file of {@code /proc/PID}, or 0 if the process is gone. */
   static long counter(int pid, String file, String name) {
-    Matcher line = Pattern.compile("(?m)^" + name + ":\\s*([0-9]+)$").matcher(read(pid, file));
+    Matcher line =
+        Pattern.compile("(?m)^" + name + ":\\s*([0-9]+)$").matcher(ProcessInfo.read(pid, file));
     return line.find() ? Long.parseLong(line.group(1)) : 0;
   }
 
@@ -137,33 +136,27 @@ final class ServerProcesses {
   /** Returns the processes whose title names a type, such as {@code walsender}. */
   List<Integer> ofType(String type) throws IOException {
     return all().stream()
-        .filter(pid -> read(pid, "cmdline").matches("(?s)postgres.*: " + type + "([ \\x00].*)?"))
+        .filter(
+            pid ->
+                ProcessInfo.read(pid, "cmdline")
+                    .matches("(?s)postgres.*: " + type + "([ \\x00].*)?"))
         .toList();
   }
 
   /** Returns whether the process waits, and has handled every SIGHUP that was sent to it. */
   static boolean isAsleep(int pid) {
-    String status = read(pid, "status");
+    String status = ProcessInfo.read(pid, "status");
     return status.contains("State:\tS") && !status.matches("(?s).*Pnd:\t[0-9a-f]*[13579bdf]\n.*");
   }
 
   /** Returns whether the process waits for an event or a timer, and so not for a disk. */
   static boolean isSleeping(int pid) {
-    return read(pid, "status").contains("State:\tS");
+    return ProcessInfo.read(pid, "status").contains("State:\tS");
   }
 
   /** Sends a signal, and also resumes the process, because a stopped one handles no signals. */
   static void signal(int pid, Signal signal) {
     signal.sendTo(pid);
     Signal.CONT.sendTo(pid);
-  }
-
-  /** Returns a file of {@code /proc/PID}, or an empty string if the process is gone. */
-  static String read(int pid, String file) {
-    try (InputStream input = new FileInputStream("/proc/" + pid + "/" + file)) {
-      return new String(input.readAllBytes(), ISO_8859_1);
-    } catch (IOException processIsGone) {
-      return "";
-    }
   }
 }

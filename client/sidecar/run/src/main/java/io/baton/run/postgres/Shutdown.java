@@ -1,6 +1,7 @@
 package io.baton.run.postgres;
 
 import io.baton.run.os.Descendants;
+import io.baton.run.os.ProcessInfo;
 import io.baton.run.os.Signal;
 import io.baton.run.postgres.decision.ClusterState;
 import io.baton.run.postgres.decision.SlotNames;
@@ -175,7 +176,7 @@ final class Shutdown {
   private void endSlowSenders(
       List<Integer> senders, ClusterState phase, long phaseMillis, long aloneMillis) {
     for (int pid : senders) {
-      String bytesRead = ServerProcesses.read(pid, "io").lines().findFirst().orElse("");
+      String bytesRead = ProcessInfo.read(pid, "io").lines().findFirst().orElse("");
       Progress latest =
           progress.compute(
               pid,
