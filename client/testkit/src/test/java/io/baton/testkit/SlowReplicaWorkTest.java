@@ -3,6 +3,7 @@ package io.baton.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.baton.agent.ActiveMember;
 import io.baton.agent.Agent;
 import io.baton.agent.Cause;
 import io.baton.agent.GroupHandle;
@@ -15,7 +16,10 @@ import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -128,7 +132,11 @@ final class SlowReplicaWorkTest {
   }
 
   private String owner() {
-    return router.ownerOf(0).map(active -> active.member()).orElse("");
+    return owner(router.ownerOf(0));
+  }
+
+  private static String owner(Optional<ActiveMember> active) {
+    return active.map(ActiveMember::member).orElse("");
   }
 
   private static void until(Callable<Boolean> condition) {
@@ -205,21 +213,28 @@ final class SlowReplicaWorkTest {
   @Test
   void withFixedDeadlinesARestartingHolderIsAWarningAndKeepsItsRoute() throws InterruptedException {
     start(TestGroup.activePassive());
+    Queue<String> owners = new ConcurrentLinkedQueue<>();
+    standby.subscribe(update -> owners.add(owner(update.snapshot().ownerOf(0))));
+    until(() -> !owners.isEmpty());
 
     database.node("a").setRunning(false);
     until(() -> warnings().contains("it is restarting"));
-    assertThat(owner()).isEqualTo("a");
     database.node("a").setRunning(true);
-
     until(() -> warnings().isEmpty());
+
+    assertThat(owners).containsOnly("a");
   }
 
   @Test
   void aPrimaryThatCannotCommitFailsOverAfterTheStallTimeout() throws InterruptedException {
-    start(TestGroup.activePassive().stallTimeout(Duration.ofSeconds(3)));
+    Duration timeout = Duration.ofSeconds(6);
+    start(TestGroup.activePassive().stallTimeout(timeout));
+    long startNanos = System.nanoTime();
 
     database.node("a").pendingWrite = "its disk is frozen";
 
+    until(() -> !lease.isValid());
+    assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThan(timeout);
     until(() -> owner().equals("b"));
   }
 }
