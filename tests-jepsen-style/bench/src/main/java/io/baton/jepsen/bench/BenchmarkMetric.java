@@ -39,8 +39,6 @@ public enum BenchmarkMetric {
   EXPIRY("time beyond the TTL to expire 5,000 sessions", "s", PreferredDirection.LESS),
   LOST_OF_MOST("sessions lost while keeping 20,000 alive", "sessions", PreferredDirection.LESS),
   DEV("time to first write, baton server --dev", "s", PreferredDirection.LESS),
-  VERSION("CPU time of baton version", "s", PreferredDirection.LESS),
-  STATUS("CPU time of baton status", "s", PreferredDirection.LESS),
   LOCK("lock and unlock, one client, p50", "ms", PreferredDirection.LESS),
   LOCK_CONTENDED("one lock, four contenders", "/s", PreferredDirection.MORE),
   LOCKS_1024("locks on 1,024 names, 128 clients", "/s", PreferredDirection.MORE),

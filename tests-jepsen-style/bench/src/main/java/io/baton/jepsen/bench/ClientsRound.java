@@ -55,12 +55,12 @@ final class ClientsRound {
 
   Map<String, Double> run() throws IOException, InterruptedException {
     ChildProcess server =
-        CommandCost.start(List.of(launcher(builds.get(0)), "server", "--dev", "--api", address));
+        QuietCommands.start(List.of(launcher(builds.get(0)), "server", "--dev", "--api", address));
     Map<String, ChildProcess> supervisors = new LinkedHashMap<>();
     try {
       for (String build : builds) {
         ChildProcess supervisor =
-            CommandCost.start(
+            QuietCommands.start(
                 List.of(
                     launcher(build),
                     "-e",
@@ -190,7 +190,7 @@ final class ClientsRound {
   }
 
   private static void execute(List<String> command) throws InterruptedException {
-    int exitCode = CommandCost.start(command).process().waitFor();
+    int exitCode = QuietCommands.start(command).process().waitFor();
     if (exitCode != 0) {
       throw new IllegalStateException(String.join(" ", command) + " exited with " + exitCode);
     }

@@ -90,7 +90,7 @@ final class HostBenchmark {
       try (CandidateProcess small = start(candidacy.withSessionsPerElection(1))) {
         unused = small.await(REGISTERED);
         List<ChildProcess> loops =
-            Stream.generate(() -> CommandCost.start(List.of("sh", "-c", "while :; do :; done")))
+            Stream.generate(() -> QuietCommands.start(List.of("sh", "-c", "while :; do :; done")))
                 .limit(busy ? 2 : 0)
                 .toList();
         try {

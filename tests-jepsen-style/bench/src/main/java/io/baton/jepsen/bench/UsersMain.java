@@ -35,7 +35,6 @@ public final class UsersMain implements Callable<Integer> {
   private static final int MAX_PAUSED_SECONDS = 15;
 
   private enum Workload {
-    IDLE,
     LOCKS,
     HANDOVERS,
     FREEZE,
@@ -108,7 +107,6 @@ public final class UsersMain implements Callable<Integer> {
 
   private void run(Workload workload) throws Exception {
     switch (workload) {
-      case IDLE -> IdleBenchmark.compare(List.copyOf(systems), results);
       case LOCKS ->
           new TurnBenchmark(List.copyOf(systems), results)
               .runLocks(WARM_UP, peers.contains(ShedLockLocks.NAME));

@@ -6,9 +6,9 @@ import io.baton.agent.Lease;
 import io.baton.agent.Readiness;
 import io.baton.agent.RoleListener;
 import io.baton.agent.runtime.AgentRuntime;
-import io.baton.jepsen.bench.BatonCliBenchmark;
 import io.baton.jepsen.bench.BenchmarkMetric;
 import io.baton.jepsen.bench.Candidacy;
+import io.baton.jepsen.bench.DevServerBenchmark;
 import io.baton.jepsen.bench.ElectionPair;
 import io.baton.jepsen.bench.GrpcCalls;
 import io.baton.jepsen.bench.IdleMembers;
@@ -329,7 +329,7 @@ public final class BatonNodes implements ElectionService {
   @Override
   public void measureSpecificMetrics(BiConsumer<BenchmarkMetric, Double> results)
       throws InterruptedException {
-    new BatonCliBenchmark(home, this, results).run();
+    results.accept(BenchmarkMetric.DEV, DevServerBenchmark.startSeconds(home));
   }
 
   Agent agent(String group, String member, AgentRuntime runtime, Consumer<Lease> active) {

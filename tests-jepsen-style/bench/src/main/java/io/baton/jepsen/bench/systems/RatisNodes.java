@@ -1,6 +1,5 @@
 package io.baton.jepsen.bench.systems;
 
-import io.baton.jepsen.bench.BenchmarkMetric;
 import io.baton.jepsen.bench.BulkJoin;
 import io.baton.jepsen.bench.Candidacy;
 import io.baton.jepsen.bench.ElectionPair;
@@ -10,7 +9,6 @@ import io.baton.jepsen.bench.LoadClients;
 import io.baton.jepsen.bench.ServerProcesses;
 import io.baton.jepsen.bench.SessionRenewer;
 import io.baton.jepsen.bench.SessionSet;
-import io.baton.jepsen.bench.SingleCallMain;
 import io.baton.jepsen.bench.SystemUnderTest;
 import io.baton.jepsen.bench.WatcherSet;
 import io.baton.jepsen.machine.ProcessSuspension;
@@ -20,15 +18,12 @@ import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.WatchRequest;
 import io.baton.testing.FreePorts;
 import io.grpc.ManagedChannel;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -243,17 +238,6 @@ public final class RatisNodes implements SystemUnderTest {
   public SessionSet createSessions(int size) {
     return new BatonSessions(
         address(leader()), "floor", size, BatonSessions.TTL_MILLIS, () -> size);
-  }
-
-  @Override
-  public void measureSpecificMetrics(BiConsumer<BenchmarkMetric, Double> results)
-      throws InterruptedException {
-    try {
-      results.accept(
-          BenchmarkMetric.STATUS, SingleCallMain.cpuSeconds(directory, address(leader())));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   @Override
