@@ -52,8 +52,6 @@ public enum BenchmarkMetric {
   HOST_KILLED("it is killed; Baton has a crash witness", "s", PreferredDirection.LESS),
   SITE_LOST("a site with 2,000 of 3,000 sessions is lost, TTL 10 s", "s", PreferredDirection.LESS),
   SITE_LOST_BUSY("that site is lost beside two busy loops", "s", PreferredDirection.LESS),
-  PAUSE_FROZEN_IMPATIENT(
-      "longest write pause, leader frozen, 100 ms per try", "s", PreferredDirection.LESS),
   JOIN_SEEN("a join reaches the last of 1,000 subscribers, p50", "ms", PreferredDirection.LESS),
   ALL_SEE_ALL("500 subscribing members start and see each other", "s", PreferredDirection.LESS),
   DEATHS_SEEN("a subscriber sees 5,000 dead members go, TTL 10 s", "s", PreferredDirection.LESS),

@@ -53,28 +53,22 @@ final class FailoverBenchmark {
     }
     try (IdleMembers members = system.join(MEMBERS)) {
       int killed = system.leader();
-      results.accept(
-          BenchmarkMetric.PAUSE_KILLED,
-          pauseSeconds(system, ATTEMPT_TIMEOUT, () -> system.kill(killed)));
+      results.accept(BenchmarkMetric.PAUSE_KILLED, pauseSeconds(() -> system.kill(killed)));
       system.start();
       Await.until(
           "the killed node to serve again", RECOVERY_TIMEOUT, () -> system.isServing(killed));
 
-      results.accept(
-          BenchmarkMetric.PAUSE_FROZEN, frozenLeaderPauseSeconds(system, ATTEMPT_TIMEOUT));
+      results.accept(BenchmarkMetric.PAUSE_FROZEN, frozenLeaderPauseSeconds());
       if (system.hasFailover()) {
         results.accept(BenchmarkMetric.LOST, (double) members.lostSessions());
       }
     }
   }
 
-  /** Returns the write pause for clients that try another node after the given time. */
-  static double frozenLeaderPauseSeconds(SystemUnderTest system, Duration attemptTimeout)
-      throws InterruptedException {
+  private double frozenLeaderPauseSeconds() throws InterruptedException {
     int frozen = system.leader();
     CompletableFuture<ProcessSuspension> suspension = new CompletableFuture<>();
-    double seconds =
-        pauseSeconds(system, attemptTimeout, () -> suspension.complete(system.freeze(frozen)));
+    double seconds = pauseSeconds(() -> suspension.complete(system.freeze(frozen)));
     suspension.join().release();
     Await.until("the frozen node to serve again", RECOVERY_TIMEOUT, () -> system.isServing(frozen));
     return seconds;
@@ -131,10 +125,8 @@ final class FailoverBenchmark {
    * Injects the outage under load, and returns the longest time in which no client received a
    * response.
    */
-  private static double pauseSeconds(
-      SystemUnderTest system, Duration attemptTimeout, Runnable outage)
-      throws InterruptedException {
-    try (LoadClients clients = system.connect(CLIENTS, attemptTimeout)) {
+  private double pauseSeconds(Runnable outage) throws InterruptedException {
+    try (LoadClients clients = system.connect(CLIENTS, ATTEMPT_TIMEOUT)) {
       CompletableFuture<Void> injected =
           CompletableFuture.runAsync(
               outage,

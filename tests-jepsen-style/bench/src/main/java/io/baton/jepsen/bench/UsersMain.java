@@ -28,16 +28,10 @@ import picocli.CommandLine.Option;
 public final class UsersMain implements Callable<Integer> {
   private static final String BATON = "Baton";
   private static final Duration WARM_UP = Duration.ofSeconds(30);
-  private static final Duration IMPATIENT_ATTEMPT = Duration.ofMillis(100);
-  private static final int MAX_FREEZES = 15;
-
-  /** A system is not frozen again once its pauses add up to this. */
-  private static final int MAX_PAUSED_SECONDS = 15;
 
   private enum Workload {
     LOCKS,
     HANDOVERS,
-    FREEZE,
     HOST,
     SITE,
     MEMBERSHIP
@@ -112,25 +106,11 @@ public final class UsersMain implements Callable<Integer> {
               .runLocks(WARM_UP, peers.contains(ShedLockLocks.NAME));
       case HANDOVERS ->
           new TurnBenchmark(List.copyOf(systems), results).runHandovers(WARM_UP.dividedBy(3));
-      case FREEZE -> {
-        for (int i = 0; i < MAX_FREEZES; i++) {
-          forEachSystem(this::freezeLeader);
-        }
-      }
       case HOST ->
           forEachSystem(system -> new HostBenchmark(system, recorder(system)).runWithOneSession());
       case MEMBERSHIP ->
           forEachSystem(system -> new MembershipBenchmark(system, recorder(system)).run());
       case SITE -> forEachSystem(this::loseSites);
-    }
-  }
-
-  private void freezeLeader(SystemUnderTest system) throws InterruptedException {
-    BenchmarkMetric metric = BenchmarkMetric.PAUSE_FROZEN_IMPATIENT;
-    if (results.of(metric, system.name()).stream().mapToDouble(pause -> pause).sum()
-        < MAX_PAUSED_SECONDS) {
-      recorder(system)
-          .accept(metric, FailoverBenchmark.frozenLeaderPauseSeconds(system, IMPATIENT_ATTEMPT));
     }
   }
 
