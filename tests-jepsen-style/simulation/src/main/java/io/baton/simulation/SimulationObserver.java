@@ -20,6 +20,7 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.invariant.CallbacksArePaired;
 import io.baton.simulation.invariant.CausesAreTrue;
 import io.baton.simulation.invariant.CommandsTakeEffectOnce;
@@ -523,7 +524,13 @@ public final class SimulationObserver {
     cluster.recordCase(CoverageCase.LEADER_UNHEARD);
     SimCoordinator leader = cluster.raft().leader();
     if (leader != null && leader.state().sessions().size() >= MASS_EXPIRY_MIN_SESSIONS) {
-      healthyMembers.onLeaderCutOff(untilNanos);
+      List<String> oldAgents =
+          cluster.agents().stream()
+              .filter(agent -> !cluster.isTwin(agent))
+              .map(SimAgent::id)
+              .filter(id -> cluster.upgrades().supportedLevel(id) < FeatureLevel.FIFTH)
+              .toList();
+      healthyMembers.onLeaderCutOff(untilNanos, oldAgents);
     } else {
       healthyMembers.allowExpiry(cluster.scheduler().now());
     }

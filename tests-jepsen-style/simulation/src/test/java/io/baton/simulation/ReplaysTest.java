@@ -53,6 +53,31 @@ final class ReplaysTest {
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
+  void aFailedSwitchoverReturnsAcrossZonesToAFormerHolderThatHasRejoined() {
+    Scenario scenario =
+        Scenario.mixed(
+            Set.of(
+                Feature.LOCKS,
+                Feature.JOBS,
+                Feature.HANDOVERS,
+                Feature.ZONES,
+                Feature.WITNESSES,
+                Feature.BUSY_COORDINATORS,
+                Feature.BROKEN_MEMBERS));
+
+    replay("rejoined-former-holder", scenario.withLevel(5), 1798849634L);
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
+  void theOnlyOldAgentMayExpireWhileItCannotReachTheLeader() {
+    replay("only-old-agent", Scenario.AGENTS_UNHEARD.withLevel(5), 1798849660L);
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void theOperatorCanNeedBothFailoverOverridesAtOnce() {
     replay("both-overrides", Scenario.REPLICATION.withLevel(3), 1798422238138465L);
   }

@@ -4,6 +4,7 @@ import io.baton.agent.Cause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.node.SimAgent;
 import io.baton.simulation.platform.SimScheduler;
+import java.util.List;
 
 /**
  * Checks that coordinator failures do not cost healthy members their leases (guarantee 5, and
@@ -28,20 +29,26 @@ public final class HealthyMembersKeepLeases extends Invariant {
 
   private long outageEnd = -RECOVERY_NANOS;
 
+  /** The member that may be expired during the latest outage, or an empty string. */
+  private String unprotected = "";
+
   public HealthyMembersKeepLeases(boolean enabled) {
     this.enabled = enabled;
   }
 
   public void onBlackout(long untilNanos) {
     outageEnd = Math.max(outageEnd, untilNanos);
+    unprotected = "";
   }
 
   /**
    * Records a partition between the leader and all agents. No member may be expired during the
-   * partition, but there is no grace period after it.
+   * partition, but there is no grace period after it. The exception is the only member whose agent
+   * is too old for extensions and relays, because protocol rule 10 needs two of those.
    */
-  public void onLeaderCutOff(long untilNanos) {
+  public void onLeaderCutOff(long untilNanos, List<String> oldAgents) {
     onBlackout(untilNanos - GRACE_NANOS);
+    unprotected = oldAgents.size() == 1 ? oldAgents.get(0) : "";
   }
 
   /** Allows the leader to expire sessions for a limited time, starting now. */
@@ -50,8 +57,9 @@ public final class HealthyMembersKeepLeases extends Invariant {
   }
 
   public void onEvent(HistoryEvent event, long now) {
-
-    boolean recovering = now > outageEnd + GRACE_NANOS && now < outageEnd + RECOVERY_NANOS;
+    boolean recovering =
+        (now > outageEnd + GRACE_NANOS || event.member().equals(unprotected))
+            && now < outageEnd + RECOVERY_NANOS;
     if (enabled && !recovering && event.type() == HistoryEvent.Type.MEMBER_GONE) {
       recordViolation(
           event.member() + " was expired although the member and its links were healthy");

@@ -82,7 +82,7 @@ public final class OnlyOperatorsCrossZones extends Invariant {
     String to = reported.isEmpty() ? "the unknown zone of " + member : reported;
     String last = lastZones.put(slot, to);
     String approved = approvals.remove(slot);
-    if (cluster.observer().moves().isReturn(event)) {
+    if (cluster.observer().moves().isToFormerHolder(event)) {
       return;
     }
     boolean regained =

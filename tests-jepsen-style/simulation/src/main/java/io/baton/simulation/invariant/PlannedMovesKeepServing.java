@@ -69,8 +69,16 @@ public final class PlannedMovesKeepServing extends Invariant {
 
   /** Returns whether the grant returns a slot to the process that a planned move has stopped. */
   boolean isReturn(HistoryEvent grant) {
+    return isToFormerHolder(grant)
+        && isPresent(grant.group(), Objects.requireNonNull(open.get(slotOf(grant))));
+  }
+
+  /**
+   * Returns whether the grant goes to the member that an open move began at, even a rejoined one.
+   */
+  boolean isToFormerHolder(HistoryEvent grant) {
     Move move = open.get(slotOf(grant));
-    return move != null && move.from.equals(grant.member()) && isPresent(grant.group(), move);
+    return move != null && move.from.equals(grant.member());
   }
 
   /** Checks a history event, given the state after its round. Call it after the queries above. */
