@@ -3,10 +3,12 @@ package io.baton.simulation.replication;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.proto.v1.Deadlines;
 import io.baton.proto.v1.Replication;
 import io.baton.simulation.SimulatedCluster;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
@@ -17,6 +19,7 @@ final class ReplicationSettings {
   private final SimulatedCluster cluster;
   private final Map<GroupSetting, Long> fixed = new EnumMap<>(GroupSetting.class);
   private final Map<GroupSetting, Long> fromLevel4 = new EnumMap<>(GroupSetting.class);
+  private final boolean progressDeadlines;
   private boolean synchronous;
   private long minInSync;
 
@@ -38,6 +41,8 @@ final class ReplicationSettings {
     if (level4.nextBoolean()) {
       fromLevel4.put(GroupSetting.MAX_IN_SYNC, Math.max(2, minInSync));
     }
+    // This draws from no shared generator, so that a seed keeps its run at the earlier levels.
+    progressDeadlines = new SplittableRandom(cluster.seed() ^ group.hashCode()).nextBoolean();
   }
 
   /** Adds the settings that the cluster's feature level allows to a spec. */
@@ -54,6 +59,9 @@ final class ReplicationSettings {
       if (synchronous && minInSync > 1) {
         all.put(GroupSetting.MIN_IN_SYNC, minInSync);
       }
+    }
+    if (progressDeadlines && cluster.upgrades().clusterLevel() >= FeatureLevel.FIFTH) {
+      all.put(GroupSetting.DEADLINES, (long) Deadlines.DEADLINES_PROGRESS_VALUE);
     }
     spec.settings().forEach(all::putIfAbsent);
     return spec.withSettings(all);

@@ -7,6 +7,7 @@ import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.replication.FollowCall;
 import io.baton.agent.internal.replication.ReplicaStep;
 import io.baton.agent.internal.replication.ReplicaTracker;
+import io.baton.agent.internal.replication.StopPreparation;
 import io.baton.agent.replication.ReplicaCondition;
 import io.baton.agent.replication.ReplicaOperations;
 import io.baton.simulation.CoverageCase;
@@ -42,6 +43,7 @@ public final class SimReplicaDriver {
   private final Alarm alarm;
   private Readiness serviceReadiness = Readiness.READY;
   private long endedFollows;
+  private long preparationSteps;
   private boolean followInterrupted;
   private boolean closed;
 
@@ -117,6 +119,7 @@ public final class SimReplicaDriver {
       later(CALL_MILLIS, () -> perform(step));
     }
     advanceFollow();
+    advancePreparation();
     long next = Math.min(tracker.nextStepAt(), tracker.nextFollowAt());
     alarm.set(next == Long.MAX_VALUE ? next : clock.trueTimeOf(Math.max(next, clock.nanos())));
     if (roleChanges.hasPrimaryFailed()) {
@@ -172,6 +175,28 @@ public final class SimReplicaDriver {
 
   private void endStep(boolean failed) {
     later(CALL_MILLIS, () -> tracker.onStepEnded(failed ? FAILURE : null, clock.nanos()));
+  }
+
+  private void advancePreparation() {
+    StopPreparation preparation = tracker.preparation();
+    if (preparation.isPending() && !preparation.isRunning()) {
+      preparation.begin();
+      prepare(preparation);
+    }
+  }
+
+  /** A preparation takes a few steps. Each reports progress, but may outlast the deadline. */
+  private void prepare(StopPreparation preparation) {
+    later(
+        FOLLOW_MILLIS,
+        () -> {
+          if (preparation.isObsolete() || cluster.random().nextInt(3) == 0) {
+            preparation.end();
+          } else {
+            tracker.onProgress("step " + ++preparationSteps);
+            prepare(preparation);
+          }
+        });
   }
 
   private void advanceFollow() {

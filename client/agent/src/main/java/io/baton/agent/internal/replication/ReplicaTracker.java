@@ -377,7 +377,7 @@ public final class ReplicaTracker {
   // ------------------------------------------------------------------ slow work
 
   /** Returns the preparation for a planned stop. Its call runs in place of a follow call. */
-  StopPreparation preparation() {
+  public StopPreparation preparation() {
     return preparation;
   }
 
@@ -389,7 +389,8 @@ public final class ReplicaTracker {
         || (term != null && phase() != ReplicaPhase.PRIMARY);
   }
 
-  void onProgress(String text) {
+  /** Sets the service's description of its slow work. */
+  public void onProgress(String text) {
     progress = text;
   }
 

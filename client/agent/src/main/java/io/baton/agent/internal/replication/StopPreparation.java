@@ -4,7 +4,7 @@ package io.baton.agent.internal.replication;
  * Tracks the call in which a primary does the slow parts of its stop while it still serves. The
  * revision of a handover or of a restart identifies each request. Not thread-safe.
  */
-final class StopPreparation {
+public final class StopPreparation {
   private long requested;
   private long running;
   private long ended;
@@ -22,25 +22,25 @@ final class StopPreparation {
   }
 
   /** Returns whether a request has yet to end. */
-  boolean isPending() {
+  public boolean isPending() {
     return requested > ended;
   }
 
-  boolean isRunning() {
+  public boolean isRunning() {
     return running != 0;
   }
 
   /** Returns whether the running call must be interrupted. */
-  boolean isObsolete() {
+  public boolean isObsolete() {
     return running != 0 && requested == 0;
   }
 
-  void begin() {
+  public void begin() {
     running = requested;
   }
 
   /** Records the end of the call. A failure must not keep the service from stopping. */
-  void end() {
+  public void end() {
     ended = Math.max(ended, running);
     running = 0;
   }
