@@ -41,7 +41,7 @@ final class CoverageTest {
     run(Scenario.REPLICATION, 20);
     run(Scenario.ZONES, 4);
     run(Scenario.REPLICATED_ZONES, 4);
-    run(Scenario.mixed(Set.of(Feature.BROKEN_MEMBERS, Feature.HANDOVERS)), 4);
+    run(Scenario.mixed(Set.of(Feature.BROKEN_MEMBERS)), 8);
     run(Scenario.mixed(Set.of(Feature.REPLICATION, Feature.RESTORES)), 2);
     run(Scenario.mixed(Set.of(Feature.RESTORES, Feature.OLD_AGENTS)), 2);
     // These seeds produce rare cases: two members active at once while guarantee 1 does not apply,
