@@ -82,7 +82,7 @@ public final class OnlyOperatorsCrossZones extends Invariant {
     String to = reported.isEmpty() ? "the unknown zone of " + member : reported;
     String last = lastZones.put(slot, to);
     String approved = approvals.remove(slot);
-    if (cluster.observer().moves().isToFormerHolder(event)) {
+    if (cluster.observer().moves().isReturn(event)) {
       return;
     }
     boolean regained =
@@ -92,7 +92,7 @@ public final class OnlyOperatorsCrossZones extends Invariant {
       recordViolation(slot + " was granted to " + member + " in the drained zone " + to);
     }
     GroupSpec spec = manualGroups.get(event.group());
-    if (spec == null) {
+    if (spec == null || cluster.observer().moves().isToFormerHolder(event)) {
       return;
     }
     String from = last != null ? last : spec.preference().zones().stream().findFirst().orElse(to);
