@@ -4,6 +4,7 @@ import static io.baton.cli.LiveCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Agent;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.io.IOException;
@@ -25,6 +26,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Tier.GATE)
 @Tag(Area.OPERATIONS)
 final class IntendedStatesTest {
+  private static final String WEAKENED =
+      "group: web\nttl: 30s\ngather: 0s\non-coordinator-loss: hold-if-fenced\ndisconnect-grace: 20s\n";
+
   @AutoClose private final LiveCluster cluster = new LiveCluster();
 
   @TempDir Path directory;
@@ -48,20 +52,45 @@ final class IntendedStatesTest {
 
   @Test
   void aGuaranteeThatIsWeakenedOnPurposeHidesNoLaterWarning() throws IOException {
-    String weakened =
-        "group: web\nttl: 30s\ngather: 0s\non-coordinator-loss: hold-if-fenced\ndisconnect-grace: 20s\n";
-    apply(weakened);
+    apply(WEAKENED);
     cluster.join("web", "a", settings -> settings);
     cluster.join("web", "b", settings -> settings);
 
     assertThat(cluster.baton("status").out()).contains("hold-if-fenced", "disconnected holder");
     assertThat(cluster.baton("status --check").code()).isZero();
 
-    apply(weakened + "max-lag: 5\n");
+    apply(WEAKENED + "max-lag: 5\n");
     assertThat(cluster.baton("status --check").out())
         .startsWith("WARNING")
         .contains("max-lag has no effect")
         .doesNotContain("fence");
+  }
+
+  @Test
+  void aScriptCanWaitForTheFirstMemberOfAGroupThatItNames() {
+    assertThat(cluster.baton("group create batch --ttl 30s").code()).isZero();
+    assertThat(cluster.baton("status --check batch").code()).isEqualTo(11);
+
+    cluster.join("batch", "a", settings -> settings);
+
+    eventually(() -> cluster.baton("status --check batch").code() == 10);
+  }
+
+  @Test
+  void anUpgradeChangesNoExitCodeUntilTheLevelIsRaised() throws IOException {
+    try (LiveCluster upgraded = new LiveCluster(FeatureLevel.FOURTH)) {
+      Path file = Files.writeString(directory.resolve("group.yaml"), WEAKENED);
+      assertThat(upgraded.baton("apply -f " + file).code()).isZero();
+      assertThat(upgraded.baton("status --check").code()).isEqualTo(11);
+
+      upgraded.join("web", "a", settings -> settings);
+      upgraded.join("web", "b", settings -> settings);
+
+      eventually(() -> upgraded.baton("status --check").code() != 11);
+      assertThat(upgraded.baton("status --check").out())
+          .startsWith("WARNING")
+          .contains("hold-if-fenced", "disconnected holder");
+    }
   }
 
   /** The tests with real processes cover the guides whose members are not embedded agents. */

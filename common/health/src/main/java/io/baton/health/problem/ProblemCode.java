@@ -11,7 +11,10 @@ public enum ProblemCode {
 
   /** A group has no active member. */
   NO_ACTIVE(Area.GROUPS, Severity.DOWN),
-  /** A group has never had a member. */
+  /**
+   * A group has never had a member. Below feature level 5, and in {@code baton status GROUP}, it is
+   * reported as {@code no-active}.
+   */
   GROUP_UNUSED(Area.GROUPS, Severity.NOTE),
   /**
    * Fewer copies than {@code min-in-sync} are in sync and connected, so the primary acknowledges no
@@ -66,9 +69,9 @@ public enum ProblemCode {
   /** Automatic failover is paused for the whole cluster. */
   PAUSED(Area.GROUPS, Severity.WARNING),
   /**
-   * A group's members or the feature level cannot satisfy one of its settings. It is a note for
-   * {@code hold-if-fenced} and {@code disconnect-grace}, which weaken a guarantee on purpose, and
-   * always in {@code baton doctor}.
+   * A group's members or the feature level cannot satisfy one of its settings. At feature level 5,
+   * it is a note for {@code hold-if-fenced} and {@code disconnect-grace}, which weaken a guarantee
+   * on purpose. It is always a note in {@code baton doctor}.
    */
   GROUP_SETTING(Area.GROUPS, Severity.WARNING),
   /** The coordinators' data was rolled back, so some groups get no leases. */

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 final class SettingRules {
 
   private static final int SAFE_REPLICATION_LEVEL = 4;
+  private static final int INTENDED_STATES_LEVEL = 5;
 
   private SettingRules() {}
 
@@ -32,7 +33,10 @@ final class SettingRules {
       // Coordinators that do not know the level cannot warn about it.
       warnings.add(ReplicationHealth.LEVEL_WARNING);
     }
-    int intended = countWeakenedGuarantees(group.getSpec());
+    int intended =
+        status.getFeatureLevel() < INTENDED_STATES_LEVEL
+            ? 0
+            : countWeakenedGuarantees(group.getSpec());
     for (int i = 0; i < warnings.size(); i++) {
       found.accept(
           facts

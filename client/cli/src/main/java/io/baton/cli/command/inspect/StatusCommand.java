@@ -154,6 +154,10 @@ public final class StatusCommand extends ClusterSubcommand {
     };
   }
 
+  /**
+   * A group that has never had a member is no alarm for the cluster. If it is asked for by name, it
+   * is down, because scripts use that to wait for its first member.
+   */
   private GetStatusResponse filterByGroup(GetStatusResponse status) {
     List<Group> named =
         status.getGroupsList().stream().filter(g -> g.getName().equals(group)).toList();
@@ -170,7 +174,7 @@ public final class StatusCommand extends ClusterSubcommand {
         status.getMembersList().stream().filter(m -> m.getGroup().equals(group)).toList();
     return status.toBuilder()
         .clearGroups()
-        .addAllGroups(named)
+        .addGroups(named.get(0).toBuilder().clearUnused())
         .clearMembers()
         .addAllMembers(members)
         .build();

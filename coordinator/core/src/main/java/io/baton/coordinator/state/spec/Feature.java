@@ -123,7 +123,9 @@ public enum Feature {
   REPLICA_ACTIVITY(
       5,
       "The progress of replicated services, holders that are not routed to while they restart, `deadlines` and `stall-timeout`."),
-  PLACEMENT_BY_AGE(5, "At most two handovers when all members are replaced one by one.");
+  PLACEMENT_BY_AGE(5, "At most two handovers when all members are replaced one by one."),
+  INTENDED_STATES(
+      5, "Notes instead of alarms for unused groups, `hold-if-fenced` and `disconnect-grace`.");
 
   private final int level;
   private final String description;

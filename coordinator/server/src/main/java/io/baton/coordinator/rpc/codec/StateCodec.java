@@ -24,6 +24,7 @@ import io.baton.coordinator.state.model.SlotFailures;
 import io.baton.coordinator.state.policy.CrossZoneWait;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.policy.TakeoverRules;
+import io.baton.coordinator.state.spec.Feature;
 import io.baton.proto.v1.FailingSlot;
 import io.baton.proto.v1.HeldBack;
 import io.baton.proto.v1.Noted;
@@ -61,7 +62,7 @@ public final class StateCodec {
             .setSpecRevision(info.specRevision())
             .setCreatedRevision(info.createdRevision())
             .setDeleting(info.deleting())
-            .setUnused(isUnused(group))
+            .setUnused(view.state().cluster().has(Feature.INTENDED_STATES) && isUnused(group))
             .setMembersPresent(group.members().size())
             .setMembersReady(countReady(group))
             .setJobsOnly(view.state().isJobsOnly(group))
