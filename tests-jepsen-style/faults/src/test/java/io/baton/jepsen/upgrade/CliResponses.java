@@ -32,6 +32,12 @@ final class CliResponses {
   /** These describe the running binary, not the data, so an upgrade changes them. */
   private static final Set<String> BINARY_FIELDS = Set.of("version", "latestLevel");
 
+  /**
+   * The fields of the status that hold the running process's observations, which a restart resets.
+   * In events, {@code atMillis} is the time of the change, and is compared.
+   */
+  private static final Set<String> OBSERVATIONS = Set.of("atMillis", "conditions", "problemOnsets");
+
   /** Maps phrases in the problems that release 0.2.0 reports to their current wording. */
   private static final Map<String, String> REWORDED_PHRASES =
       Map.of(
@@ -50,6 +56,24 @@ final class CliResponses {
 
   CliResponses(Map<String, JsonElement> bySubcommand) {
     this.bySubcommand = Map.copyOf(bySubcommand);
+    if (bySubcommand.get("status") instanceof JsonObject status) {
+      OBSERVATIONS.forEach(status::remove);
+      if (status.get("findings") instanceof JsonArray findings) {
+        status.add("findings", byIdAndSeverity(findings));
+      }
+    }
+  }
+
+  /** Turns the findings into fields, because a newer version may add some. */
+  private static JsonObject byIdAndSeverity(JsonArray findings) {
+    JsonObject fields = new JsonObject();
+    for (JsonElement each : findings) {
+      JsonObject finding = each.getAsJsonObject();
+      List.of("sinceMillis", "advice", "command").forEach(finding::remove);
+      fields.add(
+          finding.get("id").getAsString() + " " + finding.get("severity").getAsString(), finding);
+    }
+    return fields;
   }
 
   /**
@@ -62,12 +86,6 @@ final class CliResponses {
     for (String subcommand : subcommands) {
       bySubcommand.put(
           subcommand, JsonParser.parseString(cli.baton("--output json " + subcommand)));
-    }
-    // In the status, atMillis is the time of the response. In events it is the time of the change,
-    // and is compared.
-    JsonElement status = bySubcommand.get("status");
-    if (status != null) {
-      status.getAsJsonObject().remove("atMillis");
     }
     return new CliResponses(bySubcommand);
   }

@@ -39,6 +39,22 @@ final class CliResponsesTest {
   }
 
   @Test
+  void aLaterReleaseMayAddAFindingButNotChangeItsSeverity() {
+    CliResponses before = findings("{'id': 'a', 'severity': 'DOWN', 'sinceMillis': 7}");
+    CliResponses more =
+        findings(
+            "{'id': 'b', 'severity': 'NOTE'}, {'id': 'a', 'severity': 'DOWN', 'sinceMillis': 0}");
+
+    assertThat(before.missingIn(more)).isEmpty();
+    assertThat(before.missingIn(findings("{'id': 'a', 'severity': 'NOTE'}"))).hasSize(1);
+  }
+
+  private static CliResponses findings(String json) {
+    String status = "{'findings': [" + json + "]}";
+    return new CliResponses(Map.of("status", JsonParser.parseString(status.replace('\'', '"'))));
+  }
+
+  @Test
   void aProblemOfAMemberWithALongerNameIsAnotherProblem() {
     CliResponses before = responses("{'problems': ['orders waits for orders-1']}");
 
