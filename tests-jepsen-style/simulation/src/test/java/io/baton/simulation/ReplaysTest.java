@@ -71,6 +71,25 @@ final class ReplaysTest {
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
+  void aChangeOfTheTtlIsRecognizedIfItRepeatsOneThatARestoreHasUndone() {
+    Scenario scenario =
+        Scenario.mixed(
+            Set.of(
+                Feature.JOBS,
+                Feature.REPLICATION,
+                Feature.OLD_AGENTS,
+                Feature.UPGRADES,
+                Feature.RESTORES,
+                Feature.GRAY_FAILURES));
+
+    Coverage run = RecordedRuns.run("ttl-change-after-restore", scenario, 1798853979L);
+
+    assertThat(run.count(CoverageCase.STOPPED_UNDER_EXEMPTION)).isPositive();
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void theOnlyOldAgentMayExpireWhileItCannotReachTheLeader() {
     replay("only-old-agent", Scenario.AGENTS_UNHEARD.withLevel(5), 1798849660L);
   }

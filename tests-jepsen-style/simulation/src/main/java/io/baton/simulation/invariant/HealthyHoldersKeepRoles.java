@@ -84,6 +84,12 @@ public final class HealthyHoldersKeepRoles extends Invariant {
           cluster.agents().stream()
               .filter(each -> each.group().equals(event.group()))
               .forEach(each -> onRevoked(each.session()));
+      case CLUSTER_RESTORED ->
+          state
+              .groups()
+              .forEach(
+                  (name, group) ->
+                      ttlMillis.put(name, Long.toString(group.info().spec().ttlMillis())));
       case SESSION_SUPERSEDED -> onSuperseded(event.session(), now);
       default -> {}
     }
