@@ -38,13 +38,15 @@ final class CliResponses {
    */
   private static final Set<String> OBSERVATIONS = Set.of("atMillis", "conditions", "problemOnsets");
 
-  /** Maps phrases in the problems that release 0.2.0 reports to their current wording. */
+  /** Maps phrases in the problems that earlier releases report to their current wording. */
   private static final Map<String, String> REWORDED_PHRASES =
       Map.of(
           "has no active:",
           "has no active member:",
           "has no stand-by",
           "has no standby",
+          "is excluded by DRAINED",
+          "is drained",
           "waits for an operator to fail it over",
           "is waiting for a manual failover",
           "two may be at work for a while: an active that no coordinator answers works on; only a"
