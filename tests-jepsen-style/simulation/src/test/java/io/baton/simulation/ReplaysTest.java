@@ -90,6 +90,53 @@ final class ReplaysTest {
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
+  void theRetryOfAFailingSlotStartsNoCoolDown() {
+    Scenario scenario =
+        Scenario.mixed(
+            Set.of(
+                Feature.MODES,
+                Feature.LOCKS,
+                Feature.JOBS,
+                Feature.HANDOVERS,
+                Feature.ZONES,
+                Feature.WITNESSES,
+                Feature.UPGRADES,
+                Feature.RESTORES,
+                Feature.BUSY_COORDINATORS,
+                Feature.GRAY_FAILURES,
+                Feature.BROKEN_MEMBERS,
+                Feature.BAD_SLOTS));
+
+    Coverage run = RecordedRuns.run("retry-without-cool-down", scenario, 5000038L);
+
+    assertThat(run.count(CoverageCase.MOVED_AFTER_COOL_DOWN)).isPositive();
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
+  void aReleaseThatMakesProgressMayOutlastItsDeadline() {
+    Scenario scenario =
+        Scenario.mixed(
+            Set.of(
+                Feature.MODES,
+                Feature.LOCKS,
+                Feature.REPLICATION,
+                Feature.ZONES,
+                Feature.DISK_LOSS,
+                Feature.OLD_AGENTS,
+                Feature.RESTORES,
+                Feature.BUSY_COORDINATORS,
+                Feature.BROKEN_MEMBERS));
+
+    Coverage run = RecordedRuns.run("release-with-progress", scenario, 5001009L);
+
+    assertThat(run.count(CoverageCase.RELEASE_REQUESTED)).isPositive();
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void theOnlyOldAgentMayExpireWhileItCannotReachTheLeader() {
     replay("only-old-agent", Scenario.AGENTS_UNHEARD.withLevel(5), 1798849660L);
   }

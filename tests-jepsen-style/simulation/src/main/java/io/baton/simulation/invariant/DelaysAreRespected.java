@@ -7,6 +7,7 @@ import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
@@ -56,6 +57,20 @@ public final class DelaysAreRespected extends Invariant {
    * group and member.
    */
   private final Map<String, Map<String, Long>> failures = new HashMap<>();
+
+  /** The slots that {@code baton status} shows as failing. Retrying one is no failover. */
+  private final Set<SimSlot> failingSlots = new HashSet<>();
+
+  /** Records whether the event's slot is failing, before the event is checked. */
+  public void observeSlot(HistoryEvent event, Group group) {
+    SimSlot key = new SimSlot(event.group(), event.slot());
+    Slot slot = group.slots().get(event.slot());
+    if (slot != null && slot.isFailing()) {
+      failingSlots.add(key);
+    } else {
+      failingSlots.remove(key);
+    }
+  }
 
   /** Checks a command that a leader adds to a round. */
   public void onProposal(Command command, ClusterState state, SimulatedCluster cluster) {
@@ -158,7 +173,12 @@ public final class DelaysAreRespected extends Invariant {
     if (LeaseMoveClassifier.isFailure(cause)
         && begins
         && !cluster.observer().moves().isOpen(event)) {
-      startCoolDown(event, slot, now + minimumNanos(spec.failover().coolDownMillis()));
+      boolean retry = cause != null && cause.isFailureOfWork() && failingSlots.contains(slot);
+      long until =
+          retry
+              ? coolDownEnds.getOrDefault(event.group(), 0L)
+              : now + minimumNanos(spec.failover().coolDownMillis());
+      startCoolDown(event, slot, until);
     }
   }
 

@@ -14,9 +14,10 @@ import io.baton.simulation.tracking.LeaseMoveClassifier;
 
 /**
  * Checks that no slot is stuck in a release. While the leader and a majority are healthy, a release
- * request ends at {@code demote-deadline}, and so does a stop that continues after an abort. If the
- * holder is connected, a release that it started ends by the holder's own deadline, and a holder
- * whose request was withdrawn resumes work or reports that it is still stopping.
+ * request ends at {@code demote-deadline}, and so does a stop that continues after an abort. With
+ * {@code deadlines: progress}, that time counts from the last progress. If the holder is connected,
+ * a release that it started ends by the holder's own deadline, and a holder whose request was
+ * withdrawn resumes work or reports that it is still stopping.
  */
 public final class ReleasesEndInTime extends Invariant {
   /**

@@ -24,7 +24,7 @@ public final class LeaseHistory {
   /** The cause of the pending release; null if there is none. */
   public @Nullable ChangeCause release;
 
-  /** When the last release began or was withdrawn, in true time. */
+  /** When the last release began, made progress or was withdrawn, in true time. */
   public long changedAt;
 
   /** Whether its last release request was withdrawn, and nothing else has moved it since. */

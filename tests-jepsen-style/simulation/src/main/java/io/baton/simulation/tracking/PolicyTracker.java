@@ -65,6 +65,9 @@ public final class PolicyTracker {
     grantPolicy.onEvent(event, spec, host, cluster);
     hostDrains.onEvent(event, host, cluster);
     minActive.onEvent(event, spec, host, cluster);
+    if (group != null) {
+      delays.observeSlot(event, group);
+    }
     delays.onEvent(event, spec, cluster);
     zones.onEvent(event, group, cluster);
   }

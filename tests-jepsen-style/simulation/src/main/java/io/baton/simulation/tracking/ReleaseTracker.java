@@ -184,6 +184,7 @@ public final class ReleaseTracker {
       case LEASE_STARTED -> lease.started = true;
       case SWITCHOVER_PLANNED -> waiting.onSwitchoverPlanned(event);
       case LEASE_RELEASE_REQUESTED -> onReleaseRequested(event.cause(), lease);
+      case RELEASE_PROGRESSED -> lease.changedAt = cluster.scheduler().now();
       case LEASE_RELEASE_ABORTED -> {
         if (LeaseMoveClassifier.withdrawsRequest(event)) {
           waiting.onRequestWithdrawn(event, lease, spec(lease), cluster);
