@@ -137,6 +137,29 @@ final class ReplaysTest {
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
+  void thePeersPromisesMayEndLongAfterTheFaultThatCostALease() {
+    Scenario scenario =
+        Scenario.mixed(
+            Set.of(
+                Feature.LOCKS,
+                Feature.JOBS,
+                Feature.HANDOVERS,
+                Feature.REPLICATION,
+                Feature.ZONES,
+                Feature.OLD_AGENTS,
+                Feature.UPGRADES,
+                Feature.GRAY_FAILURES,
+                Feature.BROKEN_MEMBERS,
+                Feature.BAD_SLOTS));
+
+    Coverage run = RecordedRuns.run("promises-after-suspension", scenario, 7000039L);
+
+    assertThat(run.count(CoverageCase.EXTENDED)).isPositive();
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void theOnlyOldAgentMayExpireWhileItCannotReachTheLeader() {
     replay("only-old-agent", Scenario.AGENTS_UNHEARD.withLevel(5), 1798849660L);
   }

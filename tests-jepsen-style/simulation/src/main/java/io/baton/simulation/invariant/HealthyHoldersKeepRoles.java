@@ -1,7 +1,6 @@
 package io.baton.simulation.invariant;
 
 import io.baton.agent.internal.protocol.LeaseLifecycle;
-import io.baton.agent.internal.protocol.agreement.GivenPromises;
 import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.StateRestorer;
@@ -29,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  * renewal (guarantee 5).
  *
  * <p>Whenever a holder runs out of time or is superseded, the injected faults must explain it:
- * within the preceding TTL, they must have hit the holder's process, or a process or link of every
- * path to a majority. Disks, elections and broken streams explain nothing.
+ * within the preceding TTL, or since its last confirmation, they must have hit the holder's
+ * process, or a process or link of every path to a majority. Disks, elections and broken streams
+ * explain nothing.
  *
  * <p>Old agents, clusters below feature level 5 and {@code disconnect-grace} are exempt. So is a
  * stall of the renewals that coincides with restarts, snapshots or a restore that leave no other
@@ -142,7 +142,8 @@ public final class HealthyHoldersKeepRoles extends Invariant {
 
   private void checkLoss(SimAgent agent, Held lost, long at, String cause) {
     AcknowledgedRenewals.Acknowledged last = agent.renewals().lastAt(at);
-    long since = at - last.ttlNanos() - (lost.claim == null ? promisedNanos(agent) : 0);
+    // The peers' promises can keep a lease for long after the fault that has cost it.
+    long since = Math.min(at - last.ttlNanos(), agent.renewals().confirmedAt());
     // An acknowledgement that arrives just before its own deadline has not ended the stall.
     long renewedAt = agent.renewals().lastAt(at - last.ttlNanos() / 4).sentAt();
     renewedAt = renewedAt == 0 ? last.sentAt() : renewedAt;
@@ -174,16 +175,6 @@ public final class HealthyHoldersKeepRoles extends Invariant {
                   (at - last.sentAt()) / SimScheduler.MILLI,
                   last.ttlNanos() / SimScheduler.MILLI));
     }
-  }
-
-  /**
-   * Returns how long the peers' last promises can delay the end of a lease that a fault has cost.
-   */
-  private long promisedNanos(SimAgent agent) {
-    boolean hasPeers =
-        cluster.coordinators().stream()
-            .anyMatch(each -> each.state().agreement(agent.group()) != null);
-    return hasPeers ? GivenPromises.PROMISE_MILLIS * SimScheduler.MILLI : 0;
   }
 
   private boolean isExempt(SimAgent agent, long session, long since, long renewedAt) {

@@ -742,9 +742,11 @@ public final class SimAgent implements SimMachine {
     @Override
     public void requestExtension(String address, ExtensionRequest request) {
       int suspensionsAtRequest = suspension.count();
+      long sentAt = scheduler.now();
       Runnable confirm =
           () -> {
             suspension.onResponse(suspensionsAtRequest);
+            renewals.onConfirmed(sentAt);
             core.onExtended(currentInstant(), request.number());
           };
       cluster.trace(id, () -> "asks " + address + " to extend " + request.ticket().index());

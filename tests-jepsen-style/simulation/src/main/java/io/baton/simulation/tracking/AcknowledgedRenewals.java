@@ -21,6 +21,17 @@ public final class AcknowledgedRenewals {
   private final Map<Long, Acknowledged> tickets = new HashMap<>();
   private final NavigableMap<Long, Acknowledged> byArrival =
       new TreeMap<>(Map.of(Long.MIN_VALUE, new Acknowledged(0, 0)));
+  private long confirmedAt;
+
+  /** Returns the send time of the last request that has renewed or extended the leases. */
+  public long confirmedAt() {
+    return confirmedAt;
+  }
+
+  /** Records that a renewal or an extension, which was sent at the given time, was confirmed. */
+  public void onConfirmed(long sentAt) {
+    confirmedAt = Math.max(confirmedAt, sentAt);
+  }
 
   /** Returns the last acknowledgement that had arrived by the given time. */
   public Acknowledged lastAt(long time) {
@@ -53,6 +64,7 @@ public final class AcknowledgedRenewals {
     if (sentAt != null) {
       Acknowledged last = new Acknowledged(sentAt, coverage.ttlMillis() * SimScheduler.MILLI);
       byArrival.put(now, last);
+      onConfirmed(sentAt);
       if (ticket != null) {
         tickets.put(ticket.index(), last);
       }
