@@ -160,6 +160,24 @@ final class ReplaysTest {
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
+  void aSlotMayWaitForSlotsOfItsHolderThatHaveFailedSince() {
+    Scenario scenario =
+        Scenario.mixed(
+            Set.of(
+                Feature.LOCKS,
+                Feature.RESTORES,
+                Feature.BUSY_COORDINATORS,
+                Feature.BROKEN_MEMBERS,
+                Feature.BAD_SLOTS));
+
+    Coverage run = RecordedRuns.run("queue-of-failing-slots", scenario, 7001003L);
+
+    assertThat(run.count(CoverageCase.EXTENDED)).isPositive();
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void theOnlyOldAgentMayExpireWhileItCannotReachTheLeader() {
     replay("only-old-agent", Scenario.AGENTS_UNHEARD.withLevel(5), 1798849660L);
   }

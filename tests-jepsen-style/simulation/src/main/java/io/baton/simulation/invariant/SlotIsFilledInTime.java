@@ -73,6 +73,9 @@ public final class SlotIsFilledInTime extends Invariant {
   private final Map<Long, Long> revokedAt = new HashMap<>();
   private final Map<Long, Long> abortedAt = new HashMap<>();
 
+  /** The most slots that each lease's holder has had while the lease was waiting to start. */
+  private final Map<Long, Integer> mostPromotions = new HashMap<>();
+
   // The last time at which each slot, or each member, was not waiting for a grant or an activation.
   private final Map<SimSlot, Long> slotLastSatisfiedAt = new HashMap<>();
   private final Map<String, Long> memberLastSatisfiedAt = new HashMap<>();
@@ -99,6 +102,7 @@ public final class SlotIsFilledInTime extends Invariant {
         grantedAt.remove(event.epoch());
         revokedAt.remove(event.epoch());
         abortedAt.remove(event.epoch());
+        mostPromotions.remove(event.epoch());
       }
       default -> {}
     }
@@ -241,7 +245,8 @@ public final class SlotIsFilledInTime extends Invariant {
       long connectedSince =
           Math.max(waitingSince, Math.max(assignedAt, health.connectedSince(lease.session())));
       if (connectedSince != Long.MAX_VALUE) {
-        long promotions = promotions(group, lease) * spec.promoteMillis() * SimScheduler.MILLI;
+        int slots = mostPromotions.merge(lease.epoch(), promotions(group, lease), Math::max);
+        long promotions = slots * spec.promoteMillis() * SimScheduler.MILLI;
         deadline = Math.min(deadline, connectedSince + promotions + promiseWaitNanos(spec));
       }
     }
