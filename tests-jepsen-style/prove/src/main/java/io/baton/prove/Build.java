@@ -93,10 +93,7 @@ final class Build {
           "test");
     }
     List<String> arguments =
-        new ArrayList<>(
-            verify
-                ? List.of("verify")
-                : List.of("-DskipTests", "-Dmaven.javadoc.skip=true", "package"));
+        new ArrayList<>(verify ? List.of("verify") : List.of("-DskipTests", "package"));
     if (!selection.tier().equals(Selection.VERIFY)) {
       arguments.add("-Pslow");
     }
