@@ -168,6 +168,25 @@ final class ReplaysTest {
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
+  void aSlotThatFailsOnItsFormerHolderTooWaitsForItsBackoff() {
+    Scenario scenario =
+        Scenario.mixed(
+            Set.of(
+                Feature.MODES,
+                Feature.LOCKS,
+                Feature.HANDOVERS,
+                Feature.REPLICATION,
+                Feature.DISK_LOSS,
+                Feature.OLD_AGENTS,
+                Feature.BUSY_COORDINATORS,
+                Feature.BROKEN_MEMBERS));
+
+    replay("failed-return-of-a-slot", scenario, 8000016L);
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void theOnlyOldAgentMayExpireWhileItCannotReachTheLeader() {
     replay("only-old-agent", Scenario.AGENTS_UNHEARD.withLevel(5), 1798849660L);
   }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that no planned move leaves a group without an active member while its former holder could
@@ -43,7 +44,11 @@ public final class PlannedMovesKeepServing extends Invariant {
 
   /** {@code owed} is false if the group's settings allow the move to leave the slot free. */
   private record Move(
-      String from, long joinRevision, ChangeCause cause, boolean owed, List<String> tried) {}
+      String from, long joinRevision, ChangeCause cause, boolean owed, List<String> tried) {
+    Move excused() {
+      return new Move(from, joinRevision, cause, false, tried);
+    }
+  }
 
   public PlannedMovesKeepServing(SimulatedCluster cluster, Roster roster) {
     this.cluster = cluster;
@@ -128,16 +133,25 @@ public final class PlannedMovesKeepServing extends Invariant {
     } else if (served && cause != null && LeaseMoveClassifier.isPlanned(cause)) {
       boolean owed = spec.minActive() > 0 && isVacant(event.group());
       open.put(slot, new Move(event.member(), joined, cause, owed, new ArrayList<>()));
-    } else if (event.cause() != ChangeCause.STOPPED
-        && CrossZoneFailover.of(spec) == CrossZoneFailover.MANUAL) {
-      // The manual leaves a successor that falls silent in another zone to an operator.
+    } else {
       open.computeIfPresent(
-          slot,
-          (same, move) ->
-              shareZone(move.from, event.member())
-                  ? move
-                  : new Move(move.from, move.joinRevision, move.cause, false, move.tried));
+          slot, (same, move) -> mayStayFree(move, event, cause) ? move.excused() : move);
     }
+  }
+
+  /**
+   * The manual leaves a successor that falls silent in another zone to an operator, and retries a
+   * shard with a backoff if it has failed on its former holder too.
+   */
+  private boolean mayStayFree(Move move, HistoryEvent ended, @Nullable ChangeCause revocation) {
+    GroupSpec spec = roster.spec(ended.group());
+    boolean silentElsewhere =
+        ended.cause() != ChangeCause.STOPPED
+            && CrossZoneFailover.of(spec) == CrossZoneFailover.MANUAL
+            && !shareZone(move.from, ended.member());
+    boolean returnFailed =
+        move.from.equals(ended.member()) && revocation != null && revocation.isFailureOfWork();
+    return silentElsewhere || (returnFailed && spec.mode() == GroupMode.SHARDED);
   }
 
   private void onGranted(HistoryEvent event) {
