@@ -82,7 +82,7 @@ final class ReplaysTest {
                 Feature.RESTORES,
                 Feature.GRAY_FAILURES));
 
-    replay("ttl-change-after-restore", scenario, 1798853979L);
+    replayWithTriggeredFaults("ttl-change-after-restore", scenario, 1798853979L);
   }
 
   @Test
@@ -105,7 +105,7 @@ final class ReplaysTest {
                 Feature.BROKEN_MEMBERS,
                 Feature.BAD_SLOTS));
 
-    replay("retry-without-cool-down", scenario, 5000038L);
+    replayWithTriggeredFaults("retry-without-cool-down", scenario, 5000038L);
   }
 
   @Test
@@ -146,7 +146,7 @@ final class ReplaysTest {
                 Feature.BROKEN_MEMBERS,
                 Feature.BAD_SLOTS));
 
-    replay("promises-after-suspension", scenario, 7000039L);
+    replayWithTriggeredFaults("promises-after-suspension", scenario, 7000039L);
   }
 
   @Test
@@ -382,11 +382,13 @@ final class ReplaysTest {
     }
   }
 
-  /**
-   * A violation throws. The run may have more faults than the schedule, because some trigger
-   * others.
-   */
   private static void replay(String name, Scenario scenario, long seed) {
+    assertThat(RecordedRuns.run(name, scenario, seed).faults())
+        .isEqualTo(RecordedRuns.schedule(name).faults().size());
+  }
+
+  /** With gray failures, the simulation adds disk freezes to those of the schedule. */
+  private static void replayWithTriggeredFaults(String name, Scenario scenario, long seed) {
     assertThat(RecordedRuns.run(name, scenario, seed).faults())
         .isGreaterThanOrEqualTo(RecordedRuns.schedule(name).faults().size());
   }
