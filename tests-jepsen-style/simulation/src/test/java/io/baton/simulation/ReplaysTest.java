@@ -187,6 +187,13 @@ final class ReplaysTest {
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
+  void aFollowerThatIsCutOffFromItsLeaderConfirmsNoView() {
+    replayWithTriggeredFaults("follower-cut-off-from-its-leader", Scenario.EXTENSIONS, 1798865447L);
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void theOnlyOldAgentMayExpireWhileItCannotReachTheLeader() {
     replay("only-old-agent", Scenario.AGENTS_UNHEARD.withLevel(5), 1798849660L);
   }

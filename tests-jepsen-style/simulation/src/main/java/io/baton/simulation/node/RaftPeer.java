@@ -461,7 +461,7 @@ public final class RaftPeer {
 
   /**
    * Starts a pre-vote or an election. The pre-vote keeps a node that cannot win from disrupting a
-   * healthy leader.
+   * healthy leader. As in Ratis, both make the node forget its leader.
    */
   private void campaign(boolean preVote) {
     if (!directory.serves(log.voters().current().get(host.index()))) {
@@ -471,8 +471,8 @@ public final class RaftPeer {
       log.advanceTerm(log.term() + 1);
       log.vote(directory.voter());
       role = RaftRole.CANDIDATE;
-      setLeader(null);
     }
+    setLeader(null);
     votes.clear();
     votes.add(directory.voter());
     long ballotNumber = ++ballot;
