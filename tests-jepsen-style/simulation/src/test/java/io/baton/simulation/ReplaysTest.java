@@ -194,6 +194,26 @@ final class ReplaysTest {
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
+  void aFailedSwitchoverReturnsToADrainedFormerHolderThatHasRejoined() {
+    Scenario scenario =
+        Scenario.mixed(
+            Set.of(
+                Feature.LOCKS,
+                Feature.HANDOVERS,
+                Feature.ZONES,
+                Feature.DISK_LOSS,
+                Feature.RESTORES,
+                Feature.BUSY_COORDINATORS,
+                Feature.GRAY_FAILURES,
+                Feature.BROKEN_MEMBERS,
+                Feature.BAD_SLOTS));
+
+    replayWithTriggeredFaults("return-to-a-drained-holder-that-rejoined", scenario, 1798867236L);
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void theOnlyOldAgentMayExpireWhileItCannotReachTheLeader() {
     replay("only-old-agent", Scenario.AGENTS_UNHEARD.withLevel(5), 1798849660L);
   }

@@ -92,7 +92,7 @@ public final class OnlyOperatorsCrossZones extends Invariant {
       recordViolation(slot + " was granted to " + member + " in the drained zone " + to);
     }
     GroupSpec spec = manualGroups.get(event.group());
-    if (spec == null || cluster.observer().moves().isToFormerHolder(event)) {
+    if (spec == null) {
       return;
     }
     String from = last != null ? last : spec.preference().zones().stream().findFirst().orElse(to);

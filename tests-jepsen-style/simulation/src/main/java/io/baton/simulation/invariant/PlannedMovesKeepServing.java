@@ -44,9 +44,9 @@ public final class PlannedMovesKeepServing extends Invariant {
 
   /** {@code owed} is false if the group's settings allow the move to leave the slot free. */
   private record Move(
-      String from, long joinRevision, ChangeCause cause, boolean owed, List<String> tried) {
+      String from, long session, ChangeCause cause, boolean owed, List<String> tried) {
     Move excused() {
-      return new Move(from, joinRevision, cause, false, tried);
+      return new Move(from, session, cause, false, tried);
     }
   }
 
@@ -74,16 +74,8 @@ public final class PlannedMovesKeepServing extends Invariant {
 
   /** Returns whether the grant returns a slot to the process that a planned move has stopped. */
   boolean isReturn(HistoryEvent grant) {
-    return isToFormerHolder(grant)
-        && isPresent(grant.group(), Objects.requireNonNull(open.get(slotOf(grant))));
-  }
-
-  /**
-   * Returns whether the grant goes to the member that an open move began at, even a rejoined one.
-   */
-  boolean isToFormerHolder(HistoryEvent grant) {
     Move move = open.get(slotOf(grant));
-    return move != null && move.from.equals(grant.member());
+    return move != null && move.from.equals(grant.member()) && isPresent(grant.group(), move);
   }
 
   /** Checks a history event, given the state after its round. Call it after the queries above. */
@@ -132,7 +124,8 @@ public final class PlannedMovesKeepServing extends Invariant {
       open.remove(slot);
     } else if (served && cause != null && LeaseMoveClassifier.isPlanned(cause)) {
       boolean owed = spec.minActive() > 0 && isVacant(event.group());
-      open.put(slot, new Move(event.member(), joined, cause, owed, new ArrayList<>()));
+      long session = roster.session(event.group(), event.member());
+      open.put(slot, new Move(event.member(), session, cause, owed, new ArrayList<>()));
     } else {
       open.computeIfPresent(
           slot, (same, move) -> mayStayFree(move, event, cause) ? move.excused() : move);
@@ -201,7 +194,7 @@ public final class PlannedMovesKeepServing extends Invariant {
   }
 
   private boolean isPresent(String group, Move move) {
-    return roster.joinRevision(group, move.from) == move.joinRevision;
+    return roster.session(group, move.from) == move.session;
   }
 
   private boolean isRemoved(SimSlot slot) {

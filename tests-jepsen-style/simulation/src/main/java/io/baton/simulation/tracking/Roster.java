@@ -41,7 +41,7 @@ public final class Roster {
    */
   private final Map<String, Peers> peers = new HashMap<>();
 
-  private record Membership(long joinRevision, String readiness) {}
+  private record Membership(long joinRevision, long session, String readiness) {}
 
   private record Peers(long epoch, long revision, List<String> members) {}
 
@@ -58,10 +58,11 @@ public final class Roster {
       case GROUP_CREATED, GROUP_CHANGED ->
           specs.compute(event.group(), (group, old) -> commands.specOf(event));
 
-      case MEMBER_JOINED -> members.put(member, new Membership(event.revision(), readiness));
+      case MEMBER_JOINED ->
+          members.put(member, new Membership(event.revision(), event.session(), readiness));
       case READINESS_CHANGED ->
           members.computeIfPresent(
-              member, (id, old) -> new Membership(old.joinRevision, readiness));
+              member, (id, old) -> new Membership(old.joinRevision, old.session, readiness));
       case OBSTACLE_CHANGED ->
           obstacles.put(
               joinRevision(event.group(), event.member()),
@@ -135,6 +136,12 @@ public final class Roster {
   public long joinRevision(String group, String member) {
     Membership membership = members.get(key(group, member));
     return membership == null ? 0 : membership.joinRevision;
+  }
+
+  /** Returns the member's session, or 0 if it is absent. A process can rejoin in its session. */
+  public long session(String group, String member) {
+    Membership membership = members.get(key(group, member));
+    return membership == null ? 0 : membership.session;
   }
 
   /** Returns whether the member is present, and has last reported this readiness. */
