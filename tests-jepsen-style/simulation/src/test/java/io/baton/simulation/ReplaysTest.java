@@ -214,6 +214,24 @@ final class ReplaysTest {
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
+  void noViewIsCurrentUnderLeadersThatCommitNothing() {
+    Scenario scenario =
+        Scenario.mixed(
+            Set.of(
+                Feature.REPLICATION,
+                Feature.ZONES,
+                Feature.WITNESSES,
+                Feature.DISK_LOSS,
+                Feature.OLD_AGENTS,
+                Feature.UPGRADES,
+                Feature.GRAY_FAILURES));
+
+    replayWithTriggeredFaults("leaders-that-commit-nothing", scenario, 12500036L);
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void theOnlyOldAgentMayExpireWhileItCannotReachTheLeader() {
     replay("only-old-agent", Scenario.AGENTS_UNHEARD.withLevel(5), 1798849660L);
   }

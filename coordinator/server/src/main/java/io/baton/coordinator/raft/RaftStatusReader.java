@@ -18,6 +18,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
@@ -42,11 +43,13 @@ final class RaftStatusReader {
     DivisionInfo info = division.getInfo();
     RaftLog log = division.getRaftLog();
     RaftPeerId leader = info.getLeaderId();
+    TermIndex applied = division.getStateMachine().getLastAppliedTermIndex();
     return new LogStatus(
         role(info.getCurrentRole()),
         info.getCurrentTerm(),
         leader == null ? "" : RaftPeers.name(leader),
-        info.getLastAppliedIndex(),
+        applied.getIndex(),
+        applied.getTerm(),
         Math.max(log.getLastCommittedIndex(), committedByLeader(division).orElse(-1)),
         log.getFlushIndex(),
         peers(division),

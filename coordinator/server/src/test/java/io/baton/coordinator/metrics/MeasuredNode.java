@@ -180,6 +180,7 @@ final class MeasuredNode implements ReplicatedLog {
         1,
         "a",
         applied,
+        1,
         committedIndex,
         applied,
         peers,

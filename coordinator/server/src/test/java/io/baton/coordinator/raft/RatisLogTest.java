@@ -164,6 +164,33 @@ class RatisLogTest {
     await().atMost(TestCluster.TIMEOUT).until(() -> cluster.leader().log.status().term() > term);
   }
 
+  /** Otherwise, the watches of an idle cluster would never be current again. */
+  @Test
+  void everyNodeReachesANewTermWithoutARound() throws Exception {
+    cluster.bootstrap("n1", "n2", "n3");
+    TestNode first = cluster.leader();
+    long earlierTerm = first.log.status().term();
+
+    first.log.stepDown("test");
+    awaitAppliedTermAfter(earlierTerm);
+    String follower = cluster.follower().config.self();
+    cluster.stop(follower);
+    cluster.start(follower);
+
+    awaitAppliedTermAfter(earlierTerm);
+  }
+
+  private void awaitAppliedTermAfter(long earlierTerm) {
+    await()
+        .atMost(TestCluster.TIMEOUT)
+        .until(
+            () ->
+                cluster.nodes.values().stream()
+                    .map(node -> node.log.status())
+                    .allMatch(
+                        each -> each.term() > earlierTerm && each.appliedTerm() == each.term()));
+  }
+
   @Test
   void aRestartAfterSnapshotAndPurgeRecoversTheState() throws Exception {
     cluster.bootstrap("n1");

@@ -651,6 +651,7 @@ public final class RaftPeer {
         log.term(),
         leader == null ? "" : leader.id(),
         appliedIndex,
+        log.term(appliedIndex),
         Math.max(commit, leaderCommit),
         flushed(),
         peers,

@@ -7,6 +7,7 @@ import java.util.Map;
  * The status of the local Raft log and, on the leader, of its peers.
  *
  * @param leaderId the leader's id, or an empty string if no leader is known
+ * @param appliedTerm the term of the last applied entry
  * @param committedIndex the last entry known to be committed, including by the leader's report
  * @param flushedIndex the last entry on this coordinator's own disk
  * @param peers the other coordinators in the Raft configuration; on a follower, this information is
@@ -21,6 +22,7 @@ public record LogStatus(
     long term,
     String leaderId,
     long appliedIndex,
+    long appliedTerm,
     long committedIndex,
     long flushedIndex,
     List<PeerStatus> peers,
@@ -32,7 +34,7 @@ public record LogStatus(
     stateVerdicts = Map.copyOf(stateVerdicts);
   }
 
-  /** Creates the status of a log whose voters are not changing. */
+  /** Creates the status of a log whose leader and voters are not changing. */
   public LogStatus(
       RaftRole role,
       long term,
@@ -46,6 +48,7 @@ public record LogStatus(
         term,
         leaderId,
         appliedIndex,
+        term,
         committedIndex,
         flushedIndex,
         peers,

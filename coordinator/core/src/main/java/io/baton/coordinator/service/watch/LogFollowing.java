@@ -6,8 +6,9 @@ import java.util.function.Supplier;
 
 /**
  * Detects a coordinator that hears the leader, but has not applied its entries: after a restart, or
- * with a stalled disk. Such a coordinator must not confirm a view as current. Owned by the core
- * thread.
+ * with a stalled disk. Such a coordinator must not confirm a view as current. Nor must one whose
+ * leader has committed nothing in its term, because only that commit reveals what the previous
+ * leader committed last. Owned by the core thread.
  */
 public final class LogFollowing {
   private static final long MAX_LAG_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -25,6 +26,9 @@ public final class LogFollowing {
 
   /** An entry that was known to be committed at {@link #awaitedSinceNanos}. */
   private long awaitedIndex = -1;
+
+  /** The term at that time. Each leader begins its term with an entry. */
+  private long awaitedTerm;
 
   private long awaitedSinceNanos;
 
@@ -61,12 +65,17 @@ public final class LogFollowing {
 
   private void sample(LogStatus status, long nowNanos) {
     boolean late = nowNanos - awaitedSinceNanos >= MAX_LAG_NANOS;
-    if (status.appliedIndex() < awaitedIndex) {
+    if (!hasApplied(status, awaitedTerm, awaitedIndex)) {
       behind |= late;
     } else {
-      behind &= late && status.appliedIndex() < status.committedIndex();
+      behind &= late && !hasApplied(status, status.term(), status.committedIndex());
+      awaitedTerm = status.term();
       awaitedIndex = status.committedIndex();
       awaitedSinceNanos = nowNanos;
     }
+  }
+
+  private static boolean hasApplied(LogStatus status, long term, long index) {
+    return status.appliedTerm() >= term && status.appliedIndex() >= index;
   }
 }

@@ -33,7 +33,16 @@ final class StepDownPolicyTest {
             new StepDownPolicy(600)
                 .reason(
                     new LogStatus(
-                        LogStatus.RaftRole.LEADER, 1, "n1", 5, 5, 5, incoming, outgoing, Map.of()),
+                        LogStatus.RaftRole.LEADER,
+                        1,
+                        "n1",
+                        5,
+                        1,
+                        5,
+                        5,
+                        incoming,
+                        outgoing,
+                        Map.of()),
                     Long.MAX_VALUE,
                     false);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.service.port.LogStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -12,12 +13,23 @@ final class LogFollowingTest {
   private long applied;
   private long committed;
   private long flushed;
+  private long term = 1;
+  private long appliedTerm = 1;
   private long millis;
   private final LogFollowing following =
       new LogFollowing(
           () ->
               new LogStatus(
-                  LogStatus.RaftRole.FOLLOWER, 1, "n1", applied, committed, flushed, List.of()));
+                  LogStatus.RaftRole.FOLLOWER,
+                  term,
+                  "n1",
+                  applied,
+                  appliedTerm,
+                  committed,
+                  flushed,
+                  List.of(),
+                  List.of(),
+                  Map.of()));
 
   /** Lets time pass while each 100 ms commit and apply some entries. */
   private boolean keepsUpAfter(int seconds, int commits, int applies) {
@@ -61,6 +73,20 @@ final class LogFollowingTest {
     assertThat(keepsUpAfter(1, 1, 0)).isTrue();
     assertThat(keepsUpAfter(2, 1, 0)).isFalse();
     assertThat(keepsUpAfter(1, 1, 100)).isTrue();
+  }
+
+  @Test
+  void aFollowerIsBehindWhileItsNewLeadersCommitNothing() {
+    assertThat(keepsUpAfter(1, 1, 1)).isTrue();
+    term = 2;
+    assertThat(keepsUpAfter(1, 0, 0)).as("shortly after the election").isTrue();
+    term = 3;
+    assertThat(keepsUpAfter(2, 0, 0)).isFalse();
+    term = 4;
+    appliedTerm = 3;
+    assertThat(keepsUpAfter(1, 0, 0)).as("in the next term without a commit").isFalse();
+    appliedTerm = 4;
+    assertThat(keepsUpAfter(1, 0, 0)).isTrue();
   }
 
   @Test
