@@ -331,11 +331,11 @@ public final class GroupRules {
     return rule == null && mustCrossZones(slot) ? FailoverRule.CROSS_ZONE : rule;
   }
 
-  /** The return to a holder that was working is not delayed. */
+  /** A planned move has stopped a working holder, so neither its attempts nor its return wait. */
   private boolean isBackingOff(Slot slot) {
     return slot.isFailing()
         && hasPendingDelay(PendingDelay.Kind.SLOT_BACKOFF, slot.index())
-        && MoveReturns.returningHolder(forSlot(slot), slot) == null;
+        && MoveReturns.formerHolder(forSlot(slot), slot) == null;
   }
 
   /** Returns whether only members in other zones could get the slot, even as a last resort. */

@@ -63,7 +63,7 @@ public final class MoveReturns {
   }
 
   /** Returns the process that the slot's move has stopped, if it could serve again now. */
-  private static @Nullable Member formerHolder(GroupRules rules, Slot slot) {
+  static @Nullable Member formerHolder(GroupRules rules, Slot slot) {
     PlannedMove move = slot.move();
     Member former = move == null ? null : rules.group().member(move.from());
     return move != null
