@@ -232,6 +232,13 @@ final class ReplaysTest {
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
+  void aSlotWaitsForTheCallbackOfASlotThatItsHolderHasLost() {
+    replay("start-behind-a-lost-slot", Scenario.ZONES, 1798872917L);
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void theOnlyOldAgentMayExpireWhileItCannotReachTheLeader() {
     replay("only-old-agent", Scenario.AGENTS_UNHEARD.withLevel(5), 1798849660L);
   }

@@ -8,6 +8,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
@@ -76,6 +77,9 @@ public final class SlotIsFilledInTime extends Invariant {
   /** The most slots that each lease's holder has had while the lease was waiting to start. */
   private final Map<Long, Integer> mostPromotions = new HashMap<>();
 
+  /** The leases that have ended while a callback for them may still be running. */
+  private final Set<Long> endedEpochs = new HashSet<>();
+
   // The last time at which each slot, or each member, was not waiting for a grant or an activation.
   private final Map<SimSlot, Long> slotLastSatisfiedAt = new HashMap<>();
   private final Map<String, Long> memberLastSatisfiedAt = new HashMap<>();
@@ -103,6 +107,7 @@ public final class SlotIsFilledInTime extends Invariant {
         revokedAt.remove(event.epoch());
         abortedAt.remove(event.epoch());
         mostPromotions.remove(event.epoch());
+        endedEpochs.add(event.epoch());
       }
       default -> {}
     }
@@ -123,6 +128,7 @@ public final class SlotIsFilledInTime extends Invariant {
       heldBackAt.put(name, now);
     }
     checkDelays(name, leader, health, now);
+    endedEpochs.removeIf(epoch -> cluster.agents().stream().noneMatch(a -> a.isBusyWith(epoch)));
     Set<Integer> active = active(name, cluster);
     for (Slot slot : group.slots().values()) {
       check(slot, active.contains(slot.index()), group, leader, health, cluster);
@@ -151,7 +157,7 @@ public final class SlotIsFilledInTime extends Invariant {
     long deadline =
         lease == null
             ? waitingSince + SLACK_NANOS
-            : deadline(lease, group, waitingSince, leader, health);
+            : deadline(lease, group, waitingSince, leader, health, cluster);
     if (now > deadline) {
       recordViolation(
           name
@@ -226,7 +232,12 @@ public final class SlotIsFilledInTime extends Invariant {
   }
 
   private long deadline(
-      Lease lease, Group group, long waitingSince, SimCoordinator leader, HealthTracker health) {
+      Lease lease,
+      Group group,
+      long waitingSince,
+      SimCoordinator leader,
+      HealthTracker health,
+      SimulatedCluster cluster) {
     GroupSpec spec = group.info().spec();
     long granted = grantedAt.getOrDefault(lease.epoch(), 0L);
     long held = heldBackAt.getOrDefault(group.info().name(), 0L);
@@ -245,7 +256,8 @@ public final class SlotIsFilledInTime extends Invariant {
       long connectedSince =
           Math.max(waitingSince, Math.max(assignedAt, health.connectedSince(lease.session())));
       if (connectedSince != Long.MAX_VALUE) {
-        int slots = mostPromotions.merge(lease.epoch(), promotions(group, lease), Math::max);
+        int slots =
+            mostPromotions.merge(lease.epoch(), promotions(group, lease, cluster), Math::max);
         long promotions = slots * spec.promoteMillis() * SimScheduler.MILLI;
         deadline = Math.min(deadline, connectedSince + promotions + promiseWaitNanos(spec));
       }
@@ -255,10 +267,16 @@ public final class SlotIsFilledInTime extends Invariant {
 
   /**
    * Returns the number of slots that the lease's holder has in the group. A group runs one callback
-   * at a time, so the holder is promoted for its slots one after another.
+   * at a time, so the holder is promoted for its slots one after another. Slots that it has lost
+   * count as one more while their callback is running.
    */
-  private static int promotions(Group group, Lease lease) {
-    int promotions = 0;
+  private int promotions(Group group, Lease lease, SimulatedCluster cluster) {
+    boolean busyWithLostSlot =
+        group.info().spec().mode() != GroupMode.ACTIVE_PASSIVE
+            && cluster.agents().stream()
+                .filter(agent -> agent.session() == lease.session())
+                .anyMatch(agent -> endedEpochs.stream().anyMatch(agent::isBusyWith));
+    int promotions = busyWithLostSlot ? 1 : 0;
     for (Slot slot : group.slots().values()) {
       Lease other = slot.lease();
       promotions += other != null && other.session() == lease.session() ? 1 : 0;
