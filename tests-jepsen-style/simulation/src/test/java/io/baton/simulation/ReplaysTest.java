@@ -239,6 +239,14 @@ final class ReplaysTest {
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
+  void anAgentWakesAgainAfterAFailedStepHasLeftAKeepaliveOverdue() {
+    replayWithTriggeredFaults(
+        "overdue-keepalive-without-a-thread", Scenario.EXTENSIONS, 1798872907L);
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void theOnlyOldAgentMayExpireWhileItCannotReachTheLeader() {
     replay("only-old-agent", Scenario.AGENTS_UNHEARD.withLevel(5), 1798849660L);
   }

@@ -404,7 +404,12 @@ public final class SimAgent implements SimMachine {
     if (retry != Long.MAX_VALUE) {
       next = Math.min(next, clock.nanos() + retry);
     }
-    wakeAlarm.set(next == Long.MAX_VALUE ? next : clock.trueTimeOf(next));
+    if (next < clock.nanos()) {
+      // The core may name the distant past, whose conversion would overflow.
+      wakeAlarm.set(scheduler.now());
+    } else {
+      wakeAlarm.set(next == Long.MAX_VALUE ? next : clock.trueTimeOf(next));
+    }
   }
 
   private boolean isOpen(long number) {
