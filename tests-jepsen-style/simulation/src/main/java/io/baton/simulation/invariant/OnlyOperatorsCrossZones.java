@@ -28,6 +28,9 @@ public final class OnlyOperatorsCrossZones extends Invariant {
   private final Map<String, GroupSpec> manualGroups = new HashMap<>();
   private final Map<SimSlot, String> lastZones = new HashMap<>();
 
+  /** The slots whose last holder has reported that its work failed, and so was not silent. */
+  private final Set<SimSlot> failedSlots = new HashSet<>();
+
   /** The member that an operator chose for each slot's next grant, or empty for any member. */
   private final Map<SimSlot, String> approvals = new HashMap<>();
 
@@ -49,6 +52,8 @@ public final class OnlyOperatorsCrossZones extends Invariant {
       case FAILOVER_APPROVED, LEASE_REVOKED -> {
         if (event.cause() == ChangeCause.FAILOVER || event.cause() == ChangeCause.SWITCHOVER) {
           approvals.put(slot, event.details().getOrDefault("target", ""));
+        } else if (event.cause() != null && event.cause().isFailureOfWork()) {
+          failedSlots.add(slot);
         }
       }
       case LEASE_GRANTED -> checkGrant(event, slot, cluster);
@@ -82,6 +87,7 @@ public final class OnlyOperatorsCrossZones extends Invariant {
     String to = reported.isEmpty() ? "the unknown zone of " + member : reported;
     String last = lastZones.put(slot, to);
     String approved = approvals.remove(slot);
+    boolean afterFailure = failedSlots.remove(slot);
     if (cluster.observer().moves().isReturn(event)) {
       return;
     }
@@ -92,7 +98,7 @@ public final class OnlyOperatorsCrossZones extends Invariant {
       recordViolation(slot + " was granted to " + member + " in the drained zone " + to);
     }
     GroupSpec spec = manualGroups.get(event.group());
-    if (spec == null) {
+    if (spec == null || (regained && afterFailure)) {
       return;
     }
     String from = last != null ? last : spec.preference().zones().stream().findFirst().orElse(to);

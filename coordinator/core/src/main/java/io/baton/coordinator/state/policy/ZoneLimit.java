@@ -7,6 +7,9 @@ import io.baton.coordinator.state.model.HomeZone;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.replica.FinalPosition;
+import io.baton.coordinator.state.replica.ReplicatedData;
+import io.baton.coordinator.state.spec.Feature;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * zone, and those that an operator has allowed.
  *
  * @param home the zone to which the slot is limited, or null for no limit
- * @param target the member that an operator's failover or switchover names, or empty
+ * @param target the member that an operator's failover or switchover names, or to which a failed
+ *     move may return, or empty
  */
 record ZoneLimit(@Nullable HomeZone home, String target) {
   static final ZoneLimit NONE = new ZoneLimit(null, "");
@@ -32,7 +36,7 @@ record ZoneLimit(@Nullable HomeZone home, String target) {
       return NONE;
     }
     if (!isMovedByOperator(slot)) {
-      return new ZoneLimit(home, "");
+      return new ZoneLimit(home, home.unverified() ? "" : formerPrimary(state, group, slot));
     }
     if (!slot.target().isEmpty()) {
       return new ZoneLimit(home, slot.target());
@@ -40,6 +44,24 @@ record ZoneLimit(@Nullable HomeZone home, String target) {
     // A failover without a target leaves the zone only if it has to.
     ZoneLimit withinHome = new ZoneLimit(home.withUnverified(false), "");
     return hasCandidate.test(withinHome) ? withinHome : NONE;
+  }
+
+  /**
+   * Returns the primary that a planned move has stopped, if its successor has reported a failure.
+   * The return is part of that move. A silent successor may mean a lost site, so it allows none.
+   */
+  private static String formerPrimary(ClusterState state, Group group, Slot slot) {
+    ReplicatedData data = group.replication();
+    FinalPosition last = data == null ? null : data.succession().finalPosition();
+    Slot.Handover handover = slot.handover();
+    return state.cluster().has(Feature.WORKING_SUCCESSORS)
+            && last != null
+            && last.isPlanned()
+            && slot.lease() == null
+            && handover != null
+            && handover.cause().isFailureOfWork()
+        ? last.lease().member()
+        : "";
   }
 
   private static boolean isMovedByOperator(Slot slot) {
