@@ -153,20 +153,9 @@ class RatisLogTest {
         .until(() -> first.callOnCore(() -> first.replica.leader.equals(next)));
   }
 
+  /** Watches are current only after that, so it must not depend on a client's request. */
   @Test
-  void aLeaderIsElectedAfterAStepDown() throws Exception {
-    cluster.bootstrap("n1", "n2", "n3");
-    TestNode first = cluster.leader();
-    long term = first.log.status().term();
-
-    first.log.stepDown("test");
-
-    await().atMost(TestCluster.TIMEOUT).until(() -> cluster.leader().log.status().term() > term);
-  }
-
-  /** Otherwise, the watches of an idle cluster would never be current again. */
-  @Test
-  void everyNodeReachesANewTermWithoutARound() throws Exception {
+  void afterAStepDownEveryNodeAppliesAnEntryOfTheNewLeader() throws Exception {
     cluster.bootstrap("n1", "n2", "n3");
     TestNode first = cluster.leader();
     long earlierTerm = first.log.status().term();

@@ -331,7 +331,7 @@ public final class GroupRules {
     return rule == null && mustCrossZones(slot) ? FailoverRule.CROSS_ZONE : rule;
   }
 
-  /** A planned move has stopped a working holder, so neither its attempts nor its return wait. */
+  /** A slot does not back off during a planned move, which has stopped a working holder. */
   private boolean isBackingOff(Slot slot) {
     return slot.isFailing()
         && hasPendingDelay(PendingDelay.Kind.SLOT_BACKOFF, slot.index())
