@@ -247,6 +247,13 @@ final class ReplaysTest {
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
+  void workThatOutlivesACloseLearnsOfASuspension() {
+    replay("suspended-after-close", Scenario.STORMY, 1798876426L);
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void theOnlyOldAgentMayExpireWhileItCannotReachTheLeader() {
     replay("only-old-agent", Scenario.AGENTS_UNHEARD.withLevel(5), 1798849660L);
   }

@@ -383,10 +383,11 @@ public final class SimAgent implements SimMachine {
     runStep(process, action);
   }
 
+  /** Like the real engine, the core keeps running for work that outlives a timed-out close. */
   private void runStep(SimProcess owner, Runnable action) {
     owner.run(
         () -> {
-          if (!closed) {
+          if (!closed || !work.unfinished().isEmpty()) {
             long retry = CallbackThreads.attempt(action);
             cluster.onAgentStep(this);
             scheduleWakeUp(retry);
