@@ -148,7 +148,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
                         "the leader lost contact with most of its sessions at once"),
             ports.journal());
     this.streams = new AgentStreamRegistry(new StreamCore(), views, takeovers);
-    this.following = new LogFollowing(() -> ports.log().status());
+    this.following = new LogFollowing(ports.log());
     this.watches = new WatchRegistry(ports.store());
     renewalTimes.adopt(loaded, clock.nanos());
     lockHoldTimes.adopt(loaded, clock.nanos());

@@ -1,8 +1,8 @@
 package io.baton.coordinator.service.watch;
 
 import io.baton.coordinator.service.port.LogStatus;
+import io.baton.coordinator.service.port.ReplicatedLog;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
  * Detects a coordinator that hears the leader, but has not applied its entries: after a restart, or
@@ -16,9 +16,9 @@ public final class LogFollowing {
   /** Thousands of watches ask, and the status is not free. */
   private static final long SAMPLE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private final Supplier<LogStatus> log;
+  private final ReplicatedLog log;
 
-  /** The end of the log when the first leader was known. A truncation can lower it. */
+  /** The end of the log at the first report of a leader. A truncation can lower it. */
   private long replayEndIndex = Long.MAX_VALUE;
 
   private boolean replayed;
@@ -35,17 +35,17 @@ public final class LogFollowing {
   /** Set once an entry is overdue, and cleared once another is applied in time. */
   private boolean behind;
 
-  public LogFollowing(Supplier<LogStatus> log) {
+  public LogFollowing(ReplicatedLog log) {
     this.log = log;
   }
 
-  /** Checks whether the replay after the start has ended. Does nothing once it has. */
+  /**
+   * Checks whether the replay after the start has ended. A follower knows its leader before it
+   * learns how many entries it has missed, so this waits for the leader's commit index.
+   */
   public void detectReplayEnd(long nowNanos) {
-    if (replayed) {
-      return;
-    }
-    LogStatus status = log.get();
-    if (!status.leaderId().isEmpty()) {
+    if (!replayed && log.committedByLeader().isPresent()) {
+      LogStatus status = log.status();
       replayEndIndex =
           Math.min(replayEndIndex, Math.max(status.committedIndex(), status.flushedIndex()));
       replayed = status.appliedIndex() >= replayEndIndex;
@@ -58,7 +58,7 @@ public final class LogFollowing {
     detectReplayEnd(nowNanos);
     if (replayed && nowNanos - sampledAtNanos >= SAMPLE_INTERVAL_NANOS) {
       sampledAtNanos = nowNanos;
-      sample(log.get(), nowNanos);
+      sample(log.status(), nowNanos);
     }
     return replayed && !behind;
   }

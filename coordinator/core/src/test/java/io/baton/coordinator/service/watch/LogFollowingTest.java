@@ -3,8 +3,11 @@ package io.baton.coordinator.service.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.service.port.LogStatus;
+import io.baton.coordinator.service.port.ReplicatedLog;
+import io.baton.coordinator.state.command.Round;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -12,24 +15,12 @@ import org.junit.jupiter.api.Test;
 final class LogFollowingTest {
   private long applied;
   private long committed;
+  private boolean leaderReported = true;
   private long flushed;
   private long term = 1;
   private long appliedTerm = 1;
   private long millis;
-  private final LogFollowing following =
-      new LogFollowing(
-          () ->
-              new LogStatus(
-                  LogStatus.RaftRole.FOLLOWER,
-                  term,
-                  "n1",
-                  applied,
-                  appliedTerm,
-                  committed,
-                  flushed,
-                  List.of(),
-                  List.of(),
-                  Map.of()));
+  private final LogFollowing following = new LogFollowing(new FollowerLog());
 
   /** Lets time pass while each 100 ms commit and apply some entries. */
   private boolean keepsUpAfter(int seconds, int commits, int applies) {
@@ -50,6 +41,19 @@ final class LogFollowingTest {
     committed = 100;
     assertThat(keepsUpAfter(1, 0, 9)).isFalse();
     assertThat(keepsUpAfter(1, 0, 9)).isTrue();
+  }
+
+  @Test
+  void aRestartedCoordinatorIsBehindUntilItHasTheEntriesThatItMissed() {
+    flushed = 100;
+    committed = 100;
+    applied = 100;
+    leaderReported = false;
+    assertThat(keepsUpAfter(1, 0, 0)).as("before the leader's report").isFalse();
+    committed = 101;
+    leaderReported = true;
+    assertThat(keepsUpAfter(1, 0, 0)).isFalse();
+    assertThat(keepsUpAfter(1, 0, 1)).isTrue();
   }
 
   @Test
@@ -98,5 +102,36 @@ final class LogFollowingTest {
     for (int second = 0; second < 60; second++) {
       assertThat(keepsUpAfter(1, 10, 10)).as("second %d", second).isFalse();
     }
+  }
+
+  private final class FollowerLog implements ReplicatedLog {
+    @Override
+    public LogStatus status() {
+      return new LogStatus(
+          LogStatus.RaftRole.FOLLOWER,
+          term,
+          "n1",
+          applied,
+          appliedTerm,
+          committed,
+          flushed,
+          List.of(),
+          List.of(),
+          Map.of());
+    }
+
+    @Override
+    public OptionalLong committedByLeader() {
+      return leaderReported ? OptionalLong.of(committed) : OptionalLong.empty();
+    }
+
+    @Override
+    public void propose(Round round) {}
+
+    @Override
+    public void stepDown(String why) {}
+
+    @Override
+    public void transferLeadership(String why) {}
   }
 }
