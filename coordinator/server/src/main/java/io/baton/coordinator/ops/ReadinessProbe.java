@@ -32,7 +32,7 @@ final class ReadinessProbe {
     this.core = core;
   }
 
-  private record Indices(String leader, long applied, long committed) {}
+  private record Indices(String leader, boolean reported, long applied, long committed) {}
 
   /** Returns the reason why the coordinator is not ready, or empty if it is ready. */
   Optional<String> notReadyReason() throws InterruptedException {
@@ -52,6 +52,9 @@ final class ReadinessProbe {
     // A rolling restart must not stop the next coordinator while this one cannot vote.
     if (!isVoter.getAsBoolean()) {
       return Optional.of("the coordinator is not a voter");
+    }
+    if (!first.get().reported) {
+      return Optional.of("the leader has not reported its commit index yet");
     }
     return current.applied >= first.get().committed
         ? Optional.empty()
@@ -75,7 +78,9 @@ final class ReadinessProbe {
   }
 
   private static Indices indicesOf(StateView view) {
+    boolean reported = view.hasLeaderReported(); // first, so that the status includes the report
     LogStatus log = view.log();
-    return new Indices(view.leader().leaderId(), log.appliedIndex(), log.committedIndex());
+    return new Indices(
+        view.leader().leaderId(), reported, log.appliedIndex(), log.committedIndex());
   }
 }

@@ -133,6 +133,18 @@ class OpsServerTest {
   }
 
   @Test
+  void aRestartedFollowerIsNotReadyUntilItKnowsWhatItHasMissed() {
+    api.hint = new LeaderHint(3, "n2", "127.0.0.1:7000");
+    api.log = log(10, 10);
+    api.leaderReported = false;
+    readiness.start(ready -> {});
+
+    awaitReason("the leader has not reported");
+    api.leaderReported = true;
+    awaitReady(200);
+  }
+
+  @Test
   void aJoiningCoordinatorIsNotReadyUntilItVotes() {
     api.hint = new LeaderHint(3, "n2", "127.0.0.1:7000");
     api.log = log(10, 10);
