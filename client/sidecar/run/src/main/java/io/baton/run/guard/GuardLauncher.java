@@ -49,8 +49,10 @@ final class GuardLauncher {
           // Relocating the class data archive would make a private copy of it.
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:ArchiveRelocationMode=0",
+          // Standard output belongs to the command, so the JVM's warnings go to standard error.
+          "-Xlog:all=off",
           // After an upgrade the archive may be stale, and the JVM then starts without it.
-          "-Xlog:cds*=off",
+          "-Xlog:all=warning,cds*=off:stderr",
           "-XX:+ExitOnOutOfMemoryError",
           "-XX:-UsePerfData",
           "-XX:+DisableAttachMechanism",
