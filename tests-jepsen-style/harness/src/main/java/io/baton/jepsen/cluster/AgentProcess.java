@@ -90,6 +90,7 @@ public final class AgentProcess implements AutoCloseable {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
         List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"));
+    command.addAll(ChildProcess.JVM_WARNINGS_TO_STDERR);
     command.add("-Dorg.slf4j.simpleLogger.showDateTime=true");
     command.add("-D" + AgentMain.PEER_PORT + "=" + FreePorts.one());
     command.addAll(plan.location().jvmOptions());

@@ -15,6 +15,10 @@ import java.util.concurrent.TimeUnit;
  * this JVM exits are killed. No other process is ever signalled. Thread-safe.
  */
 public final class ChildProcess {
+  /** Options for a JVM whose standard output is parsed. By default, its warnings go there too. */
+  public static final List<String> JVM_WARNINGS_TO_STDERR =
+      List.of("-Xlog:all=off", "-Xlog:all=warning:stderr");
+
   private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
   private static final long EXIT_TIMEOUT_SECONDS = 30;
 

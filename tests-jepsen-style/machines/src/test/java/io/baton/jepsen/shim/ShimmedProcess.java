@@ -1,5 +1,6 @@
 package io.baton.jepsen.shim;
 
+import io.baton.jepsen.machine.ChildProcess;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -32,6 +33,7 @@ final class ShimmedProcess implements AutoCloseable {
             "-cp",
             System.getProperty("java.class.path"),
             ShimmedMain.class.getName());
+    builder.command().addAll(1, ChildProcess.JVM_WARNINGS_TO_STDERR);
     builder.environment().putAll(environment);
     builder.redirectError(ProcessBuilder.Redirect.INHERIT);
     process = builder.start();

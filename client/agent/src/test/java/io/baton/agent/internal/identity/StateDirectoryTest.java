@@ -165,6 +165,7 @@ class StateDirectoryTest {
     Process process =
         new ProcessBuilder(
                 ProcessHandle.current().info().command().orElseThrow(),
+                "-Xlog:disable",
                 "-cp",
                 System.getProperty("java.class.path"),
                 LockProbe.class.getName(),
