@@ -17,6 +17,7 @@ import io.baton.proto.v1.AccessServiceGrpc;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.ErrorCode;
+import io.baton.proto.v1.GetAccessRequest;
 import io.baton.proto.v1.GetAudienceRequest;
 import io.baton.proto.v1.Join;
 import io.baton.proto.v1.Open;
@@ -52,6 +53,22 @@ final class AgentAccessTest extends SecuredApiFixture {
           .hasMessageContaining("has not caught up with the current accounts");
       restarted.ready(true);
       assertRejected("PERMISSION_DENIED", "has no role", getAudience);
+    }
+  }
+
+  @Test
+  void aCoordinatorDoesNotDenyAnOperatorBeforeItHasCaughtUp() throws Exception {
+    try (ApiServer restarted = start(ClientLimits.DEFAULT)) {
+      ManagedChannel channel = channel(issue("granted-lately", tomorrow), restarted);
+      ThrowingCallable getAccess =
+          () ->
+              AccessServiceGrpc.newBlockingStub(channel)
+                  .getAccess(GetAccessRequest.getDefaultInstance());
+
+      assertThatThrownBy(getAccess)
+          .hasMessageContaining("has not caught up with the current accounts");
+      restarted.ready(true);
+      assertRejected("PERMISSION_DENIED", "has no role", getAccess);
     }
   }
 

@@ -61,6 +61,13 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
    */
   private static final long FAILURE_CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  private static final ErrorDetail NOT_CAUGHT_UP =
+      GrpcErrors.detail(
+          ErrorCode.ERROR_CODE_NOT_LEADER,
+          "",
+          "this coordinator has not caught up with the current accounts and did not execute the"
+              + " request; try another coordinator");
+
   private final TrustSettings trust;
   private final ClientLimits limits;
   private final Supplier<AccessControl> access;
@@ -418,22 +425,17 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
   }
 
   public static StatusRuntimeException notCaughtUp() {
-    return GrpcErrors.of(
-        GrpcErrors.detail(
-            ErrorCode.ERROR_CODE_NOT_LEADER,
-            "",
-            "this coordinator has not caught up with the current accounts and did not execute the"
-                + " request; try another coordinator"));
+    return GrpcErrors.of(NOT_CAUGHT_UP);
   }
 
   /**
-   * Returns the error for a call that the accounts do not allow. An agent that is denied stops
-   * serving its peers, so a coordinator that may only have the accounts of its last snapshot
-   * returns a retryable error to agents instead.
+   * Returns the error for a call that is not allowed. A denial is final for its caller: a command
+   * exits, and an agent stops serving its peers. So a coordinator that may only have the accounts
+   * of its last snapshot returns a retryable error instead. Calls of peers do not depend on them.
    */
   StatusRuntimeException denied(Caller caller, String method, ErrorDetail why) {
-    if (!caughtUp && caller.isAuthenticated() && Permissions.isAgentMethod(method)) {
-      return notCaughtUp();
+    if (!caughtUp && caller.isAuthenticated() && !Permissions.isPeerMethod(method)) {
+      return reject(caller, method, NOT_CAUGHT_UP);
     }
     if (method.equals(AgentCall.SESSION) && why.getCode() == ErrorCode.ERROR_CODE_DENIED) {
       clients.refusals().denied(caller, "", "");

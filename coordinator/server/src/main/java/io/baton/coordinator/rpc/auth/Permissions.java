@@ -52,9 +52,9 @@ public final class Permissions {
     return (AccessRule<Object>) RULES.getOrDefault(method, ADMINS);
   }
 
-  /** Returns whether the method is one that only agents call. */
-  static boolean isAgentMethod(String method) {
-    return ruleOf(method).equals(AGENTS);
+  /** Returns whether the method is one that only coordinators call. */
+  static boolean isPeerMethod(String method) {
+    return method.startsWith(PEERS);
   }
 
   /**
@@ -90,7 +90,7 @@ public final class Permissions {
    */
   static Optional<ErrorDetail> checkCaller(
       AccessControl access, boolean authenticationRequired, Caller caller, String method) {
-    boolean peerMethod = method.startsWith(PEERS);
+    boolean peerMethod = isPeerMethod(method);
     if (isPublic(method) || caller.coordinator()) {
       return Optional.empty();
     }
