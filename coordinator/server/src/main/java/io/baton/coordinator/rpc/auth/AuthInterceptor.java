@@ -431,7 +431,7 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
   /**
    * Returns the error for a call that is not allowed. A denial is final for its caller: a command
    * exits, and an agent stops serving its peers. So a coordinator that may only have the accounts
-   * of its last snapshot returns a retryable error instead. Calls of peers do not depend on them.
+   * of its last snapshot returns a retryable error instead. Peer methods do not use the accounts.
    */
   StatusRuntimeException denied(Caller caller, String method, ErrorDetail why) {
     if (!caughtUp && caller.isAuthenticated() && !Permissions.isPeerMethod(method)) {
