@@ -254,6 +254,25 @@ final class ReplaysTest {
   @Test
   @Tag(Tier.GATE)
   @Tag(Area.SIMULATION)
+  void aKeepaliveThatIsAcknowledgedAfterASuspensionIsNoRenewal() {
+    Scenario scenario =
+        Scenario.mixed(
+            Set.of(
+                Feature.MODES,
+                Feature.JOBS,
+                Feature.ZONES,
+                Feature.WITNESSES,
+                Feature.OLD_AGENTS,
+                Feature.UPGRADES,
+                Feature.RESTORES,
+                Feature.GRAY_FAILURES,
+                Feature.BROKEN_MEMBERS));
+    replayWithTriggeredFaults("keepalive-across-a-suspension", scenario.withLevel(5), 1798905721L);
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.SIMULATION)
   void theOnlyOldAgentMayExpireWhileItCannotReachTheLeader() {
     replay("only-old-agent", Scenario.AGENTS_UNHEARD.withLevel(5), 1798849660L);
   }

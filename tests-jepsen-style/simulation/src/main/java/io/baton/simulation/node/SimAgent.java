@@ -603,6 +603,7 @@ public final class SimAgent implements SimMachine {
   private void woken(SimProcess owner) {
     if (owner == process && process.alive()) {
       confirmations.suspended();
+      renewals.onSuspended();
       suspension.onResume();
       List<LeaseLifecycle> valid = validLeases();
       if (!valid.isEmpty()) {
@@ -625,6 +626,7 @@ public final class SimAgent implements SimMachine {
           if (owner.isRunning()) {
             clock.onSuspended(nanos);
             confirmations.suspended();
+            renewals.onSuspended();
             suspension.onUnmeasuredResume(clock.nanos());
             runStep(owner, () -> core.tick(currentInstant()));
           } else {

@@ -50,6 +50,12 @@ public final class AcknowledgedRenewals {
     }
   }
 
+  /** Forgets the requests in flight, whose responses must renew nothing (protocol rule 12). */
+  public void onSuspended() {
+    keepalives.clear();
+    joins.clear();
+  }
+
   /** Records a message that was received on the current stream. */
   public void onReceived(InboundMessage message, long now) {
     if (message instanceof InboundMessage.Ack ack && !ack.covered().isEmpty()) {
