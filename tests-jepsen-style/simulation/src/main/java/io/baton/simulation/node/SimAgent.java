@@ -602,8 +602,7 @@ public final class SimAgent implements SimMachine {
 
   private void woken(SimProcess owner) {
     if (owner == process && process.alive()) {
-      confirmations.suspended();
-      renewals.onSuspended();
+      recordSuspension();
       suspension.onResume();
       List<LeaseLifecycle> valid = validLeases();
       if (!valid.isEmpty()) {
@@ -625,8 +624,7 @@ public final class SimAgent implements SimMachine {
         () -> {
           if (owner.isRunning()) {
             clock.onSuspended(nanos);
-            confirmations.suspended();
-            renewals.onSuspended();
+            recordSuspension();
             suspension.onUnmeasuredResume(clock.nanos());
             runStep(owner, () -> core.tick(currentInstant()));
           } else {
@@ -634,6 +632,11 @@ public final class SimAgent implements SimMachine {
           }
         });
     process.pause(nanos);
+  }
+
+  private void recordSuspension() {
+    confirmations.suspended();
+    renewals.onSuspended();
   }
 
   public CallbackThreads threads() {
