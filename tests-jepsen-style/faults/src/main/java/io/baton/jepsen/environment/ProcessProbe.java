@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Enters the processes that are down, frozen or starved into the {@link ImpairmentLog}, and ends
  * its periods. Runs on its own thread.
  */
-public final class ProcessProbe implements AutoCloseable {
+final class ProcessProbe implements AutoCloseable {
   private static final long PERIOD_MILLIS = 200;
   private static final long MEASUREMENT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -32,17 +32,20 @@ public final class ProcessProbe implements AutoCloseable {
   private final AtomicLong starvations = new AtomicLong();
   private final Thread thread = new Thread(this::run, "process-probe");
 
-  /** Starts the probe. */
-  public ProcessProbe(TestEnvironment env) {
+  ProcessProbe(TestEnvironment env) {
     this.env = env;
     this.log = env.impairments();
+  }
+
+  /** Starts the probe. All coordinators must be serving. */
+  void start() {
     env.coordinators().present().forEach(index -> startedPids.add(env.cluster().pid(index)));
     thread.setDaemon(true);
     thread.start();
   }
 
   /** Returns the share of the time for which the average process was starved. */
-  public double starvedShare() {
+  double starvedShare() {
     return starvations.get() / Math.max(1.0, measurements.doubleValue());
   }
 

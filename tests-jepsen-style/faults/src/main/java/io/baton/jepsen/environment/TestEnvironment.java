@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * The system under test. It consists of coordinators and the members of several groups, all running
@@ -70,8 +71,9 @@ public final class TestEnvironment implements AutoCloseable {
   private final LocalCluster cluster;
   private final CoordinatorSet coordinators;
   private final LeaderAdminClient admin;
+  private final ProcessProbe probe;
   private final Map<String, FencedRegister> databases = new LinkedHashMap<>();
-  private final List<MemberProcess> members = new ArrayList<>();
+  private final List<MemberProcess> members = new CopyOnWriteArrayList<>();
   private final List<MemberProcess> twins = new ArrayList<>();
 
   private TestEnvironment(
@@ -86,6 +88,7 @@ public final class TestEnvironment implements AutoCloseable {
             ClusterPlan.of(topology.coordinators()).withFlags(FLAGS), this::equip);
     this.coordinators = new CoordinatorSet(cluster, outages, exits);
     this.admin = new LeaderAdminClient(coordinators::targets);
+    this.probe = new ProcessProbe(this);
   }
 
   /** Starts all processes and waits until the cluster is healthy, which takes about 20 s. */
@@ -115,6 +118,8 @@ public final class TestEnvironment implements AutoCloseable {
   private void start() throws InterruptedException {
     cluster.startAll();
     cluster.awaitServing();
+    // The first members already hold leases while the others start and compete for the CPUs.
+    probe.start();
     int number = 0;
     for (GroupPlan groupPlan : topology.groupPlans()) {
       createGroup(groupPlan);
@@ -229,6 +234,11 @@ public final class TestEnvironment implements AutoCloseable {
   /** Returns the log in which the nemeses enter their effects. The network enters its own. */
   public ImpairmentLog impairments() {
     return impairments;
+  }
+
+  /** Returns the share of the time for which the average process was starved. */
+  public double starvedShare() {
+    return probe.starvedShare();
   }
 
   /** Records that a command to change the group's TTL is about to be sent. */
@@ -397,6 +407,7 @@ public final class TestEnvironment implements AutoCloseable {
 
   @Override
   public void close() {
+    probe.close();
     members.forEach(MemberProcess::end);
     twins.forEach(MemberProcess::end);
     databases.values().forEach(FencedRegister::close);

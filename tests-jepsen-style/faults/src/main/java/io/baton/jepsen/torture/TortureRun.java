@@ -13,7 +13,6 @@ import io.baton.jepsen.environment.GroupPlans;
 import io.baton.jepsen.environment.MemberProcess;
 import io.baton.jepsen.environment.NotRecoveredException;
 import io.baton.jepsen.environment.OnCallOperator;
-import io.baton.jepsen.environment.ProcessProbe;
 import io.baton.jepsen.environment.TestEnvironment;
 import io.baton.jepsen.environment.Topology;
 import io.baton.jepsen.history.HistoryFile;
@@ -179,7 +178,6 @@ public final class TortureRun {
     TargetCluster target = new TargetCluster(env.coordinators()::targets, newest, history);
     ResourceLeakChecker resources = new ResourceLeakChecker(env);
     try (LeaderLog leaders = new LeaderLog(target);
-        ProcessProbe processProbe = new ProcessProbe(env);
         SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start()) {
       Workloads workloads =
           new Workloads(options, target, env.groupPlans().get(0).name(), watchChecker, random);
@@ -203,7 +201,7 @@ public final class TortureRun {
           recovered,
           history.now(),
           delayProbe.maxDelayMillis(),
-          processProbe.starvedShare());
+          env.starvedShare());
     } catch (InterruptedException e) {
       keepLogs();
       throw e;
