@@ -89,6 +89,20 @@ final class Fixture implements AutoCloseable {
     return pool(settings(owner, size));
   }
 
+  /**
+   * Makes a pool open that many connections, one at a time. If many threads make HikariCP grow at
+   * once, it can drop a request, and that thread then waits for another to return its connection.
+   * So threads that wait for each other while they hold a connection need a filled pool.
+   */
+  static void fill(DataSource pool, int count) throws SQLException {
+    if (count > 0) {
+      Connection held = pool.getConnection();
+      try (held) {
+        fill(pool, count - 1);
+      }
+    }
+  }
+
   /** A member with a pool of its own. */
   Member member(String holder) {
     return member(pool(4), holder);

@@ -84,6 +84,7 @@ interface PoolCases extends Cases {
 
   /** All callers hold a connection before the first checks, and all are fenced at the same time. */
   default void checkOnEveryConnection(Member member, long epoch) throws Exception {
+    Fixture.fill(member.database(), POOL_SIZE);
     CyclicBarrier all = new CyclicBarrier(POOL_SIZE);
     db().inParallel(
             POOL_SIZE,
@@ -108,6 +109,7 @@ interface PoolCases extends Cases {
     db().server.setIsolation(db().owner, settings, isolation);
     db().openTransaction(db().member("a"), 17);
     Member successor = db().member(db().pool(settings), "b");
+    Fixture.fill(successor.database(), POOL_SIZE);
     CountDownLatch all = new CountDownLatch(POOL_SIZE);
     Fixture.Task transaction =
         () -> {

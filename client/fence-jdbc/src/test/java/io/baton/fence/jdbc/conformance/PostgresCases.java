@@ -25,6 +25,7 @@ interface PostgresCases extends ManualSqlCases {
     Member active = db().member(db().pool(settings), "a");
     active.claim(17);
     String before = db().query(MULTIXACTS);
+    Fixture.fill(active.database(), 32);
     CyclicBarrier all = new CyclicBarrier(32);
 
     db().inParallel(
