@@ -10,6 +10,7 @@ import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.InboundMessage.Coverage;
 import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
 import io.baton.agent.internal.protocol.lock.LockClaim;
+import io.baton.testing.Size;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * handles them in order, and needs several TTLs for all of them.
  */
 final class BacklogTest {
-  private static final int GROUPS = 1_000;
+  private static final int GROUPS = Size.of(700, 1_000);
   private static final long STEP_MILLIS = 100;
 
   private final Map<String, List<AssignedLease>> granted = new TreeMap<>();
@@ -89,6 +90,24 @@ final class BacklogTest {
     runUntil(() -> lockRequests == 1_000);
 
     assertThat(script.core.leases()).hasSize(50).allMatch(script::isValid);
+  }
+
+  @Test
+  void theProgressOfManyGroupsIsSplitBecauseTheLeaderRefusesLargeMessages() {
+    activate(GROUPS, 1, 10_000, 200);
+
+    granted
+        .keySet()
+        .forEach(g -> script.core.setProgress(script.now(), g, new MemberProgress(7, -1)));
+    script.advance(2_000);
+
+    List<OutboundMessage.KeepAlive> keepAlives = script.sent(OutboundMessage.KeepAlive.class);
+    assertThat(keepAlives)
+        .flatMap(keepAlive -> keepAlive.progress().keySet())
+        .containsAll(granted.keySet());
+    // With a long name and a replica's report, a group takes up to 400 of a message's 262,144
+    // bytes.
+    assertThat(keepAlives).allMatch(keepAlive -> keepAlive.progress().size() < 655);
   }
 
   @Test

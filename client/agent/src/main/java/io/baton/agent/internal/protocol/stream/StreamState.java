@@ -11,6 +11,7 @@ import io.baton.agent.internal.protocol.OutboundMessage.KeepAlive;
 import io.baton.agent.internal.protocol.SessionState;
 import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.connection.internal.AddressSelector;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -38,6 +39,9 @@ public final class StreamState {
 
   /** The keepalive interval that keeps late acknowledgements within {@link KeepAliveSendTimes}. */
   private static final long BACKLOG_KEEPALIVE = 500 * NanoTimes.MILLI;
+
+  /** Keeps a keepalive within the size of a message that the coordinators accept. */
+  private static final int MAX_PROGRESS_GROUPS = 512;
 
   private final CoreContext context;
   private final SessionState session;
@@ -379,12 +383,21 @@ public final class StreamState {
 
   /**
    * Sends a keepalive. Its send time is the clock reading from before the message is handed over,
-   * so that the deadline is never too late (protocol rule 11).
+   * so that the deadline is never too late (protocol rule 11). The progress of very many groups
+   * takes several keepalives.
    */
   public void sendKeepAlive(long now, Map<String, MemberProgress> progress) {
     keepAliveSentAt = now;
     keepAliveOwed = !isWelcomed();
-    sendNextKeepAlive(now, progress);
+    Map<String, MemberProgress> part = new LinkedHashMap<>();
+    for (Map.Entry<String, MemberProgress> group : progress.entrySet()) {
+      if (part.size() == MAX_PROGRESS_GROUPS) {
+        sendNextKeepAlive(now, part);
+        part = new LinkedHashMap<>();
+      }
+      part.put(group.getKey(), group.getValue());
+    }
+    sendNextKeepAlive(now, part);
   }
 
   private void sendNextKeepAlive(long now, Map<String, MemberProgress> progress) {
