@@ -76,6 +76,10 @@ public final class TestCluster {
         preferences.getOrDefault(id, RaftConfig.Preferences.DEFAULT));
   }
 
+  public String raftAddress(int index) {
+    return listed.get(index).raftAddress();
+  }
+
   public Path directory(String id) {
     return root.resolve(id);
   }

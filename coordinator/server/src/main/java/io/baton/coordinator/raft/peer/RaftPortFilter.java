@@ -7,6 +7,7 @@ import io.baton.tls.Keys;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.conf.Parameters;
@@ -58,7 +59,8 @@ public final class RaftPortFilter implements ServerInterceptor {
   }
 
   /**
-   * Returns the Ratis parameters that install this filter, TLS and the connection limit.
+   * Returns the Ratis parameters that install this filter, TLS and the connection limit. The port
+   * closes a connection whose peer has been silent for 30 seconds, which ends its relayed calls.
    *
    * @param limit the value of {@code limits.connections}
    * @param isFollower whether this coordinator is a follower, in which case appending entries does
@@ -82,6 +84,8 @@ public final class RaftPortFilter implements ServerInterceptor {
         (builder, types) ->
             builder
                 .protocolNegotiator(new RaftNegotiator(trust.credentials(), connections))
+                .keepAliveTime(10, TimeUnit.SECONDS)
+                .keepAliveTimeout(20, TimeUnit.SECONDS)
                 .fallbackHandlerRegistry(services)
                 .intercept(new RaftPortFilter(self, trust, audit, services, onAppendStreamClosed))
                 .callExecutor(new AppendExecutorSupplier(services, isFollower)));

@@ -11,6 +11,7 @@ import io.baton.testing.Area;
 import io.baton.testing.SilencingProxy;
 import io.baton.testing.Tier;
 import io.baton.tls.Credentials;
+import io.baton.tls.HostPort;
 import io.grpc.Channel;
 import io.grpc.Server;
 import io.grpc.health.v1.HealthCheckRequest;
@@ -20,6 +21,8 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
@@ -28,10 +31,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the channels on which backups and snapshots wait for much longer than other calls. */
+/** Tests the connections on which backups, snapshots and relayed calls have no short deadline. */
 @Tag(Tier.SOAK)
 @Tag(Area.NETWORK)
 final class SilentTransferTest {
+  /** Includes an empty SETTINGS frame. */
+  private static final String HTTP2_PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0";
+
   @Test
   void aStreamFromASilentCoordinatorEndsBeforeItsDeadline(@TempDir Path root) throws Exception {
     RaftConfig config =
@@ -55,6 +61,26 @@ final class SilentTransferTest {
               stream -> assertThatThrownBy(stream::next).hasMessageStartingWith("UNAVAILABLE"));
     } finally {
       server.shutdownNow();
+    }
+  }
+
+  @Test
+  void theRaftPortClosesTheConnectionOfASilentPeer(@TempDir Path root) throws Exception {
+    TestCluster cluster = new TestCluster(root, TestCluster.tiny());
+    try {
+      cluster.bootstrap("n1");
+      assertThat(cluster.leader()).isNotNull();
+      HostPort port = HostPort.parse(cluster.raftAddress(0));
+      try (Socket peer = new Socket(port.host(), port.port())) {
+        peer.setSoTimeout(60_000);
+        peer.getOutputStream().write(HTTP2_PREFACE.getBytes(StandardCharsets.US_ASCII));
+
+        assertThat(peer.getInputStream().readAllBytes())
+            .as("the data until the close")
+            .isNotEmpty();
+      }
+    } finally {
+      cluster.close();
     }
   }
 
