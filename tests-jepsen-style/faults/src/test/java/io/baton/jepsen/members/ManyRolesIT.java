@@ -18,11 +18,14 @@ import io.baton.proto.v1.GroupSpec;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -51,7 +54,7 @@ final class ManyRolesIT {
   @Test
   void closingAnAgentMovesAllOfItsRolesAsPlannedHandovers(Testbed testbed) throws Exception {
     LocalCluster cluster = testbed.startCluster(ClusterPlan.of(3).withJvmOptions());
-    createGroups(testbed.admin());
+    createGroups(cluster);
     Agent first = testbed.closeAfterwards(joinAll(cluster, "first"));
     awaitAllWorkAt("first");
     Agent second = testbed.closeAfterwards(joinAll(cluster, "second"));
@@ -79,13 +82,21 @@ final class ManyRolesIT {
             () -> assertThat(sum(cluster, "baton_planned_handovers_total")).isEqualTo(ROLES));
   }
 
-  private static void createGroups(AdminClient admin) throws Exception {
+  private static void createGroups(LocalCluster cluster) throws Exception {
     GroupSpec spec = GroupSpec.newBuilder().setTtlMillis(10_000).setGatherMillis(0).build();
-    ExecutorService callers = Executors.newFixedThreadPool(64);
+    Queue<String> missing = new ConcurrentLinkedQueue<>(GROUPS);
+    Callable<Void> creator =
+        () -> {
+          try (AdminClient admin = new AdminClient(cluster.harnessEndpoints())) {
+            for (String group = missing.poll(); group != null; group = missing.poll()) {
+              admin.create(group, spec);
+            }
+          }
+          return null;
+        };
+    ExecutorService callers = Executors.newCachedThreadPool();
     try {
-      List<Callable<Long>> calls =
-          GROUPS.stream().<Callable<Long>>map(group -> () -> admin.create(group, spec)).toList();
-      for (Future<Long> call : callers.invokeAll(calls)) {
+      for (Future<Void> call : callers.invokeAll(Collections.nCopies(64, creator))) {
         call.get();
       }
     } finally {
