@@ -13,7 +13,9 @@ import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.testing.Size;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -108,6 +110,24 @@ final class BacklogTest {
     // With a long name and a replica's report, a group takes up to 400 of a message's 262,144
     // bytes.
     assertThat(keepAlives).allMatch(keepAlive -> keepAlive.progress().size() < 655);
+  }
+
+  @Test
+  void aBacklogCausesNoMoreRenewalsThanAnIdleAgentMakes() {
+    activate(GROUPS, 1, 10_000, 200);
+    LeaseLifecycle lease = script.core.leases().get(0);
+    Set<Long> deadlines = new HashSet<>();
+    long start = script.millis();
+
+    granted.keySet().forEach(g -> script.core.setReadiness(script.now(), g, Readiness.SYNCING, ""));
+    runUntil(
+        () -> {
+          deadlines.add(script.now().nanos() + lease.remainingAt(script.now().nanos()));
+          return handled == script.sent.size();
+        });
+
+    assertThat(script.millis() - start).as("the time for the backlog").isLessThan(2_000);
+    assertThat(deadlines).hasSizeLessThanOrEqualTo(2);
   }
 
   @Test

@@ -12,11 +12,25 @@ final class KeepAliveSendTimes {
 
   private final long[] numbers = new long[CAPACITY];
   private final long[] sentAt = new long[CAPACITY];
+  private final boolean[] additional = new boolean[CAPACITY];
 
-  void recordSend(long number, long nanos) {
+  /** Records a keepalive, which is <em>additional</em> if it was not sent for a renewal. */
+  void recordSend(long number, long nanos, boolean isAdditional) {
     int index = (int) (number % CAPACITY);
     numbers[index] = number;
     sentAt[index] = nanos;
+    additional[index] = isAdditional;
+  }
+
+  /** Returns whether all keepalives of a range, which excludes its start, were additional. */
+  boolean areAdditional(long after, long last) {
+    for (long number = last; number > after; number--) {
+      int index = (int) (number % CAPACITY);
+      if (numbers[index] != number || !additional[index]) {
+        return false;
+      }
+    }
+    return last > after;
   }
 
   /**

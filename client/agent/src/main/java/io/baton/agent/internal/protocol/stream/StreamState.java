@@ -392,17 +392,17 @@ public final class StreamState {
     Map<String, MemberProgress> part = new LinkedHashMap<>();
     for (Map.Entry<String, MemberProgress> group : progress.entrySet()) {
       if (part.size() == MAX_PROGRESS_GROUPS) {
-        sendNextKeepAlive(now, part);
+        sendNextKeepAlive(now, part, true);
         part = new LinkedHashMap<>();
       }
       part.put(group.getKey(), group.getValue());
     }
-    sendNextKeepAlive(now, part);
+    sendNextKeepAlive(now, part, false);
   }
 
-  private void sendNextKeepAlive(long now, Map<String, MemberProgress> progress) {
+  private void sendNextKeepAlive(long now, Map<String, MemberProgress> progress, boolean additional) {
     keepAliveNumber++;
-    sendTimes.recordSend(keepAliveNumber, now);
+    sendTimes.recordSend(keepAliveNumber, now, additional);
     window.onKeepAlive(keepAliveNumber, now);
     context.effects().send(streamNumber, new KeepAlive(keepAliveNumber, progress));
   }
@@ -427,9 +427,11 @@ public final class StreamState {
 
   /**
    * Handles an acknowledgement, and returns when its keepalive was sent, or {@link
-   * NanoTimes#DISTANT_PAST} if that is unknown.
+   * NanoTimes#DISTANT_PAST} if it renews nothing. That is so if the time is unknown, or if it confirms only
+   * additional keepalives: a renewal visits every group, which is too slow to do for each batch.
    */
   public long onAck(long number, long now) {
+    boolean renews = !sendTimes.areAdditional(acknowledgedNumber, number);
     acknowledgedNumber = number;
     window.onAck(number, now);
     timeouts.onExtended(NanoTimes.DISTANT_PAST);
@@ -442,7 +444,7 @@ public final class StreamState {
     if (sentAt != NanoTimes.DISTANT_PAST) {
       timeouts.onResponse(now - sentAt);
     }
-    return sentAt;
+    return renews ? sentAt : NanoTimes.DISTANT_PAST;
   }
 
   /** Returns whether the stream is synced, and its {@link SendWindow} is open. */
@@ -462,7 +464,7 @@ public final class StreamState {
   public void send(OutboundMessage message, long now) {
     context.effects().send(streamNumber, message);
     if (window.onSent(message)) {
-      sendNextKeepAlive(now, Map.of());
+      sendNextKeepAlive(now, Map.of(), true);
     }
   }
 
