@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Ties tasks to the lease, lock or run that they run under, so that they can be interrupted and
  * awaited. A task starts only while its lease is held, and {@code onPassive} waits until the
- * lease's tasks have returned. The test kit's fake uses it too. Thread-safe.
+ * lease's tasks have returned or are stuck. The test kit's fake uses it too. Thread-safe.
  *
  * <p>An interrupt can block, so the gate's monitor is never held during one.
  */
@@ -30,6 +30,9 @@ public final class TaskGate {
     private final long number;
     private volatile boolean interrupted;
     private boolean exited;
+
+    /** Guarded by the gate's monitor. */
+    private boolean stuck;
 
     private Task(Grant grant, boolean endless, long number) {
       this.number = number;
@@ -152,15 +155,36 @@ public final class TaskGate {
    * not allocate.
    */
   public void awaitExit(Lease endedLease) {
-    while (!tryAwaitExit(endedLease)) {
+    await(endedLease, true);
+  }
+
+  /**
+   * Like {@link #awaitExit}, but does not wait for tasks that are {@linkplain #markStuck stuck}.
+   */
+  public void awaitExitUnlessStuck(Lease endedLease) {
+    await(endedLease, false);
+  }
+
+  /** Records that the grant's tasks have ignored their interrupt, and that its time has run out. */
+  public synchronized void markStuck(Grant grant) {
+    for (int i = 0; i < tasks.size(); i++) {
+      tasks.get(i).stuck |= tasks.get(i).grant == grant;
+    }
+    notifyAll();
+  }
+
+  private void await(Lease endedLease, boolean evenIfStuck) {
+    while (!tryAwait(endedLease, evenIfStuck)) {
       boolean unused = interruptTasks(endedLease, false);
     }
   }
 
-  /** Returns false if the wait was interrupted. */
-  private synchronized boolean tryAwaitExit(Lease endedLease) {
+  /** Returns false if the wait was interrupted. No task enters under a lease that has ended. */
+  private synchronized boolean tryAwait(Lease endedLease, boolean evenIfStuck) {
     try {
-      while (hasTask(endedLease)) {
+      for (Task task = lastTask(endedLease, Long.MAX_VALUE);
+          task != null && (evenIfStuck || !task.stuck);
+          task = lastTask(endedLease, Long.MAX_VALUE)) {
         wait();
       }
       return true;

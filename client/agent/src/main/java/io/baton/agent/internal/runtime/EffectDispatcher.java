@@ -244,7 +244,7 @@ final class EffectDispatcher implements CoreEffects {
   @Override
   public void runEmergencyHook(LeaseLifecycle lifecycle) {
     HeldLease lease = groupRuntime(lifecycle).lease(lifecycle);
-    groupRuntime(lifecycle).stuck();
+    groupRuntime(lifecycle).stuck(lease);
     emergencyExecutor.execute(() -> stop(lease));
     log.error(
         lifecycle

@@ -303,13 +303,24 @@ final class GroupRuntime {
         unused -> health.onActivated(() -> live.stream().allMatch(HeldLease::hasEnded)));
   }
 
+  /**
+   * Calls the listener after the tasks have returned. A stuck task must not keep the listener's
+   * work running beside the successor's, but the stop is complete only when that task has returned
+   * too.
+   */
   private CompletionStage<?> onPassive(List<HeldLease> ended, List<Lease> toNotify, Cause cause)
       throws Exception {
     for (int i = 0; i < ended.size(); i++) { // an iterator would allocate
-      gate.awaitExit(ended.get(i));
+      gate.awaitExitUnlessStuck(ended.get(i));
       notifiedLeases.remove(ended.get(i));
     }
-    return toNotify.isEmpty() ? DONE : listener.onRevoked(toNotify, cause);
+    try {
+      return toNotify.isEmpty() ? DONE : listener.onRevoked(toNotify, cause);
+    } finally {
+      for (int i = 0; i < ended.size(); i++) {
+        gate.awaitExit(ended.get(i));
+      }
+    }
   }
 
   /**
@@ -407,8 +418,9 @@ final class GroupRuntime {
     return stuck && !isIdle();
   }
 
-  void stuck() {
+  void stuck(HeldLease lease) {
     stuck = true;
+    deferred.accept(() -> gate.markStuck(lease));
   }
 
   /** Interrupts the lease's tasks on another thread, and runs {@code ifAny} if there were any. */

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.Cause;
+import io.baton.agent.GroupHandle;
 import io.baton.agent.Lease;
 import io.baton.agent.Readiness;
 import io.baton.agent.ShardListener;
 import io.baton.agent.runtime.AgentRuntime;
 import java.io.IOException;
 import java.nio.channels.spi.AbstractInterruptibleChannel;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -71,6 +73,39 @@ final class IndependentStopsTest extends AgentWithCoordinator {
     coordinator.endSession();
 
     await().until(() -> stopping.get() == COUNT);
+  }
+
+  @Test
+  void aTaskThatIgnoresItsInterruptDoesNotKeepTheListenersWorkRunning() {
+    RecordingListener listener =
+        new RecordingListener() {
+          @Override
+          public void onPassive(Cause cause) {
+            stopping.incrementAndGet();
+          }
+        };
+    Agent agent = start(builder());
+    joinAndGrant(agent, "tenant", listener);
+    GroupHandle tenant = agent.group("tenant");
+    await().until(() -> tenant.owns(0));
+    CompletableFuture<Boolean> task =
+        CompletableFuture.supplyAsync(
+            () ->
+                tenant.runIfActive(
+                    lease -> {
+                      working.incrementAndGet();
+                      unblock.join();
+                    }));
+    await().until(() -> working.get() == 1);
+
+    coordinator.endSession();
+
+    await().until(() -> stopping.get() == 1);
+    CompletableFuture<Void> closed = agent.closeAsync(Duration.ofHours(1));
+    assertThat(task).isNotDone();
+    assertThat(closed).isNotDone();
+    unblock.complete(null);
+    await().until(closed::isDone);
   }
 
   @Test

@@ -400,7 +400,8 @@ public final class StreamState {
     sendNextKeepAlive(now, part, false);
   }
 
-  private void sendNextKeepAlive(long now, Map<String, MemberProgress> progress, boolean additional) {
+  private void sendNextKeepAlive(
+      long now, Map<String, MemberProgress> progress, boolean additional) {
     keepAliveNumber++;
     sendTimes.recordSend(keepAliveNumber, now, additional);
     window.onKeepAlive(keepAliveNumber, now);
@@ -427,8 +428,9 @@ public final class StreamState {
 
   /**
    * Handles an acknowledgement, and returns when its keepalive was sent, or {@link
-   * NanoTimes#DISTANT_PAST} if it renews nothing. That is so if the time is unknown, or if it confirms only
-   * additional keepalives: a renewal visits every group, which is too slow to do for each batch.
+   * NanoTimes#DISTANT_PAST} if it renews nothing. That is so if the time is unknown, or if it
+   * confirms only additional keepalives: a renewal visits every group, which is too slow to do for
+   * each batch.
    */
   public long onAck(long number, long now) {
     boolean renews = !sendTimes.areAdditional(acknowledgedNumber, number);
