@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Asks members for their role, at their HTTP port. Thread-safe, and never blocks. */
 final class RoleQuery {
-  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   enum Role {
     ACTIVE,

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -34,14 +35,20 @@ final class RoutableCheck {
   /** Requests need no authentication, so they share a result for this long. */
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
+  /**
+   * A balancer has a short timeout, so it gets the previous result while slow members are asked.
+   */
+  private static final long PATIENCE_MILLIS = 1_000;
+
   private final GroupWatch watch;
   private final ConnectionRouter router;
   private final BiFunction<String, String, CompletableFuture<Role>> roles;
   private final Function<Backend, CompletableFuture<Boolean>> connector;
   private final Duration holdTimeout;
   private final LongSupplier nanoClock;
-  private @Nullable CompletionStage<String> latest;
+  private @Nullable CompletableFuture<String> latest;
   private long latestNanos;
+  private String previous = "the members have not responded yet";
 
   /**
    * Creates a check.
@@ -67,11 +74,12 @@ final class RoutableCheck {
   /** Returns {@link ProbePort#OK}, or the reason why the proxy should get no clients. */
   synchronized CompletionStage<String> run() {
     long now = nanoClock.getAsLong();
-    if (latest == null || now - latestNanos >= INTERVAL.toNanos()) {
-      latest = check();
+    if (latest == null || (latest.isDone() && now - latestNanos >= INTERVAL.toNanos())) {
+      previous = latest == null ? previous : latest.exceptionally(Throwable::toString).join();
+      latest = check().toCompletableFuture();
       latestNanos = now;
     }
-    return latest;
+    return latest.copy().completeOnTimeout(previous, PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private CompletionStage<String> check() {

@@ -26,6 +26,7 @@ final class RoutableCheckTest {
 
   private final StubGroupWatch watch = new StubGroupWatch();
   private final Map<String, Role> roles = new HashMap<>();
+  private CompletableFuture<Boolean> responded = completedFuture(true);
   private long nowNanos;
   private boolean accepts;
   private int connects;
@@ -34,7 +35,7 @@ final class RoutableCheckTest {
       new RoutableCheck(
           watch,
           router,
-          (group, host) -> completedFuture(roles.getOrDefault(host, Role.UNKNOWN)),
+          (group, host) -> responded.thenApply(done -> roles.getOrDefault(host, Role.UNKNOWN)),
           backend -> connect(),
           Duration.ofSeconds(30),
           () -> nowNanos);
@@ -83,6 +84,16 @@ final class RoutableCheckTest {
   }
 
   @Test
+  void slowMembersNeitherDelayNorFailTheCheckAndTheirResponsesCount() {
+    assertThat(passesWith(Role.ACTIVE, Role.PASSIVE)).isTrue();
+    responded = new CompletableFuture<>();
+
+    assertThat(passesWith(Role.PASSIVE, Role.ACTIVE)).as("before they respond").isTrue();
+    responded.complete(true);
+    assertThat(passesAfter(1)).isFalse();
+  }
+
+  @Test
   void anUnreachableMemberFailsAfterTheHoldTimeoutAndRecoversWithoutClients() {
     watch.connected = true;
     router.onConnectFailed(ROUTE, "timed out");
@@ -109,7 +120,12 @@ final class RoutableCheckTest {
 
   private boolean passesAfter(int seconds) {
     nowNanos += TimeUnit.SECONDS.toNanos(seconds);
-    return check.run().toCompletableFuture().join().equals(ProbePort.OK);
+    return check
+        .run()
+        .toCompletableFuture()
+        .orTimeout(20, TimeUnit.SECONDS)
+        .join()
+        .equals(ProbePort.OK);
   }
 
   private static GroupMember member(String id) {
