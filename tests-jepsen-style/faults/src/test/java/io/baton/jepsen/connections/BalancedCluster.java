@@ -14,7 +14,6 @@ import io.baton.jepsen.server.Nginx;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.tls.Credentials;
-import io.baton.tls.HostPort;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,17 +55,13 @@ final class BalancedCluster {
     String text =
         Manual.block("operations/deployment.md", "One address for all coordinators", "haproxy")
             .replace("bind :7000", "bind :" + port(algorithm))
-            .replaceAll("\\b(baton|routable|running)(?=[ )\n])(?<!/routable)", "$1-" + algorithm)
-            .replace(" port 7001", "");
+            .replaceAll("\\b(baton|routable|running)(?=[ )\n])(?<!/routable)", "$1-" + algorithm);
     assertThat(text).contains("balance roundrobin");
     if (!algorithm.equals("backup")) {
       text = text.replaceFirst("balance roundrobin", "balance " + algorithm);
     }
     for (int i = 0; i < 3; i++) {
-      String server =
-          cluster.apiAddress(i)
-              + " port "
-              + HostPort.parse(cluster.advertisedHttpAddress(i)).port();
+      String server = cluster.apiAddress(i);
       String placeholder = "10.0.0." + (i + 1) + ":7000";
       String backup = algorithm.equals("backup") && i > 0 ? " backup" : "";
       text = text.replaceFirst(placeholder, server + backup).replace(placeholder, server);
@@ -85,6 +80,10 @@ final class BalancedCluster {
 
   List<Machine> otherThan(Machine coordinator) {
     return coordinators().stream().filter(other -> !other.equals(coordinator)).toList();
+  }
+
+  FaultRepair blockApiPort(Machine coordinator) {
+    return coordinator.drop("INPUT -p tcp --dport 7000");
   }
 
   /** Returns the coordinators that pass the manual's check. */

@@ -48,6 +48,8 @@ final class BalancerFaultsIT {
         cluster.assertCostsNoRole(name + ", is cut off from the balancer too", victim::isolate);
       }
       cluster.assertCostsNoRole(victim + " is frozen", victim::freeze);
+      cluster.assertCostsNoRole(
+          victim + " has a blocked API port", () -> cluster.blockApiPort(victim));
     }
   }
 

@@ -31,5 +31,8 @@ final class BalancerIT {
           victim + " is cut off from the others",
           () -> victim.partitionFrom(cluster.otherThan(victim)));
     }
+    Machine preferred = cluster.coordinators().get(0);
+    cluster.assertCostsNoRole(
+        "the API port of " + preferred + " is blocked", () -> cluster.blockApiPort(preferred));
   }
 }
