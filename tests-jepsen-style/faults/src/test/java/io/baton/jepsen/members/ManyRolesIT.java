@@ -1,5 +1,6 @@
 package io.baton.jepsen.members;
 
+import static io.baton.proto.v1.Cause.CAUSE_LEFT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,9 +12,9 @@ import io.baton.agent.RoleListener;
 import io.baton.jepsen.cluster.AdminClient;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.server.Nginx;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
+import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
@@ -29,6 +30,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,13 +75,14 @@ final class ManyRolesIT {
         "close() took %s, and all roles had moved after %s%n",
         closing, Duration.ofNanos(System.nanoTime() - start));
     assertThat(overlaps).isEmpty();
-    assertThat(sum(cluster, "baton_failovers_total")).as("failovers").isZero();
     assertThat(stopCauses).containsExactly(Cause.CLOSING);
-    await()
-        .atMost(TIMEOUT)
-        .pollInterval(Duration.ofSeconds(1))
-        .untilAsserted(
-            () -> assertThat(sum(cluster, "baton_planned_handovers_total")).isEqualTo(ROLES));
+    assertThat(
+            testbed.admin().events(0).stream()
+                .filter(event -> event.getType().equals("LEASE_GRANTED"))
+                .filter(event -> event.getMember().equals("second"))
+                .collect(Collectors.groupingBy(Event::getCause, Collectors.counting())))
+        .as("the causes of the moves in the history")
+        .isEqualTo(Map.of(CAUSE_LEFT, (long) ROLES));
   }
 
   private static void createGroups(LocalCluster cluster) throws Exception {
@@ -143,15 +146,5 @@ final class ManyRolesIT {
     await()
         .atMost(TIMEOUT)
         .until(() -> working.values().stream().filter(member::equals).count(), n -> n == ROLES);
-  }
-
-  /** Sums a counter over its labels and the coordinators, of which any may have led. */
-  private static long sum(LocalCluster cluster, String counter) {
-    return IntStream.range(0, cluster.size())
-        .mapToObj(i -> Nginx.get("http://" + cluster.httpAddress(i) + "/metrics").orElseThrow())
-        .flatMap(String::lines)
-        .filter(line -> line.startsWith(counter + "{"))
-        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-        .sum();
   }
 }
