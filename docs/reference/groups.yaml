@@ -16,7 +16,7 @@ min-active: 1               # Drains and other moves that can wait never leave f
 ttl: 5s                     # How long a member keeps its lease without renewing it, which determines the failover time
                             # after a crash. From 1s to the cluster's maximum.
 keepalive: 0s               # The renewal interval, from 100ms to a third of ttl. With 0s, active members renew every
-                            # fifth of ttl, and standbys every third.
+                            # fifth of ttl, but at least every 2s, and standbys every third of ttl.
 promote-deadline: 30s       # How long onActive may take before the slot goes to the next candidate.
 demote-deadline: 10s        # How long a planned handover waits for the holder to finish its work and stop. At most 24h,
                             # and independent of ttl.

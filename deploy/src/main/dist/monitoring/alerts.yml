@@ -9,7 +9,7 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "The cluster has no leader. Leases are expiring, and no new leases can be granted."
+          summary: "The cluster has no leader. Leases may expire, and no new leases can be granted."
           action: "Make sure that a majority of the coordinators are running and can reach each other. Run: baton status"
 
       - alert: BatonCoordinatorsMissing

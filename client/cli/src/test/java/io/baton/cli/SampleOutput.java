@@ -21,6 +21,7 @@ import io.baton.proto.v1.JobOutcome;
 import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.ListEventsResponse;
+import io.baton.proto.v1.ListGroupsResponse;
 import io.baton.proto.v1.ListJobsResponse;
 import io.baton.proto.v1.ListLeasesResponse;
 import io.baton.proto.v1.ListLocksResponse;
@@ -34,6 +35,7 @@ import io.baton.proto.v1.Replication;
 import io.baton.proto.v1.Role;
 import io.baton.proto.v1.RolloutState;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The sample output in the manual. The real CLI formats fixed responses, so a sample follows every
@@ -48,6 +50,14 @@ public final class SampleOutput {
   /** Returns a command line and its output, for the name in a page's {@code generated} marker. */
   public static String of(String name) {
     return switch (name) {
+      case "status-run" -> run("status web", pair(group(), "web").build());
+      case "status-check" -> checkWithoutStandby();
+      case "status-lost-coordinator" -> checkWithLostCoordinator();
+      case "status-replicas" -> statusOfReplicas();
+      case "groups" ->
+          run(
+              "groups",
+              ListGroupsResponse.newBuilder().addGroups(group().setName("payments")).build());
       case "describe" ->
           run("group describe pay", GetGroupResponse.newBuilder().setGroup(group()).build());
       case "explain" -> explainWithHolder();
@@ -61,6 +71,60 @@ public final class SampleOutput {
       case "locks" -> locks();
       default -> throw new IllegalArgumentException("there is no sample output " + name);
     };
+  }
+
+  private static String statusOfReplicas() {
+    Replica.Builder copy =
+        Replica.newBuilder()
+            .setLineage(EPOCH)
+            .setOffset(500)
+            .setLag(0)
+            .setPresent(true)
+            .setInSync(true);
+    Group.Builder group = group();
+    group.getSpecBuilder().setReplication(Replication.REPLICATION_SYNCHRONOUS);
+    group
+        .getReplicationBuilder()
+        .setMode(Replication.REPLICATION_SYNCHRONOUS)
+        .setLineage(EPOCH)
+        .setPrimary("db1")
+        .setOffset(500)
+        .addReplicas(copy.clone().setMember("db1"))
+        .addReplicas(copy.clone().setMember("db2").setFollowing(true));
+    return run("status db", pair(group, "db").build());
+  }
+
+  private static String checkWithoutStandby() {
+    GetStatusResponse.Builder status = pair(group(), "web");
+    status.getGroupsBuilder(0).setMembersReady(1);
+    status
+        .getMembersBuilder(1)
+        .setReadiness(Readiness.READINESS_UNHEALTHY)
+        .setReadinessDetail("check index: connection refused");
+    return run(10, "status --check", status.build());
+  }
+
+  private static String checkWithLostCoordinator() {
+    GetStatusResponse.Builder status = pair(group(), "web").setLeaderId("n2");
+    status.getCoordinatorsBuilder(0).setRaftRole("UNREACHABLE").setLastContactMillis(95_000);
+    status.getCoordinatorsBuilder(1).setRaftRole("LEADER").setLastContactMillis(0);
+    return run(10, "status --check", status.build());
+  }
+
+  /** Returns a healthy cluster with one group, whose members are its name with 1 and 2. */
+  private static GetStatusResponse.Builder pair(Group.Builder group, String name) {
+    group.setName(name).setMembersPresent(2).setMembersReady(2);
+    group.getLeasesBuilder(0).setGroup(name).setMember(name + 1);
+    return status(group, active(name + 1).setGroup(name), member(name + 2).setGroup(name))
+        .toBuilder()
+        .setClusterName("prod")
+        .setRevision(EPOCH + 12)
+        .setTerm(1)
+        .setSafeTtlMillis(3_500)
+        .setAllAgentsExtend(true)
+        .addCoordinators(Samples.coordinator("n1", "", "LEADER", 0))
+        .addCoordinators(Samples.coordinator("n2", "", "FOLLOWER", 90))
+        .addCoordinators(Samples.coordinator("n3", "", "FOLLOWER", 90));
   }
 
   private static String explainWithHolder() {
@@ -260,15 +324,36 @@ public final class SampleOutput {
   }
 
   private static String run(String arguments, Message... responses) {
+    return run(0, arguments, responses);
+  }
+
+  private static String run(int exitCode, String arguments, Message... responses) {
     try (FakeCoordinator coordinator = new FakeCoordinator()) {
       coordinator.electionMaxMillis = 600;
-      List.of(responses).forEach(coordinator::replies);
+      for (Message response : responses) {
+        coordinator.replies(withAddress(response, coordinator.address()));
+      }
       coordinator.replies(ListJobsResponse.getDefaultInstance()); // for the group's problems
       CommandRun run =
           CommandRun.of((arguments + " --timeout 1m -e " + coordinator.address()).split(" "));
       assertThat(run.err()).as(arguments).isEmpty();
-      assertThat(run.code()).as(arguments).isZero();
-      return "$ baton " + arguments + "\n" + run.out();
+      assertThat(run.code()).as(arguments).isEqualTo(exitCode);
+      return "$ baton " + arguments + "\n" + withHostNames(run.out(), coordinator.address());
     }
+  }
+
+  /** The CLI connects to every coordinator of a status, so they all get the fake's address. */
+  private static Message withAddress(Message response, String address) {
+    if (!(response instanceof GetStatusResponse status)) {
+      return response;
+    }
+    GetStatusResponse.Builder reachable = status.toBuilder();
+    reachable.getCoordinatorsBuilderList().forEach(each -> each.setApiAddress(address));
+    return reachable.build();
+  }
+
+  /** The names are as long as the address with its ephemeral port, so the columns stay aligned. */
+  private static String withHostNames(String output, String address) {
+    return output.replaceAll("(?m)^(n\\d)  " + Pattern.quote(address), "$1  $1.example:7000");
   }
 }
