@@ -208,8 +208,8 @@ final class PagesTest {
     try (FakeCoordinator coordinator = new FakeCoordinator()) {
       coordinator.replies(reply(words[0]));
       String[] arguments = Arrays.copyOf(words, words.length + 2);
-      arguments[words.length] = "--endpoints";
-      arguments[words.length + 1] = coordinator.address();
+      arguments[words.length] = "--endpoints=" + coordinator.address();
+      arguments[words.length + 1] = "--timeout=1m";
       CommandRun run = CommandRun.of(arguments);
       assertThat(run.code()).as(run.err()).isZero();
 
