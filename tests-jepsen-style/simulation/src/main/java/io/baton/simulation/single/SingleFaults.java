@@ -208,7 +208,7 @@ public final class SingleFaults {
         .expect(SUCCESSOR_WORKS, TTL + MARGIN, PLAIN.fromLevel(SIXTH));
     row("detour", "A healthy holder keeps its role through a follower that reaches a majority.")
         .inject("0s detour holder for 60s")
-        .expect(HOLDER_WORKS, 4 * TTL, PLAIN.fromLevel(FIFTH));
+        .expect(HOLDER_WORKS, 0, PLAIN.fromLevel(FIFTH));
     row("isolated-leader", "A leader that cannot commit steps down after an election timeout.")
         .inject("0s cut *>leader for 60s")
         .expect(LEADER_STEPS_DOWN, ELECTION_TIMEOUT + MARGIN, PLAIN);
