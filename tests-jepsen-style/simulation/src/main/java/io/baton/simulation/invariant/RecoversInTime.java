@@ -40,7 +40,7 @@ public final class RecoversInTime extends Invariant {
   /** Schedules the checks, and returns the time of the last one. */
   public long begin() {
     cluster.scheduler().at(faultAt - 1, this::beforeFault);
-    return faultAt + (fault.boundMillis() + SingleFault.WATCH_MILLIS) * SimScheduler.MILLI;
+    return faultAt + fault.endMillis() * SimScheduler.MILLI;
   }
 
   private void beforeFault() {

@@ -22,7 +22,10 @@ public record SingleFault(
   public static final long WARM_UP_MILLIS = 15_000;
 
   /** The result must last this long after the bound. */
-  public static final long WATCH_MILLIS = 8_000;
+  private static final long WATCH_MILLIS = 8_000;
+
+  /** Work that must never stop is watched for four TTLs, which outlasts a refused extension. */
+  private static final long UNINTERRUPTED_MILLIS = 20_000;
 
   private static final long MAX_OFFSET_MILLIS = 4_000;
 
@@ -45,6 +48,11 @@ public record SingleFault(
 
   public long startMillis(long seed) {
     return WARM_UP_MILLIS + new SplittableRandom(seed).nextLong(MAX_OFFSET_MILLIS);
+  }
+
+  /** Returns until when the result must last, counted from the first step. */
+  public long endMillis() {
+    return boundMillis == 0 ? UNINTERRUPTED_MILLIS : boundMillis + WATCH_MILLIS;
   }
 
   public SingleFault withBound(long millis) {
