@@ -23,6 +23,8 @@ demote-deadline: 10s        # How long a planned handover waits for the holder t
 on-demote-deadline: force   # The action to take when demote-deadline passes.
                             #   force: revoke the lease and interrupt the work.
                             #   abort: fail the handover, so that the holder keeps its role.
+max-silence: 0s             # How long work may give no sign of progress before its member is unhealthy, from 2s to 24h.
+                            # With 0s, only a deadlock makes it unhealthy. Not for groups with replication.
 
 # Failover.
 failover: automatic         # The reaction to a failure of the active member.

@@ -8,6 +8,7 @@ import io.baton.agent.internal.runtime.AgentSettings;
 import io.baton.agent.internal.runtime.GroupDefinition;
 import io.baton.agent.internal.runtime.GroupSettings;
 import io.baton.agent.internal.runtime.RunningAgent;
+import io.baton.agent.internal.settings.DurationVariable;
 import io.baton.agent.internal.settings.ExternalSwitch;
 import io.baton.agent.internal.settings.GroupDefaults;
 import io.baton.agent.internal.settings.RolloutSettings;
@@ -63,6 +64,7 @@ public final class AgentBuilder {
   private String zone = "";
   private @Nullable String rolloutId;
   private @Nullable Duration rolloutTrial;
+  private @Nullable Duration settleTime;
   private Duration margin = Duration.ZERO;
   private @Nullable Duration closeTimeout;
   private EmergencyHook emergencyHook = lease -> {};
@@ -441,6 +443,20 @@ public final class AgentBuilder {
     return rollout(id);
   }
 
+  /**
+   * Sets how long a task of {@link GroupHandle#runWhileActive} or {@link #runPerSlot(ActiveTask)}
+   * must run before its start counts as successful. The task begins at once, but a switchover or a
+   * drain waits this long. If the task fails earlier, the role returns to its former holder, and
+   * the operator's command fails.
+   *
+   * @param time at most one hour. The default is the environment variable {@code
+   *     BATON_SETTLE_TIME}, or else 5 s
+   */
+  public AgentBuilder settleTime(Duration time) {
+    settleTime = Objects.requireNonNull(time, "time");
+    return this;
+  }
+
   /** Calls {@link #peers(String, String)} with the same address to listen on and to advertise. */
   public AgentBuilder peers(String address) {
     return peers(address, address);
@@ -743,7 +759,13 @@ public final class AgentBuilder {
         forOneCommand
             ? RolloutSettings.NONE
             : RolloutSettings.resolve(rolloutId, rolloutTrial, System.getenv());
-    return new GroupDefaults(defaultMember, reportedHost, zone, peerAddress, rollout);
+    return new GroupDefaults(
+        defaultMember,
+        reportedHost,
+        zone,
+        peerAddress,
+        rollout,
+        DurationVariable.SETTLE_TIME.resolve(settleTime, System.getenv()));
   }
 
   private List<GroupSettings> groupSettings(GroupDefaults defaults) {

@@ -150,6 +150,11 @@ public final class TestGroup {
     return with(GroupSetting.STALL_TIMEOUT, time.toMillis());
   }
 
+  /** Returns a copy with {@code max-silence}: how long work may give no sign of progress. */
+  public TestGroup maxSilence(Duration time) {
+    return with(GroupSetting.MAX_SILENCE, time.toMillis());
+  }
+
   private TestGroup replication(long mode) {
     return with(GroupSetting.REPLICATION, mode)
         .with(GroupSetting.POSITION_WAIT, TTL.toMillis())

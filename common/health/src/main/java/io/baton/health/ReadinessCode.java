@@ -30,7 +30,18 @@ public enum ReadinessCode {
   /** The supervised command failed at once each time the member last started it. */
   COMMAND_BROKEN("command-broken"),
   /** A unit runs on a standby, or its stop commands have not completed. */
-  UNIT_NOT_STOPPED("unit-not-stopped");
+  UNIT_NOT_STOPPED("unit-not-stopped"),
+  /**
+   * Work is in a deadlock, or has not stopped although its grant has expired. The member is
+   * UNHEALTHY if that is the work under its role, and not just a slot's, a lock's or a job's.
+   */
+  STUCK("stuck"),
+  /**
+   * Work gives no sign of progress. The member is UNHEALTHY once {@code max-silence} has passed.
+   */
+  STALLED("stalled"),
+  /** The group has a {@code max-silence}, but the member cannot see the progress of its work. */
+  UNWATCHED("unwatched");
 
   private final String value;
 

@@ -21,6 +21,7 @@ public enum GroupKey {
   PROMOTE_DEADLINE(Section.GROUP, "promote_millis", Unit.DURATION),
   DEMOTE_DEADLINE(Section.GROUP, "demote_millis", Unit.DURATION),
   ON_DEMOTE_DEADLINE(Section.GROUP, "on_demote_deadline", Unit.WORD, 3, 1),
+  MAX_SILENCE(Section.GROUP, "max_silence_millis", Unit.DURATION, 6, 0),
   FAILOVER(Section.GROUP, "failover.kind", Unit.WORD),
   DISCONNECT_GRACE(Section.GROUP, "failover.disconnect_grace_millis", Unit.DURATION),
   LOCK_DELAY(Section.GROUP, "failover.lock_delay_millis", Unit.DURATION),

@@ -220,6 +220,7 @@ public final class RollingUpgrades {
           && !REPLICATION_SETTINGS.contains(setting)
           && setting != GroupSetting.CROSS_ZONE_FAILOVER
           && setting != GroupSetting.LOCK_DELAY_SCOPE
+          && setting != GroupSetting.MAX_SILENCE
           && setting.appliesTo(spec.mode())
           && (setting == GroupSetting.SPREAD || random.nextBoolean())) {
         chosen.put(setting, randomValue(setting));

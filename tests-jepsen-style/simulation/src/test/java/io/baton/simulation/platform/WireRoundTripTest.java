@@ -190,7 +190,7 @@ final class WireRoundTripTest {
             2,
             "g",
             3,
-            new ToAgent.Timing(4, 5, 6, 7),
+            new ToAgent.Timing(4, 5, 6, 7, 8),
             FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE,
             new ToAgent.PeerLists(PeerList.NONE, PEERS, true),
             List.of(
@@ -211,7 +211,7 @@ final class WireRoundTripTest {
             2,
             "g",
             3,
-            new InboundMessage.Timing(4, 5, 6, 7),
+            new InboundMessage.Timing(4, 5, 6, 7, 8),
             CoordinatorLossPolicy.HOLD_IF_PEERS_AGREE,
             new InboundMessage.Peers(
                 io.baton.agent.internal.protocol.agreement.OfferedPeers.NONE, DECODED_PEERS, true),
@@ -239,7 +239,7 @@ final class WireRoundTripTest {
             2,
             "g",
             3,
-            new ToAgent.Timing(4, 5, 6, 7),
+            new ToAgent.Timing(4, 5, 6, 7, 8),
             FailoverPolicy.CoordinatorLoss.STOP,
             ToAgent.PeerLists.NONE,
             List.of(),

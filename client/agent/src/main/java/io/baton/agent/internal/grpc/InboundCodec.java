@@ -135,7 +135,8 @@ public final class InboundCodec {
             assignment.getTtlMillis(),
             assignment.getKeepaliveMillis(),
             assignment.getPromoteMillis(),
-            assignment.getDemoteMillis()),
+            assignment.getDemoteMillis(),
+            assignment.getMaxSilenceMillis()),
         lossPolicy(assignment.getOnCoordinatorLoss()),
         new InboundMessage.Peers(
             peers(assignment.getPeers().getAcknowledged()),

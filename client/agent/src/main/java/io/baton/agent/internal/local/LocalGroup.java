@@ -103,7 +103,7 @@ final class LocalGroup {
         REVISION,
         member.group(),
         JOIN_REVISION,
-        new InboundMessage.Timing(TTL_MILLIS, 0, PROMOTE_MILLIS, DEMOTE_MILLIS),
+        new InboundMessage.Timing(TTL_MILLIS, 0, PROMOTE_MILLIS, DEMOTE_MILLIS, 0),
         CoordinatorLossPolicy.STOP,
         InboundMessage.Peers.NONE,
         holders.values().stream()

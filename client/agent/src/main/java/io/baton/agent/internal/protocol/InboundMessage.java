@@ -120,8 +120,14 @@ public sealed interface InboundMessage {
    * The durations in a group's spec.
    *
    * @param keepaliveMillis the keepalive interval, or 0 if the group does not set one
+   * @param maxSilenceMillis how long work may give no sign of progress, or 0 for no limit
    */
-  record Timing(long ttlMillis, long keepaliveMillis, long promoteMillis, long demoteMillis) {}
+  record Timing(
+      long ttlMillis,
+      long keepaliveMillis,
+      long promoteMillis,
+      long demoteMillis,
+      long maxSilenceMillis) {}
 
   /**
    * The peers on whose promises an active member may rely while no coordinator confirms its lease.

@@ -109,6 +109,7 @@ public record AgentSettings(
             null,
             null,
             RoleRequirement.NONE,
+            Duration.ZERO,
             Duration.ZERO);
     return new AgentSettings(
         List.of(endpoint),

@@ -241,6 +241,7 @@ public final class GroupDefinition implements GroupBuilder {
                 && GroupSpecCodec.declaresActivePassive(createGroup)
                 && ExternalSwitch.ENFORCE_MODE.isOn(),
             slotTask == null ? roleWork : () -> true),
-        rollout.trial());
+        rollout.trial(),
+        defaults.settleTime());
   }
 }

@@ -37,7 +37,8 @@ public record GroupSettings(
     @Nullable ReplicatedService replicatedService,
     @Nullable Map<String, String> createGroup,
     RoleRequirement role,
-    Duration rolloutTrial) {
+    Duration rolloutTrial,
+    Duration settleTime) {
 
   public GroupSettings {
     metadata = Map.copyOf(metadata);

@@ -107,7 +107,7 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
         1,
         GROUP,
         1,
-        new InboundMessage.Timing(TTL_MILLIS, 0, TTL_MILLIS, TTL_MILLIS),
+        new InboundMessage.Timing(TTL_MILLIS, 0, TTL_MILLIS, TTL_MILLIS, 0),
         CoordinatorLossPolicy.STOP,
         InboundMessage.Peers.NONE,
         List.of(new InboundMessage.AssignedLease(0, 1, null, release)),

@@ -44,6 +44,11 @@ public final class Takeover {
     engine.drive((core, now) -> core.confirmAfter(now, group, nanos));
   }
 
+  /** Returns how long a start without a confirmation of its own must last to have worked. */
+  public Duration settleTime() {
+    return engine.runtime().settings().settleTime();
+  }
+
   /** Records a start or restart of the work. The time until a confirmation counts anew. */
   public void onStart() {
     crashLoop.onStart();

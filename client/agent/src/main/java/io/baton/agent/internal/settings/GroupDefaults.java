@@ -1,18 +1,25 @@
 package io.baton.agent.internal.settings;
 
+import java.time.Duration;
+
 /**
  * The settings that an agent applies to each of its groups.
  *
  * @param member the member id in a group that names none, or an empty string
  */
 public record GroupDefaults(
-    String member, String host, String zone, String peerAddress, RolloutSettings rollout) {
+    String member,
+    String host,
+    String zone,
+    String peerAddress,
+    RolloutSettings rollout,
+    Duration settleTime) {
   /** Returns the defaults of an agent that reports nothing but its member id. */
   public static GroupDefaults of(String member) {
-    return new GroupDefaults(member, "", "", "", RolloutSettings.NONE);
+    return new GroupDefaults(member, "", "", "", RolloutSettings.NONE, Duration.ZERO);
   }
 
   public GroupDefaults withMember(String id) {
-    return new GroupDefaults(id, host, zone, peerAddress, rollout);
+    return new GroupDefaults(id, host, zone, peerAddress, rollout, settleTime);
   }
 }

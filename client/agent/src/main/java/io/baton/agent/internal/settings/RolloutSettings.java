@@ -1,8 +1,6 @@
 package io.baton.agent.internal.settings;
 
 import io.baton.agent.InvalidSettingException;
-import io.baton.agent.internal.protocol.takeover.StartConfirmation;
-import io.baton.files.Quantities;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,12 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record RolloutSettings(String id, Duration trial) {
   public static final RolloutSettings NONE =
-      new RolloutSettings("", Duration.ofNanos(StartConfirmation.DEFAULT_TRIAL_NANOS));
+      new RolloutSettings("", DurationVariable.ROLLOUT_TRIAL.defaultValue());
 
   private static final String ID_VARIABLE = "BATON_ROLLOUT";
-  private static final String TRIAL_VARIABLE = "BATON_ROLLOUT_TRIAL";
   private static final int MAX_ID_CHARS = 128;
-  private static final Duration MAX_TRIAL = Duration.ofHours(1);
 
   /** Takes each value that is null from the environment, where an empty variable is unset. */
   public static RolloutSettings resolve(
@@ -30,9 +26,7 @@ public record RolloutSettings(String id, Duration trial) {
     }
     return new RolloutSettings(
         id == null ? validId(inherited, ID_VARIABLE) : validId(id, "the ID"),
-        trial == null
-            ? parseTrial(environment.getOrDefault(TRIAL_VARIABLE, ""))
-            : validTrial(trial, "the trial time"));
+        DurationVariable.ROLLOUT_TRIAL.resolve(trial, environment));
   }
 
   private static String validId(String id, String source) {
@@ -50,23 +44,5 @@ public record RolloutSettings(String id, Duration trial) {
               .formatted(source, id));
     }
     return id;
-  }
-
-  private static Duration parseTrial(String text) {
-    Duration trial;
-    try {
-      trial = text.isEmpty() ? NONE.trial : Quantities.duration(text);
-    } catch (IllegalArgumentException e) {
-      throw new InvalidSettingException("rolloutTrial", TRIAL_VARIABLE + ": " + e.getMessage());
-    }
-    return validTrial(trial, TRIAL_VARIABLE);
-  }
-
-  private static Duration validTrial(Duration trial, String source) {
-    if (trial.isNegative() || trial.compareTo(MAX_TRIAL) > 0) {
-      throw new InvalidSettingException(
-          "rolloutTrial", "%s %s is out of range; use 0 to 1h".formatted(source, trial));
-    }
-    return trial;
   }
 }

@@ -329,7 +329,7 @@ class AgentCorePropertiesTest {
           revision,
           GROUP,
           joinRevision,
-          new InboundMessage.Timing(ttl, 0, 4_000, 2_000),
+          new InboundMessage.Timing(ttl, 0, 4_000, 2_000, 0),
           CoordinatorLossPolicy.STOP,
           InboundMessage.Peers.NONE,
           List.copyOf(assignedLeases),

@@ -76,7 +76,7 @@ final class ReplicaReportingTest {
             1,
             "db",
             1,
-            new InboundMessage.Timing(0, 0, 0, 0),
+            new InboundMessage.Timing(0, 0, 0, 0, 0),
             null,
             null,
             List.of(),

@@ -91,6 +91,7 @@ class AgentEngineTest {
             null,
             null,
             RoleRequirement.NONE,
+            Duration.ZERO,
             Duration.ZERO);
     return new AgentSettings(
         List.of("nowhere:1"),

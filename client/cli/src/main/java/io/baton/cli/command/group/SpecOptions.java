@@ -43,6 +43,13 @@ public final class SpecOptions {
   OnDemoteDeadline onDemoteDeadline = OnDemoteDeadline.ON_DEMOTE_DEADLINE_UNSPECIFIED;
 
   @Option(
+      names = "--max-silence",
+      paramLabel = "DURATION",
+      converter = MaxSilenceConverter.class,
+      description = "How long work may show no progress before it has failed; 0s for no limit.")
+  @Nullable Long maxSilenceMillis;
+
+  @Option(
       names = "--cross-zone-failover",
       paramLabel = "MODE",
       converter = CrossZoneConverter.class,
@@ -137,6 +144,14 @@ public final class SpecOptions {
     @Override
     public Long convert(String text) {
       return parse(GroupKey.STALL_TIMEOUT, text).getStallTimeoutMillis();
+    }
+  }
+
+  /** Accepts the same durations as a group file, which include 0s. */
+  static final class MaxSilenceConverter implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      return parse(GroupKey.MAX_SILENCE, text).getMaxSilenceMillis();
     }
   }
 
@@ -240,6 +255,9 @@ public final class SpecOptions {
     }
     if (deadlines != Deadlines.DEADLINES_UNSPECIFIED) {
       spec.setDeadlines(deadlines);
+    }
+    if (maxSilenceMillis != null) {
+      spec.setMaxSilenceMillis(maxSilenceMillis);
     }
     if (stallTimeoutMillis != null) {
       spec.setStallTimeoutMillis(stallTimeoutMillis);

@@ -22,6 +22,7 @@ import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.replica.HolderActivity;
 import io.baton.coordinator.state.spec.Feature;
+import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,7 +131,11 @@ final class AssignmentBuilder {
         groupName,
         joinRevision,
         new ToAgent.Timing(
-            spec.ttlMillis(), spec.keepaliveMillis(), spec.promoteMillis(), spec.demoteMillis()),
+            spec.ttlMillis(),
+            spec.keepaliveMillis(),
+            spec.promoteMillis(),
+            spec.demoteMillis(),
+            spec.setting(GroupSetting.MAX_SILENCE)),
         spec.failover().onCoordinatorLoss(),
         peers(state.agreement(groupName), group, sessionId),
         orders,

@@ -103,8 +103,14 @@ public sealed interface ToAgent {
    * The durations in a group's spec.
    *
    * @param keepaliveMillis the keepalive interval, or 0 if the group does not set one
+   * @param maxSilenceMillis how long work may give no sign of progress, or 0 for no limit
    */
-  record Timing(long ttlMillis, long keepaliveMillis, long promoteMillis, long demoteMillis) {}
+  record Timing(
+      long ttlMillis,
+      long keepaliveMillis,
+      long promoteMillis,
+      long demoteMillis,
+      long maxSilenceMillis) {}
 
   /**
    * What a member needs to know about its group's replicated data.

@@ -87,7 +87,10 @@ public enum GroupSetting {
       GroupKey.STALL_TIMEOUT,
       0,
       StateLimits.MAX_POLICY_MILLIS,
-      EnumSet.of(GroupMode.ACTIVE_PASSIVE));
+      EnumSet.of(GroupMode.ACTIVE_PASSIVE)),
+  /** How long work may give no sign of progress before it has failed, or 0 for no limit. */
+  MAX_SILENCE(
+      GroupKey.MAX_SILENCE, 0, StateLimits.MAX_POLICY_MILLIS, EnumSet.allOf(GroupMode.class));
 
   private final GroupKey key;
   private final long minValue;

@@ -3,6 +3,7 @@ package io.baton.coordinator.state.spec;
 import io.baton.coordinator.state.command.Outcome.Rejected;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the policy fields of a group spec, individually and in combination. */
@@ -48,7 +49,20 @@ public final class SpecValidation {
         .map(each -> each.getKey().validateValue(each.getValue(), spec.mode(), clusterLevel))
         .filter(Objects::nonNull)
         .findFirst()
+        .or(() -> Optional.ofNullable(maxSilence(spec)))
         .orElse(inSyncLimits(spec));
+  }
+
+  /** Members sample their work once per second, so a shorter limit would stop healthy work. */
+  private static @Nullable Rejected maxSilence(GroupSpec spec) {
+    String field = "spec.max_silence_millis";
+    long millis = spec.setting(GroupSetting.MAX_SILENCE);
+    if (millis == 0) {
+      return null;
+    }
+    return ReplicationMode.of(spec) == ReplicationMode.NONE
+        ? range(field, millis, 2_000, StateLimits.MAX_POLICY_MILLIS)
+        : InputValidation.invalid(field, "does not apply with replication; use stall-timeout");
   }
 
   private static @Nullable Rejected inSyncLimits(GroupSpec spec) {

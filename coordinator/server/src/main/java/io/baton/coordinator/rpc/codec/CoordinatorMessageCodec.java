@@ -133,6 +133,7 @@ public final class CoordinatorMessageCodec {
             .setTtlMillis(timing.ttlMillis())
             .setPromoteMillis(timing.promoteMillis())
             .setDemoteMillis(timing.demoteMillis())
+            .setMaxSilenceMillis(timing.maxSilenceMillis())
             .setAcceptsReleasing(assignment.acceptsReleasing())
             .addAllRequestedJobs(assignment.requestedJobs())
             .setOnCoordinatorLoss(WireEnums.loss(assignment.onCoordinatorLoss()))

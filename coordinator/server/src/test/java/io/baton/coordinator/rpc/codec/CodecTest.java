@@ -180,7 +180,7 @@ class CodecTest {
             8,
             "g",
             3,
-            new ToAgent.Timing(5_000, 900, 10, 20),
+            new ToAgent.Timing(5_000, 900, 10, 20, 30),
             FailoverPolicy.CoordinatorLoss.HOLD_IF_FENCED,
             new ToAgent.PeerLists(
                 PeerList.NONE, new PeerList(6, List.of(new Peer("n", "i", "", "h:1"))), true),

@@ -10,6 +10,7 @@ import java.util.TreeMap;
  */
 public final class StartConfirmation {
   public static final long DEFAULT_TRIAL_NANOS = 10_000_000_000L;
+  public static final long DEFAULT_SETTLE_NANOS = 5_000_000_000L;
 
   private static final long NEVER = Long.MAX_VALUE;
 
