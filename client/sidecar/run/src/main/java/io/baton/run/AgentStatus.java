@@ -8,11 +8,14 @@ import io.baton.agent.internal.runtime.Takeover;
 import io.baton.agent.internal.runtime.Vacancies;
 import io.baton.health.MemberWarning;
 import io.baton.run.address.AddressKeeper;
+import io.baton.run.stuck.Verdict;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,7 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   private final Consumer<String> log;
   private final Runnable onFinished;
   private final Map<MemberWarning, String> warnings = new EnumMap<>(MemberWarning.class);
+  private final Map<String, Verdict> verdicts = new TreeMap<>();
   private @Nullable Agent agent;
   private volatile @Nullable TakeoverReporter takeover;
   private volatile String defect = "";
@@ -161,6 +165,25 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   }
 
   @Override
+  public synchronized void setVerdict(String source, Verdict verdict) {
+    if (!verdict.equals(verdicts.put(source, verdict))) {
+      publish();
+    }
+  }
+
+  @Override
+  public synchronized void clearVerdict(String source) {
+    if (verdicts.remove(source) != null) {
+      publish();
+    }
+  }
+
+  /** Returns the verdict that makes the member UNHEALTHY, if there is one. */
+  synchronized Optional<Verdict> hang() {
+    return verdicts.values().stream().filter(Verdict::unhealthy).findFirst();
+  }
+
+  @Override
   public void syncing(String why) {
     report(Readiness.SYNCING, why);
   }
@@ -213,7 +236,10 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
         .set(
             TakeoverReporter.Reason.START_FAILED,
             warnings.getOrDefault(MemberWarning.COMMAND_BROKEN, ""));
-    if (withheld) {
+    Optional<Verdict> hang = hang();
+    if (hang.isPresent()) {
+      agent().group(group).setReadiness(Readiness.UNHEALTHY, hang.get().detail());
+    } else if (withheld) {
       agent().group(group).setReadiness(Readiness.SYNCING, "checking that the group suits --ip");
     } else if (!programProblem.isEmpty()) {
       agent().group(group).setReadiness(Readiness.UNHEALTHY, programProblem);
@@ -225,12 +251,18 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
     }
   }
 
+  /** Stuck work outranks a warning, which outranks a note. */
   private synchronized String detail() {
+    Optional<Verdict> verdict = verdicts.values().stream().min(Comparator.comparing(Verdict::code));
+    if (readiness != Readiness.UNHEALTHY && verdict.filter(Verdict::isWarning).isPresent()) {
+      return verdict.get().detail();
+    }
     return readiness != Readiness.READY || !reason.isEmpty()
         ? reason
         : warnings.entrySet().stream()
             .map(warning -> warning.getKey().detail(warning.getValue()))
             .findFirst()
+            .or(() -> verdict.map(Verdict::detail))
             .orElse("");
   }
 

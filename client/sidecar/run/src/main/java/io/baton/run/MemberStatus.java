@@ -1,6 +1,7 @@
 package io.baton.run;
 
 import io.baton.health.MemberWarning;
+import io.baton.run.stuck.Verdict;
 import java.time.Duration;
 
 /** Reports the command's state to the cluster and to the log. Thread-safe. */
@@ -21,6 +22,16 @@ public interface MemberStatus {
   void warn(MemberWarning warning, String explanation);
 
   void clearWarning(MemberWarning warning);
+
+  /**
+   * Reports a verdict on the work until {@link #clearVerdict}, in place of the same source's
+   * earlier one. It outlasts leases. The source logs the full evidence itself.
+   *
+   * @param source names the watcher, such as {@code command}
+   */
+  void setVerdict(String source, Verdict verdict);
+
+  void clearVerdict(String source);
 
   /** Reports that the member cannot take a lease yet. */
   void syncing(String reason);

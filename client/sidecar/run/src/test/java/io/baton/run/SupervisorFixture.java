@@ -7,6 +7,7 @@ import io.baton.run.guard.Containment;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.ScriptDirectory;
 import io.baton.run.os.Signal;
+import io.baton.run.stuck.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,7 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
   final List<String> failures = new CopyOnWriteArrayList<>();
   final List<String> log = new CopyOnWriteArrayList<>();
   final Map<MemberWarning, String> warnings = new ConcurrentHashMap<>();
+  final Map<String, Verdict> verdicts = new ConcurrentHashMap<>();
   volatile Duration leaseRemaining = Duration.ofHours(1);
   volatile Duration demoteDeadline = Duration.ofMinutes(1);
   volatile boolean ready;
@@ -100,6 +102,16 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
   @Override
   public void clearWarning(MemberWarning warning) {
     warnings.remove(warning);
+  }
+
+  @Override
+  public void setVerdict(String source, Verdict verdict) {
+    verdicts.put(source, verdict);
+  }
+
+  @Override
+  public void clearVerdict(String source) {
+    verdicts.remove(source);
   }
 
   @Override
