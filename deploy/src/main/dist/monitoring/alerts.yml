@@ -12,6 +12,14 @@ groups:
           summary: "The cluster has no leader. Leases may expire, and no new leases can be granted."
           action: "Make sure that a majority of the coordinators are running and can reach each other. Run: baton status"
 
+      - alert: BatonCannotDecide
+        expr: max by (cluster) (baton_problems{code="cannot-decide"})
+        for: 15s
+        labels: {severity: critical}
+        annotations:
+          summary: "Too few coordinators can write to their disks, so no failover can happen."
+          action: "Repair the disks that baton status --check names. Do not restart a majority of the coordinators, which ends all extensions."
+
       - alert: BatonCoordinatorsMissing
         # A target that leaves service discovery has no "up" series, so compare with the clusters of the last day.
         expr: |
@@ -126,9 +134,9 @@ groups:
         expr: |
           max by (cluster, code, group, subject) (baton_problems{
             severity!="note",
-            code!~"no-active|slots-unfilled|no-standby|flapping|cross-zone-wait|manual-failover|job-.*",
+            code!~"no-active|not-working|slots-unfilled|no-standby|flapping|cross-zone-wait|manual-failover|job-.*",
             code!~"no-standby-in-sync|not-following|writes-blocked|replay-stopped|service-warning|log-retained|restart-needed",
-            code!~"no-leader|no-quorum|coordinator-(down|behind|diverged)|state-mismatch",
+            code!~"no-leader|no-quorum|cannot-decide|coordinator-(down|behind|diverged)|state-mismatch",
             code!~"disk-(full|slow)|backup-overdue|certificate-ending",
             code!~"paused|group-paused|group-setting|.*-drained|drain-queued|handover-pending"})
         for: 5m
@@ -147,12 +155,12 @@ groups:
 
       - alert: BatonGroupWithoutActive
         expr: |
-          max by (cluster, group) (baton_problems{code="no-active"})
+          max by (cluster, group) (baton_problems{code=~"no-active|not-working"})
           unless on (cluster, group) baton_group_paused == 1
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "Group {{ $labels.group }} has no active member."
+          summary: "Group {{ $labels.group }} has no active member that works."
           action: "Find the reason with: baton explain {{ $labels.group }}"
 
       - alert: BatonSlotsWithoutActive

@@ -17,6 +17,7 @@ import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupReplication;
 import io.baton.proto.v1.HeldBack;
+import io.baton.proto.v1.HolderFault;
 import io.baton.proto.v1.JobOutcome;
 import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.Lease;
@@ -52,6 +53,7 @@ public final class SampleOutput {
     return switch (name) {
       case "status-run" -> run("status web", pair(group(), "web").build());
       case "status-check" -> checkWithoutStandby();
+      case "status-stuck" -> statusWithHungHolder();
       case "status-lost-coordinator" -> checkWithLostCoordinator();
       case "status-replicas" -> statusOfReplicas();
       case "groups" ->
@@ -102,6 +104,23 @@ public final class SampleOutput {
         .setReadiness(Readiness.READINESS_UNHEALTHY)
         .setReadinessDetail("check index: connection refused");
     return run(10, "status --check", status.build());
+  }
+
+  private static String statusWithHungHolder() {
+    GetStatusResponse.Builder status = pair(group(), "web");
+    status.removeMembers(1);
+    status
+        .getGroupsBuilder(0)
+        .setMembersPresent(1)
+        .setMembersReady(0)
+        .getLeasesBuilder(0)
+        .setFault(HolderFault.HOLDER_FAULT_HANGS);
+    status
+        .getMembersBuilder(0)
+        .setReadiness(Readiness.READINESS_UNHEALTHY)
+        .setReadinessDetail(
+            "stuck: deadlock at Ledger.post(Ledger.java:41), Worker.run(Worker.java:18)");
+    return run(11, "status --check", status.build());
   }
 
   private static String checkWithLostCoordinator() {

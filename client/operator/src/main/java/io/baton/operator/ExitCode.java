@@ -32,7 +32,7 @@ public enum ExitCode {
    */
   WARNING(10),
   /**
-   * A health check found that a group has no active member or blocks writes, or that the cluster
+   * A health check found that a group has no working member or blocks writes, or that the cluster
    * cannot make decisions.
    */
   DOWN(11),

@@ -3,6 +3,7 @@ package io.baton.health;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.HeldBack;
+import io.baton.proto.v1.HolderFault;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.MemberPreference;
@@ -37,6 +38,32 @@ public final class GroupHealth {
         && activeLeases(group).isEmpty();
   }
 
+  /**
+   * Returns whether the group has active members, but each of them is known not to do the work.
+   * Together with {@link #isDown}, this is the answer to whether nobody works.
+   */
+  public static boolean isNotWorking(Group group) {
+    List<Lease> active = activeLeases(group);
+    return !group.getDeleting()
+        && !active.isEmpty()
+        && active.stream().allMatch(GroupHealth::hasFault);
+  }
+
+  /** Returns whether the holder has started, but is known not to do the work. */
+  public static boolean hasFault(Lease lease) {
+    return lease.getFault() != HolderFault.HOLDER_FAULT_UNSPECIFIED;
+  }
+
+  /** Describes the holder's fault in words that follow its name, or returns an empty string. */
+  public static String describeFault(Lease lease) {
+    return switch (lease.getFault()) {
+      case HOLDER_FAULT_UNSPECIFIED -> "";
+      case HOLDER_FAULT_HANGS -> "hangs";
+      case HOLDER_FAULT_KEEPS_FAILING -> "is starting again after a failed start";
+      case UNRECOGNIZED -> "does not work";
+    };
+  }
+
   /** Explains why a group is down, for a group in which no holder is starting. */
   public static String downReason(Group group) {
     if (group.getMembersPresent() == 0) {
@@ -44,6 +71,10 @@ public final class GroupHealth {
           + (group.getVacanciesCount() == 0
               ? ""
               : "; the last holder was " + describeLoss(group.getVacancies(0).getHandover()));
+    }
+    if (isNotWorking(group)) {
+      Lease lease = activeLeases(group).get(0);
+      return lease.getMember() + " " + describeFault(lease);
     }
     if (group.getLeasesCount() > 0) {
       return "a handover is in progress";
@@ -73,9 +104,15 @@ public final class GroupHealth {
     return group.getLeasesList().stream().filter(Lease::getStarted).toList();
   }
 
-  /** Returns whether the holder's start has succeeded, and the lease is not revoked. */
+  /**
+   * Returns whether the holder's start has succeeded, it has no fault, and the lease is not
+   * revoked.
+   */
   public static boolean isWorking(Lease lease) {
-    return lease.getStarted() && !lease.getUnconfirmed() && lease.getRevokedAtRevision() == 0;
+    return lease.getStarted()
+        && !lease.getUnconfirmed()
+        && !hasFault(lease)
+        && lease.getRevokedAtRevision() == 0;
   }
 
   /** Returns the unrevoked leases whose holder has not started yet. */

@@ -140,13 +140,17 @@ public final class ClusterStatusText {
     }
     ActiveSummary actives = ActiveSummary.of(status, group);
     if (actives.expectedHolders() > 1) {
-      line.append("   ").append(actives.count()).append(" active");
+      line.append("   ").append(actives.count());
+      line.append(GroupHealth.isNotWorking(group) ? " held, none working" : " active");
     }
     if (group.getLeasesCount() > MAX_LEASES) {
       return line.append("   ").append(actives.names()).toString().stripTrailing();
     }
     for (Lease lease : group.getLeasesList()) {
-      line.append(lease.getStarted() ? "   active " : "   granted to ").append(lease.getMember());
+      line.append(
+              lease.getStarted() && !GroupHealth.hasFault(lease) ? "   active " : "   granted to ")
+          .append(lease.getMember())
+          .append(GroupHealth.hasFault(lease) ? " (not working)" : "");
       line.append("   epoch ").append(lease.getEpoch());
       line.append("   since ").append(TimeFormats.instant(lease.getGrantedAtMillis()));
       if (!LeaseText.state(lease).equals("ACTIVE")) {

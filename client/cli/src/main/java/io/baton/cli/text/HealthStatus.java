@@ -13,7 +13,7 @@ public enum HealthStatus {
   OK,
   /** A member is active, but something needs attention. */
   WARNING,
-  /** No member is active, a primary's writes are blocked, or the cluster has no quorum. */
+  /** No member works, a primary's writes are blocked, or the cluster cannot make decisions. */
   DOWN,
   /** The group is being deleted. */
   DELETING,

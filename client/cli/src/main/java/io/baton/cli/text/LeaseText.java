@@ -35,6 +35,9 @@ final class LeaseText {
           + "); "
           + ReleaseDescriptions.deadline(release);
     }
+    if (GroupHealth.hasFault(lease)) {
+      return "its holder " + GroupHealth.describeFault(lease);
+    }
     if (lease.getUnconfirmed()) {
       return "its start is not confirmed yet";
     }

@@ -58,6 +58,9 @@ public final class ListTables {
     if (group.getDeleting()) {
       return "being deleted";
     }
+    if (GroupHealth.isNotWorking(group)) {
+      return "no member works: " + GroupHealth.downReason(group);
+    }
     return group.getWarningsCount() == 0
         ? ""
         : "has warnings: baton group describe " + group.getName();

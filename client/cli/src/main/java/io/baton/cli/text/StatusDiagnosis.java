@@ -4,6 +4,7 @@ import io.baton.health.problem.Problem;
 import io.baton.health.problem.ProblemCode;
 import io.baton.health.problem.ProblemFacts;
 import io.baton.health.problem.Problems;
+import io.baton.health.problem.Remedy;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -42,6 +43,36 @@ public record StatusDiagnosis(ProblemFacts facts, Problems problems) {
   /** Returns a diagnosis in which the problems of these codes do not affect the health. */
   public StatusDiagnosis ignoring(List<ProblemCode> codes) {
     return new StatusDiagnosis(facts, problems.withNotes(codes));
+  }
+
+  /**
+   * Returns the diagnosis of a local status that was read because a linearizable read timed out.
+   * That shows that the cluster cannot decide, even if no coordinator knows why.
+   */
+  public StatusDiagnosis afterTimeout() {
+    if (!inabilityToDecide().isEmpty()) {
+      return this;
+    }
+    Problem timeout =
+        Problem.of(
+            ProblemCode.CANNOT_DECIDE,
+            "",
+            status().getAnsweredBy()
+                + " responds, but the cluster did not confirm a read in time: no failover can happen while that lasts",
+            new Remedy("check the coordinators' disks, load and network", "baton doctor"));
+    return new StatusDiagnosis(facts, problems.with(timeout));
+  }
+
+  /** Returns the problems that keep a cluster with a leader from replacing any group's holder. */
+  List<Problem> inabilityToDecide() {
+    return facts.isLeaderless()
+        ? List.of()
+        : problems.ofCluster().stream()
+            .filter(
+                each ->
+                    each.code() == ProblemCode.CANNOT_DECIDE
+                        || each.code() == ProblemCode.NO_QUORUM)
+            .toList();
   }
 
   public GetStatusResponse status() {

@@ -1,10 +1,12 @@
 package io.baton.cli.text;
 
+import io.baton.health.GroupHealth;
 import io.baton.health.problem.Problem;
 import io.baton.health.problem.Severity;
 import io.baton.operator.internal.EnumNames;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -25,11 +27,15 @@ public record StatusVerdict(String subject, HealthStatus health, List<Problem> p
 
   public static StatusVerdict ofGroup(StatusDiagnosis diagnosis, Group group) {
     ActiveSummary actives = ActiveSummary.of(diagnosis.status(), group);
-    boolean hasActive = actives.held() > 0 && !diagnosis.facts().isLeaderless();
+    boolean hasActive =
+        actives.held() > 0 && !GroupHealth.isNotWorking(group) && !diagnosis.facts().isLeaderless();
+    List<Problem> problems = new ArrayList<>(diagnosis.inabilityToDecide());
+    boolean undecided = HealthStatus.of(problems) == HealthStatus.DOWN;
+    problems.addAll(diagnosis.problems(group));
     return new StatusVerdict(
         "group " + group.getName() + (hasActive ? ", active: " + actives.names() : ""),
-        diagnosis.health(group),
-        diagnosis.problems(group));
+        undecided ? HealthStatus.DOWN : diagnosis.health(group),
+        problems);
   }
 
   /** Returns one line for each problem that affects the health. */

@@ -3,6 +3,7 @@ package io.baton.health.problem;
 import io.baton.health.TimeText;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -31,7 +32,7 @@ final class CoordinatorRules {
                   found.accept(
                       Problem.of(each.code(), each.subject(), each.text() + risk, each.remedy())));
     }
-    checkQuorum(quorum).ifPresent(found);
+    checkQuorum(quorum).or(() -> checkWriters(facts, quorum)).ifPresent(found);
     if (facts.isLeaderless()) {
       found.accept(noLeader(facts.status()));
     }
@@ -173,6 +174,34 @@ final class CoordinatorRules {
                   "baton recover --help")));
     }
     return Optional.empty();
+  }
+
+  /** A coordinator with a stalled disk responds, but does not help to commit a decision. */
+  private static Optional<Problem> checkWriters(ProblemFacts facts, Quorum quorum) {
+    List<String> stalled =
+        facts.status().getCoordinatorsList().stream()
+            .filter(each -> each.getVoter() && Quorum.isUp(facts, each))
+            .map(Coordinator::getId)
+            .filter(id -> hasStalledDisk(facts, id))
+            .toList();
+    int writers = quorum.up() - stalled.size();
+    if (stalled.isEmpty() || writers >= quorum.majority()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Problem.of(
+            ProblemCode.CANNOT_DECIDE,
+            "",
+            "no failover can happen: %d of %d coordinators can write, but %d are needed; the disk is stalled on %s"
+                .formatted(writers, quorum.voters(), quorum.majority(), String.join(", ", stalled)),
+            Remedy.advice(
+                "repair the disks; do not restart a majority of the coordinators, which ends all extensions")));
+  }
+
+  private static boolean hasStalledDisk(ProblemFacts facts, String id) {
+    return facts.currentReports().stream()
+        .anyMatch(
+            each -> each.getCoordinatorId().equals(id) && each.getDisk().getStalledMillis() > 0);
   }
 
   private static Problem noLeader(GetStatusResponse status) {

@@ -1,7 +1,6 @@
 package io.baton.health.problem;
 
 import io.baton.health.TimeText;
-import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.RecentFailures;
 import java.util.List;
 import java.util.function.Consumer;
@@ -27,7 +26,7 @@ public final class CrashLoopRule {
     for (RecentFailures failures : facts.status().getRecentFailuresList()) {
       List<Long> times = recent(failures.getAtMillisList(), facts.nowMillis());
       if (remainingMillis(times, facts.nowMillis()) > 0) {
-        found.accept(problem(failures, times));
+        found.accept(problem(facts, failures, times));
       }
     }
   }
@@ -56,7 +55,7 @@ public final class CrashLoopRule {
     return Math.max(0, endMillis - nowMillis);
   }
 
-  private static Problem problem(RecentFailures failures, List<Long> times) {
+  private static Problem problem(ProblemFacts facts, RecentFailures failures, List<Long> times) {
     String cause = failures.getCause().name().replace("CAUSE_", "");
     return Problem.ofGroup(
         ProblemCode.CRASH_LOOP,
@@ -71,16 +70,30 @@ public final class CrashLoopRule {
                 cause,
                 failures.getDetail().isEmpty() ? "" : ": " + failures.getDetail()),
         new Remedy(
-            advice(failures.getCause()) + "; to see all failures",
+            advice(facts, failures) + "; to see all failures",
             "baton history " + failures.getGroup() + " --handovers"));
   }
 
   /** A member that loses contact says nothing about its service. */
-  private static String advice(Cause cause) {
-    return switch (cause) {
-      case CAUSE_SESSION_EXPIRED, CAUSE_DISCONNECTED, CAUSE_LAPSED ->
+  private static String advice(ProblemFacts facts, RecentFailures failures) {
+    return switch (failures.getCause()) {
+      case CAUSE_SESSION_EXPIRED, CAUSE_LAPSED ->
+          "renewals did not succeed within the TTL"
+              + ttl(facts, failures.getGroup())
+              + ", so raise the group's ttl, or check the load on the members' and the coordinators'"
+              + " machines, and the network path between them";
+      case CAUSE_DISCONNECTED ->
           "fix the cause on the members' machines, or in their network path to the coordinators";
+      case CAUSE_UNHEALTHY, CAUSE_PROMOTION_FAILED -> "fix the cause in the service or its checks";
       default -> "fix the cause in the service";
     };
+  }
+
+  private static String ttl(ProblemFacts facts, String name) {
+    return facts.status().getGroupsList().stream()
+        .filter(group -> group.getName().equals(name))
+        .findFirst()
+        .map(group -> " of " + TimeText.seconds(group.getSpec().getTtlMillis()))
+        .orElse("");
   }
 }

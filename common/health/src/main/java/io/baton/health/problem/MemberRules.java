@@ -25,9 +25,10 @@ final class MemberRules {
                       ProblemCode.CANNOT_START,
                       id,
                       group.describe(id) + failure,
-                      Remedy.advice(MemberWarning.COMMAND_BROKEN.remedy())))
+                      Remedy.advice(
+                          "fix the cause in the service or its checks; its log has the details")))
           .ifPresent(found);
-      if (GroupHealth.isUnhealthy(member)) {
+      if (GroupHealth.isUnhealthy(member) && !WorkRules.hangs(member)) {
         found.accept(
             group.problem(
                 ProblemCode.MEMBER_UNHEALTHY,

@@ -11,6 +11,12 @@ public enum ProblemCode {
 
   /** A group has no active member. */
   NO_ACTIVE(Area.GROUPS, Severity.DOWN),
+
+  /**
+   * A group has active members, but none of them works: each one hangs, or has failed its previous
+   * start and has not confirmed this one.
+   */
+  NOT_WORKING(Area.GROUPS, Severity.DOWN),
   /**
    * A group has never had a member. Below feature level 5, with {@code node.strict-status}, and in
    * {@code baton status GROUP}, it is reported as {@code no-active}.
@@ -36,6 +42,12 @@ public enum ProblemCode {
    * starts successfully.
    */
   ROLLOUT_FAILED(Area.GROUPS, Severity.WARNING),
+
+  /**
+   * No standby has the rollout ID of an active member, so a failover would change the release. It
+   * is a note for the first hour.
+   */
+  ROLLOUT_DIFFERS(Area.GROUPS, Severity.WARNING),
   /**
    * A group's active members, or the command of one member, have failed more than three times in a
    * row within ten minutes. The problem ends after twice the longest time between two of these
@@ -109,6 +121,21 @@ public enum ProblemCode {
 
   /** A member reports that it is unhealthy. */
   MEMBER_UNHEALTHY(Area.GROUPS, Severity.WARNING),
+
+  /** The work under a member's role hangs, so the member is no standby until that work ends. */
+  MEMBER_HUNG(Area.GROUPS, Severity.WARNING),
+
+  /**
+   * The work of one slot, lock or job is in a deadlock, or work has not stopped although its lease
+   * has expired.
+   */
+  WORK_STUCK(Area.GROUPS, Severity.WARNING),
+
+  /** Work has been silent for unusually long, in a group without {@code max-silence}. */
+  WORK_SILENT(Area.GROUPS, Severity.NOTE),
+
+  /** A group has {@code max-silence}, but a member cannot see the progress of its work. */
+  WORK_UNWATCHED(Area.GROUPS, Severity.NOTE),
   /**
    * The command of {@code baton run} hands its work to a daemon, which keeps running without a
    * lease.
@@ -173,6 +200,13 @@ public enum ProblemCode {
 
   /** Too few coordinators are running to make decisions and renew leases. */
   NO_QUORUM(Area.COORDINATORS, Severity.DOWN),
+
+  /**
+   * A majority of the coordinators is running, but stalled disks leave too few that can write, so
+   * no failover can happen. {@code baton status --check} also reports it if a coordinator responds,
+   * but the cluster does not confirm a read in time.
+   */
+  CANNOT_DECIDE(Area.COORDINATORS, Severity.DOWN),
   /** The coordinator that responded has no leader, so the active members are unknown. */
   NO_LEADER(Area.COORDINATORS, Severity.DOWN),
   /**

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The problems of a cluster: first those of the cluster itself, then those of each group by name,
@@ -48,6 +49,7 @@ public final class Problems {
   private static final List<GroupRule> GROUP_RULES =
       List.of(
           SlotRules::check,
+          WorkRules::check,
           HandoverRules::check,
           ReplicationRules::check,
           OperatorRules::check,
@@ -117,6 +119,11 @@ public final class Problems {
             .map(each -> codes.contains(each.code()) ? each.withSeverity(Severity.NOTE) : each)
             .sorted(ORDER)
             .toList());
+  }
+
+  /** Returns these problems and one more, which the caller has observed itself. */
+  public Problems with(Problem problem) {
+    return new Problems(Stream.concat(all.stream(), Stream.of(problem)).sorted(ORDER).toList());
   }
 
   public List<Problem> all() {

@@ -3,9 +3,9 @@ package io.baton.health.problem;
 import java.time.Duration;
 
 /**
- * Lowers the problems that are normal while coordinators are upgraded, reconfigured or replaced to
- * notes, because scripts pace such changes with {@code baton status --check}. A change that lasts
- * for an hour counts as unfinished.
+ * Lowers the problems that are normal while coordinators are upgraded, reconfigured or replaced, or
+ * a release is rolled out, to notes, because scripts pace such changes with {@code baton status
+ * --check}. A change that lasts for an hour counts as unfinished.
  */
 final class RollingChanges {
   private static final long MAX_MILLIS = Duration.ofHours(1).toMillis();
@@ -15,7 +15,7 @@ final class RollingChanges {
   static Problem excuse(Problem problem, ProblemFacts facts) {
     boolean normal =
         switch (problem.code()) {
-          case VERSIONS_DIFFER, SETTINGS_DIFFER -> true;
+          case VERSIONS_DIFFER, SETTINGS_DIFFER, ROLLOUT_DIFFERS -> true;
           case EVEN_NUMBER -> Quorum.of(facts).voters() > VoterCountRule.REDUNDANT;
           default -> false;
         };

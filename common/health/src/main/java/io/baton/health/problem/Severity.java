@@ -6,6 +6,6 @@ public enum Severity {
   NOTE,
   /** Something needs attention. */
   WARNING,
-  /** The cluster cannot make decisions, or a group has no active member or blocks writes. */
+  /** The cluster cannot make decisions, or a group has no working member or blocks writes. */
   DOWN
 }

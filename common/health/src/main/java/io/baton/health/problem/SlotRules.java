@@ -33,6 +33,9 @@ final class SlotRules {
       found.accept(noActive(group));
       return;
     }
+    if (GroupHealth.isNotWorking(group.group())) {
+      return;
+    }
     if (!group.group().getJobsOnly() && lacksStandby(group)) {
       found.accept(
           group.problem(
@@ -143,7 +146,11 @@ final class SlotRules {
     return group.members().stream()
         .filter(member -> member.getEpoch() == 0 && !member.getExcludedBy().isEmpty())
         .findFirst()
-        .map(member -> member.getId() + " " + TakeoverText.exclusion(member))
+        .map(
+            member ->
+                member.getId()
+                    + " "
+                    + (WorkRules.hangs(member) ? "hangs" : TakeoverText.exclusion(member)))
         .or(
             () ->
                 group.hinderedCandidates().stream()

@@ -212,7 +212,9 @@ class SessionWireTest extends WireTest {
     assertThat(((FromAgent.Report) api.received.get(0)).lapsed())
         .extracting(FromAgent.Lapse::detail)
         .containsExactly(
-            "onActive did not return in time", "no renewal was acknowledged in time", "");
+            "the start did not complete within promote-deadline",
+            "no renewal was acknowledged in time",
+            "");
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.baton.cli.text.HealthStatus;
 import io.baton.cli.text.StatusDiagnosis;
 import io.baton.cli.text.StatusVerdict;
 import io.baton.health.problem.ProblemCode;
+import io.baton.health.problem.ProblemFacts;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
 import io.baton.operator.internal.ClusterClient;
@@ -33,9 +34,10 @@ import picocli.CommandLine.Parameters;
     description = "Show the coordinators, groups and members, and any problems.",
     footer = {
       "",
-      "Exit codes with --check: 0 OK, 10 WARNING (a member is active, but something needs"
-          + " attention), 11 DOWN (a group has no active member, or blocks writes), 3 no coordinator reachable, 4 no"
-          + " quorum, 6 no such group."
+      "Exit codes with --check: 0 OK, 10 WARNING (something needs attention), 11 DOWN (a group has"
+          + " no working member or blocks writes, or the cluster cannot decide), 1 another error, 2"
+          + " invalid arguments, 3 no coordinator reachable, 4 no quorum, 5 a precondition failed, 6 no"
+          + " such group, 7 no response in time, 8 access denied, 130 interrupted."
     })
 public final class StatusCommand extends ClusterSubcommand {
   @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Show only this group.")
@@ -65,20 +67,20 @@ public final class StatusCommand extends ClusterSubcommand {
     List<ProblemCode> ignored = ignore.stream().map(StatusCommand::problemCode).toList();
     Operator operator = context.operator(cluster);
     GetStatusResponse fullStatus;
+    boolean timedOut = false;
     try {
       fullStatus = fetchStatus(operator, read.local);
     } catch (CommandFailure failure) {
-      throw failure.code() == ExitCode.NO_LEADER || failure.code() == ExitCode.OUTCOME_OPEN
-          ? withProblems(failure, cluster)
-          : failure;
+      fullStatus = localStatusAfter(failure, cluster);
+      timedOut = true;
     }
     GetStatusResponse status = group.isEmpty() ? fullStatus : filterByGroup(fullStatus);
-    StatusDiagnosis diagnosis =
+    StatusDiagnosis found =
         StatusDiagnosis.of(
-                status,
-                ProblemJobs.read(operator, status),
-                respondingCoordinators(cluster, fullStatus))
-            .ignoring(ignored);
+            status,
+            ProblemJobs.read(operator, status),
+            respondingCoordinators(cluster, fullStatus));
+    StatusDiagnosis diagnosis = (timedOut ? found.afterTimeout() : found).ignoring(ignored);
     StatusVerdict verdict =
         group.isEmpty()
             ? StatusVerdict.ofCluster(diagnosis)
@@ -97,22 +99,32 @@ public final class StatusCommand extends ClusterSubcommand {
   }
 
   /**
-   * Adds what a coordinator that cannot commit can still tell: which ones are down, and what to do.
+   * Asks a coordinator that cannot commit for what it can still tell. If it has a leader, a check
+   * goes on with that status. Otherwise, this throws the failure with the problems added.
    */
-  private CommandFailure withProblems(CommandFailure failure, ClusterClient cluster) {
-    try {
-      GetStatusResponse local = context.operator(cluster).localStatus();
-      StatusDiagnosis diagnosis =
-          StatusDiagnosis.of(local, List.of(), respondingCoordinators(cluster, local));
-      if (!diagnosis.facts().isLeaderless() && local.getExtendedSessions() == 0) {
-        return failure;
-      }
-      List<String> lines = new ArrayList<>(failure.lines());
-      lines.addAll(StatusVerdict.ofCluster(diagnosis).lines());
-      return new CommandFailure(failure.code(), lines);
-    } catch (CommandFailure unknown) {
-      return failure;
+  private GetStatusResponse localStatusAfter(CommandFailure failure, ClusterClient cluster) {
+    boolean timedOut = failure.code() == ExitCode.OUTCOME_OPEN;
+    if (!timedOut && failure.code() != ExitCode.NO_LEADER) {
+      throw failure;
     }
+    GetStatusResponse local;
+    try {
+      local = context.operator(cluster).localStatus();
+    } catch (CommandFailure unknown) {
+      throw failure;
+    }
+    boolean leaderless = ProblemFacts.of(local, List.of()).isLeaderless();
+    if (check && timedOut && !leaderless && !read.local) {
+      return local;
+    }
+    if (!leaderless && local.getExtendedSessions() == 0) {
+      throw failure;
+    }
+    StatusDiagnosis diagnosis =
+        StatusDiagnosis.of(local, List.of(), respondingCoordinators(cluster, local));
+    List<String> lines = new ArrayList<>(failure.lines());
+    lines.addAll(StatusVerdict.ofCluster(diagnosis).lines());
+    throw new CommandFailure(check && leaderless ? ExitCode.NO_LEADER : failure.code(), lines);
   }
 
   /**

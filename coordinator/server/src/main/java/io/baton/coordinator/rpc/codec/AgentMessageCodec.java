@@ -257,7 +257,7 @@ public final class AgentMessageCodec {
   private static String defaultDetail(LapseCause cause) {
     return switch (cause) {
       case LAPSE_CAUSE_DEADLINE -> "no renewal was acknowledged in time";
-      case LAPSE_CAUSE_PROMOTION_TIMEOUT -> "onActive did not return in time";
+      case LAPSE_CAUSE_PROMOTION_TIMEOUT -> "the start did not complete within promote-deadline";
       case LAPSE_CAUSE_LOST -> "the agent was told that the lease, or its membership, was gone";
       default -> "";
     };

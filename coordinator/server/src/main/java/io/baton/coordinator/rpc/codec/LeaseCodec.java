@@ -53,6 +53,7 @@ public final class LeaseCodec {
       wire.setDrainWaitsFor(scope.redact(before));
     }
     Member holder = group.holder(lease);
+    wire.setFault(HolderFaults.of(lease, holder));
     return holder == null ? wire.build() : wire.setAddress(holder.address()).build();
   }
 

@@ -1,0 +1,93 @@
+package io.baton.health.problem;
+
+import io.baton.health.GroupHealth;
+import io.baton.health.ReadinessCode;
+import io.baton.proto.v1.HolderFault;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.Member;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Reports work that hangs or keeps failing, although its member renews its session. */
+final class WorkRules {
+
+  private static final Remedy FIND_HANG =
+      Remedy.advice("restart the member; its log shows where the work waits");
+
+  private WorkRules() {}
+
+  /** Returns whether the member reports that the work under its role hangs. */
+  static boolean hangs(Member member) {
+    String detail = member.getReadinessDetail();
+    return GroupHealth.isUnhealthy(member)
+        && (ReadinessCode.STUCK.isCodeOf(detail) || ReadinessCode.STALLED.isCodeOf(detail));
+  }
+
+  static void check(ProblemFacts facts, GroupFacts group, Consumer<Problem> found) {
+    Optional<Lease> named =
+        GroupHealth.isNotWorking(group.group())
+            ? GroupHealth.activeLeases(group.group()).stream().findFirst()
+            : Optional.empty();
+    named.ifPresent(lease -> found.accept(notWorking(group, lease)));
+    for (Member member : group.members()) {
+      if (!hangs(member)) {
+        verdict(group, member).ifPresent(found);
+      } else if (named.filter(lease -> lease.getMember().equals(member.getId())).isEmpty()) {
+        String text = " hangs, and is no standby until that work ends: ";
+        found.accept(problem(group, ProblemCode.MEMBER_HUNG, member, text, FIND_HANG));
+      }
+    }
+  }
+
+  /** Names one holder, because the evidence of each is long. */
+  private static Problem notWorking(GroupFacts group, Lease lease) {
+    String id = lease.getMember();
+    List<String> details =
+        group.members().stream()
+            .filter(member -> member.getId().equals(id) && !member.getReadinessDetail().isEmpty())
+            .map(Member::getReadinessDetail)
+            .toList();
+    return group.problem(
+        ProblemCode.NOT_WORKING,
+        "",
+        "%s has no working member: %s %s%s"
+            .formatted(
+                group.name(),
+                id,
+                GroupHealth.describeFault(lease),
+                details.isEmpty() ? "" : " (" + details.get(0) + ")"),
+        lease.getFault() == HolderFault.HOLDER_FAULT_HANGS
+            ? Remedy.advice("restart " + id + "; its log shows where the work waits")
+            : new Remedy("fix the cause of the failures", group.command("history")));
+  }
+
+  /** Returns the problem of a verdict that does not concern the member's role as a whole. */
+  private static Optional<Problem> verdict(GroupFacts group, Member member) {
+    String detail = member.getReadinessDetail();
+    if (ReadinessCode.STUCK.isCodeOf(detail)) {
+      return Optional.of(
+          problem(group, ProblemCode.WORK_STUCK, member, " has work that hangs: ", FIND_HANG));
+    }
+    if (ReadinessCode.STALLED.isCodeOf(detail)) {
+      Remedy limit =
+          new Remedy(
+              "if the work is never silent for so long, let Baton replace such a member",
+              group.command("group set") + " --max-silence DURATION");
+      return Optional.of(
+          problem(group, ProblemCode.WORK_SILENT, member, " is unusually silent: ", limit));
+    }
+    if (ReadinessCode.UNWATCHED.isCodeOf(detail)) {
+      Remedy signs = Remedy.advice("let the work report its progress, or give it a health check");
+      String text = " is not protected by max-silence: ";
+      return Optional.of(problem(group, ProblemCode.WORK_UNWATCHED, member, text, signs));
+    }
+    return Optional.empty();
+  }
+
+  private static Problem problem(
+      GroupFacts group, ProblemCode code, Member member, String text, Remedy remedy) {
+    String id = member.getId();
+    return group.problem(code, id, group.describe(id) + text + member.getReadinessDetail(), remedy);
+  }
+}
