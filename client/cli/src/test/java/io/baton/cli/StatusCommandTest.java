@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.baton.cli.text.Display;
+import io.baton.cli.text.ListTables;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
+import io.baton.proto.v1.HolderFault;
 import io.baton.proto.v1.ListLeasesResponse;
+import io.baton.proto.v1.ListMembersResponse;
+import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Readiness;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -75,6 +81,52 @@ final class StatusCommandTest {
         .containsExactly("OK", "DOWN");
     assertThat(json.get("revision").getAsString()).isEqualTo("10422");
     assertThat(json.get("drainedHosts").getAsJsonArray()).isEmpty();
+  }
+
+  @Test
+  void aHungHolderIsDownEverywhereAndItsFramesCannotControlTheTerminal() {
+    Group.Builder group = healthy("orders");
+    group.getLeasesBuilder(0).setFault(HolderFault.HOLDER_FAULT_HANGS);
+    GetStatusResponse.Builder status =
+        status(group)
+            .addMembers(
+                Samples.member("sched-b")
+                    .setGroup("orders")
+                    .setReadiness(Readiness.READINESS_UNHEALTHY)
+                    .setReadinessDetail("stuck: Ledger.post\033[2J"));
+
+    CommandRun check = run("status --check orders", status);
+
+    assertThat(check.code()).isEqualTo(11);
+    assertThat(check.out()).startsWith("DOWN: group orders\n").contains("Ledger.post");
+    assertThat(run("status", status).out() + check.out())
+        .contains("GROUP orders   DOWN   granted to sched-b (not working)")
+        .doesNotContain("\033");
+    assertThat(ListTables.groups(status.getGroupsList(), Display.PLAIN))
+        .contains("no member works: sched-b hangs");
+  }
+
+  @Test
+  void waitPrintsEachReasonOfTheMemberAsSoonAsItIsKnown() {
+    Member.Builder member = Samples.member("sched-a");
+    try (FakeCoordinator coordinator = new FakeCoordinator()) {
+      coordinator.group = Samples::group;
+      for (String detail : List.of("no such program", "check db: refused")) {
+        Member waiting =
+            member
+                .clone()
+                .setReadiness(Readiness.READINESS_UNHEALTHY)
+                .setReadinessDetail(detail)
+                .build();
+        coordinator.replies(ListMembersResponse.newBuilder().addMembers(waiting).build());
+      }
+      coordinator.replies(ListMembersResponse.newBuilder().addMembers(member).build());
+
+      CommandRun run = CommandRun.of("wait", "scheduler", "sched-a", "-e", coordinator.address());
+
+      assertThat(run.err()).containsSubsequence("no such program", "check db: refused");
+      assertThat(run.code()).isZero();
+    }
   }
 
   // Without a leader

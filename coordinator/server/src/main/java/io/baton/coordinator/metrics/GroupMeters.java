@@ -49,6 +49,10 @@ final class GroupMeters {
         "Groups that have no active member.",
         () -> all.get().count(GroupStats::lacksActive));
     meters.gauge(
+        "baton_groups_not_working",
+        "Groups that have active members, each of which hangs or keeps failing to start.",
+        () -> all.get().count(GroupStats::isNotWorking));
+    meters.gauge(
         "baton_groups_without_standby",
         "Groups that have an active member, but no standby that could take over.",
         () -> all.get().count(group -> group.active() > 0 && group.standbys() == 0));

@@ -10,6 +10,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.CrossZoneWait;
+import io.baton.coordinator.state.policy.HolderFault;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.spec.GroupMode;
@@ -26,6 +27,7 @@ import java.util.function.Function;
  *     for jobs, and otherwise at least 1. In an all-active group, only leased slots count, whereas
  *     the CLI and the status page also count the members that could be granted one.
  * @param active the number of slots whose holder has reported that it is active
+ * @param faulty the number of those holders that are known not to do the work
  * @param waiting the number of handovers that are waiting for a holder to finish its work
  * @param epoch the highest epoch of the current leases, or 0 if there is no lease
  * @param standbys the number of members that could take over if one active member were lost
@@ -36,6 +38,7 @@ record GroupStats(
     String name,
     int slots,
     int active,
+    int faulty,
     int waiting,
     long epoch,
     int ready,
@@ -54,6 +57,7 @@ record GroupStats(
   static GroupStats of(ClusterState state, Group group, GroupFailovers failovers) {
     int held = 0;
     int active = 0;
+    int faulty = 0;
     int waiting = 0;
     long epoch = 0;
     for (Slot slot : group.slots().values()) {
@@ -61,6 +65,7 @@ record GroupStats(
       if (lease != null) {
         held++;
         active += lease.started() ? 1 : 0;
+        faulty += HolderFault.of(lease, group.holder(lease)) == HolderFault.NONE ? 0 : 1;
         waiting += lease.pendingRelease() == null ? 0 : 1;
         epoch = Math.max(epoch, lease.epoch());
       }
@@ -84,6 +89,7 @@ record GroupStats(
             ? 0
             : Math.max(1, mode.hasSlotPerMember() ? held : info.spec().slots()),
         active,
+        faulty,
         waiting,
         epoch,
         byReadiness.getOrDefault(MemberReadiness.READY, 0),
@@ -99,6 +105,10 @@ record GroupStats(
 
   boolean lacksActive() {
     return active == 0 && slots > 0;
+  }
+
+  boolean isNotWorking() {
+    return active > 0 && faulty == active;
   }
 
   int members() {

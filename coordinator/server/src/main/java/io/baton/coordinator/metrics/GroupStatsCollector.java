@@ -101,7 +101,7 @@ final class GroupStatsCollector {
   }
 
   private static Urgency urgency(GroupStats group, long nowMillis) {
-    if (group.lacksActive() && !group.paused()) {
+    if ((group.lacksActive() || group.isNotWorking()) && !group.paused()) {
       return Urgency.WITHOUT_ACTIVE;
     }
     if (group.flapping() || group.crossZoneWaits() > 0) {

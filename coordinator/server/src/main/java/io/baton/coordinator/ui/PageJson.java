@@ -98,6 +98,9 @@ final class PageJson {
         .allMatch(lease -> lease.getRevokedAtRevision() != 0 || lease.hasRelease())) {
       return "stopping";
     }
+    if (leases.stream().allMatch(GroupHealth::hasFault)) {
+      return "not working";
+    }
     return leases.stream().anyMatch(Lease::getStarted) ? "active" : "starting";
   }
 

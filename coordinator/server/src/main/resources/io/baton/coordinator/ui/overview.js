@@ -24,7 +24,7 @@ function recentFailovers() {
 
 function summary() {
   const { cluster, groups } = state;
-  const { level, sentence, counts } = state.health;
+  const { level, clusterLevel, sentence, counts } = state.health;
   const details = [
     counts.down > 0 && plural(counts.down, 'urgent problem'),
     counts.down > 0 && counts.warning > 0 && plural(counts.warning, 'warning'),
@@ -35,7 +35,7 @@ function summary() {
   const figures = [
     ['Groups', number(groups.length)],
     ['Members', sum('present')],
-    ['Slots held', `${sum('held')} of ${sum('wanted')}`],
+    ['Slots held', clusterLevel === 'down' ? 'unknown' : `${sum('held')} of ${sum('wanted')}`],
     ['Failovers, 24 h', recentFailovers()],
   ];
   return h('div', { class: 'card' },

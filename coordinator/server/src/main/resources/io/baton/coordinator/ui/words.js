@@ -30,7 +30,7 @@ export const enumLabel = (constant = '') => constant.replace(/^[A-Z]+_/, '').rep
 
 export const LEVELS = { down: 'Down', warning: 'Warning', note: 'Note', ok: 'OK', deleting: 'Deleting', unknown: 'Unknown' };
 
-const TONES = { active: 'ok', starting: 'info', stopping: 'info', unhealthy: 'warning', 'cannot start': 'warning', 'rollout failed': 'warning' };
+const TONES = { active: 'ok', starting: 'info', stopping: 'info', 'not working': 'down', unhealthy: 'warning', 'cannot start': 'warning', 'rollout failed': 'warning' };
 
 /** Returns the CSS class that sets the colour for a member state. */
 export const memberTone = (state) => TONES[state] ?? 'plain';

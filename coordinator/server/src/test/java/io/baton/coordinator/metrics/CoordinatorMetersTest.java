@@ -88,6 +88,69 @@ class CoordinatorMetersTest {
   }
 
   @Test
+  void aGroupDoesNotWorkIfItsHolderHangsButDoesIfItOnlyFailsACheck() {
+    node.join("g", "a", MemberReadiness.READY);
+    node.start("g", 0);
+
+    reportUnhealthy("check db: refused");
+    assertThat(groupsNotWorking()).isZero();
+
+    reportUnhealthy("stuck: Job.run");
+    assertThat(groupsNotWorking()).isOne();
+    assertThat(node.scrape()).containsEntry("baton_groups_without_active", 0.0);
+  }
+
+  @Test
+  void aGroupDoesNotWorkWhileItsHolderFailsAtEveryStart() {
+    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SIXTH, "0.6.0"));
+    node.join("g", "a", MemberReadiness.READY);
+    startUnconfirmed();
+    assertThat(groupsNotWorking()).as("a first start that is settling").isZero();
+
+    crash();
+    startUnconfirmed();
+    assertThat(groupsNotWorking()).as("a restart after one crash").isZero();
+
+    crash();
+    startUnconfirmed();
+    assertThat(groupsNotWorking()).as("a restart after a failed start").isOne();
+
+    node.start("g", 0);
+    assertThat(groupsNotWorking()).as("a confirmed start").isZero();
+
+    crash();
+    startUnconfirmed();
+    assertThat(groupsNotWorking()).as("a restart after the service has worked").isZero();
+  }
+
+  private int groupsNotWorking() {
+    return node.scrape().get("baton_groups_not_working").intValue();
+  }
+
+  private Lease lease() {
+    return node.state().requireGroup("g").lease(0);
+  }
+
+  private void startUnconfirmed() {
+    node.accept(new AgentCommand.Started(lease().session(), "g", 0, lease().epoch(), true));
+  }
+
+  private void crash() {
+    Lease lease = lease();
+    node.accept(
+        new AgentCommand.Lapsed(
+            lease.session(), "g", 0, lease.epoch(), ChangeCause.SERVICE_FAILED, "exit 1"));
+    node.accept(new AgentCommand.Stopped(lease.session(), "g", 0, lease.epoch()));
+  }
+
+  private void reportUnhealthy(String detail) {
+    long joined = node.state().requireGroup("g").holder(lease()).joinRevision();
+    node.accept(
+        new AgentCommand.SetReadiness(
+            lease().session(), "g", joined, MemberReadiness.UNHEALTHY, detail));
+  }
+
+  @Test
   void aSlotCountsAsActiveOnceItsHolderHasStarted() {
     node.join("g", "a", MemberReadiness.READY);
     node.join("g", "b", MemberReadiness.SYNCING);

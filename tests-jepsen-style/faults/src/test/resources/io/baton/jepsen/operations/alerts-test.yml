@@ -209,6 +209,21 @@ tests:
           - {labels: '{alertname="BatonSlotsWithoutActive", group="some"}', value: 1}
           - {labels: '{alertname="BatonNoStandby", group="alone"}', value: 1}
 
+  - name: a crash loop fires one alert in all its phases, and so does a cluster that cannot decide
+    interval: 30s
+    input_series:
+      - *scraped
+      - *led
+      - {series: 'baton_problems{code="no-active", severity="down", group="g"}', values: 1 stale 1 stale}
+      - {series: 'baton_problems{code="not-working", severity="down", group="g"}', values: _ 1 stale 1}
+      - {series: 'baton_problems{code="cannot-decide", severity="down"}', values: 1x3}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 90s
+        exp_samples:
+          - {labels: '{alertname="BatonGroupWithoutActive", group="g"}', value: 1}
+          - {labels: '{alertname="BatonCannotDecide"}', value: 1}
+
   - name: a leader change does not reset a firing group alert
     interval: 1m
     input_series:

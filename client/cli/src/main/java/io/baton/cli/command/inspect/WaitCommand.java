@@ -11,6 +11,7 @@ import io.baton.operator.GroupAdmin;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Deadline;
+import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
@@ -19,6 +20,7 @@ import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Readiness;
 import io.baton.proto.v1.RolloutState;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -30,7 +32,7 @@ import picocli.CommandLine.Parameters;
     name = "wait",
     description = {
       "Wait until a group has a working active member, or a member can do the work.",
-      "Without MEMBER, print the active members, one per line. With MEMBER, wait until that member works or could take over, and its rollout ID, if any, has passed its trial."
+      "Without MEMBER, print the active members, one per line. With MEMBER, wait until that member works or could take over, and its rollout ID, if any, has passed its trial. The reason for waiting is printed at once, and whenever it changes."
     },
     footer = {
       "",
@@ -120,11 +122,9 @@ public final class WaitCommand extends ClusterSubcommand {
     }
     String reason =
         groups.members(group).stream()
-            .filter(
-                each ->
-                    each.getId().equals(member) && each.getPresence() == Presence.PRESENCE_PRESENT)
-            .findFirst()
-            .map(found -> reasonToWait(found, groups.get(group)))
+            .filter(each -> each.getId().equals(member))
+            .min(Comparator.comparing(each -> each.getPresence() != Presence.PRESENCE_PRESENT))
+            .map(found -> withDetail(reasonToWait(found, groups.get(group)), found))
             .orElse("has not joined " + group);
     return reason.isEmpty() ? new Poll(List.of(member), "") : Poll.waiting(member + " " + reason);
   }
@@ -139,6 +139,12 @@ public final class WaitCommand extends ClusterSubcommand {
 
   /** Returns a phrase that follows the member's name, or an empty string if the wait is over. */
   private String reasonToWait(Member found, Group state) {
+    if (found.getPresence() != Presence.PRESENCE_PRESENT) {
+      return "has not joined "
+          + group
+          + " since it was last seen: "
+          + EnumNames.of(found.getGoneCause());
+    }
     if (!rollout.isEmpty()
         && !rollout.equals(found.getMetadataOrDefault(MetadataKeys.ROLLOUT, ""))) {
       return "does not report the rollout ID " + rollout;
@@ -154,9 +160,24 @@ public final class WaitCommand extends ClusterSubcommand {
     if (found.getRollout() == RolloutState.ROLLOUT_STATE_PENDING) {
       return "has a rollout ID that has not passed its trial yet";
     }
-    return found.getEpoch() == 0 || workingHolders(state).contains(member)
-        ? ""
-        : "is in a handover";
+    if (found.getEpoch() == 0 || workingHolders(state).contains(member)) {
+      return "";
+    }
+    return state.getLeasesList().stream()
+        .filter(lease -> lease.getMember().equals(member) && lease.getUnconfirmed())
+        .findFirst()
+        .map(
+            lease ->
+                GroupHealth.hasFault(lease)
+                    ? GroupHealth.describeFault(lease)
+                    : "has started, but its settle time has not passed")
+        .orElse("is in a handover");
+  }
+
+  /** Adds the member's own explanation, unless the phrase is empty or already has it. */
+  private static String withDetail(String phrase, Member found) {
+    String detail = found.getReadinessDetail();
+    return phrase.isEmpty() || phrase.contains(detail) ? phrase : phrase + " (" + detail + ")";
   }
 
   private void requirePossibleTrial(Member found) {
@@ -164,7 +185,10 @@ public final class WaitCommand extends ClusterSubcommand {
       throw new CommandFailure(
           ExitCode.FAILED,
           List.of(
-              member + " belongs to a failed rollout; for the cause, see: baton history " + group,
+              member
+                  + withDetail(" belongs to a failed rollout", found)
+                  + "; for the cause, see: baton history "
+                  + group,
               "deploy another release, or repeat the trial: baton switchover "
                   + group
                   + " --to "

@@ -9,6 +9,8 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Obstacle;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.PlannedMove;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.spec.Feature;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +74,18 @@ public final class TakeoverRules {
   public boolean needsConfirmation(Lease lease) {
     Member holder = group.holder(lease);
     return Objects.requireNonNull(group.slots().get(lease.slot())).move() != null
-        || (holder != null && rollouts.isUnproven(holder));
+        || (holder != null && rollouts.isUnproven(holder))
+        || followsFailedWork(lease, holder);
+  }
+
+  /** The status can tell a crash loop from a service that works only by these confirmations. */
+  private boolean followsFailedWork(Lease lease, @Nullable Member holder) {
+    Slot.Handover previous = Objects.requireNonNull(group.slots().get(lease.slot())).handover();
+    return state.cluster().has(Feature.CONFIRMED_RESTARTS)
+        && group.replication() == null
+        && !group.info().spec().mode().isSharded()
+        && ((holder != null && holder.startFailed())
+            || (previous != null && previous.cause().isFailureOfWork()));
   }
 
   /** Returns whether a confirmation is on its way, for which automatic planned moves wait. */

@@ -125,7 +125,10 @@ public enum Feature {
       "Replicated services report their progress, for `deadlines` and `stall-timeout`. A"
           + " restarting primary is not routed to."),
   PLACEMENT_BY_AGE(5, "Replacing all members one by one costs at most two handovers."),
-  INTENDED_STATES(5, "Unused groups, `hold-if-fenced` and `disconnect-grace` are only notes.");
+  INTENDED_STATES(5, "Unused groups, `hold-if-fenced` and `disconnect-grace` are only notes."),
+  CONFIRMED_RESTARTS(
+      6,
+      "A start after a failure of the work must be confirmed, so a crash loop is reported as down.");
 
   private final int level;
   private final String description;

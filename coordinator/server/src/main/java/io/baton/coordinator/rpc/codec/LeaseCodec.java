@@ -9,6 +9,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.policy.DrainOrder;
+import io.baton.coordinator.state.policy.HolderFault;
 import io.baton.coordinator.state.spec.OnDemoteDeadline;
 import io.baton.proto.v1.PendingRelease;
 
@@ -53,7 +54,12 @@ public final class LeaseCodec {
       wire.setDrainWaitsFor(scope.redact(before));
     }
     Member holder = group.holder(lease);
-    wire.setFault(HolderFaults.of(lease, holder));
+    wire.setFault(
+        switch (HolderFault.of(lease, holder)) {
+          case NONE -> io.baton.proto.v1.HolderFault.HOLDER_FAULT_UNSPECIFIED;
+          case HANGS -> io.baton.proto.v1.HolderFault.HOLDER_FAULT_HANGS;
+          case KEEPS_FAILING -> io.baton.proto.v1.HolderFault.HOLDER_FAULT_KEEPS_FAILING;
+        });
     return holder == null ? wire.build() : wire.setAddress(holder.address()).build();
   }
 

@@ -1,33 +1,35 @@
-package io.baton.coordinator.rpc.codec;
+package io.baton.coordinator.state.policy;
 
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.files.internal.WorkVerdict;
-import io.baton.proto.v1.HolderFault;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the holder of a started lease is known not to do the work. The result travels
- * with the lease, so that the CLI, the status page and the metrics agree. Pure.
+ * Why the holder of a started lease is known not to do the work. The CLI, the status page and the
+ * metrics all display this one answer. No decision depends on it, so it needs no feature level.
  */
-public final class HolderFaults {
+public enum HolderFault {
+  /** No fault is known. A failing health check is none, because the service may still work. */
+  NONE,
+  /** The work under the role is stuck or has stalled. */
+  HANGS,
+  /** The member's previous start has failed, and this one is not confirmed yet. */
+  KEEPS_FAILING;
 
-  private HolderFaults() {}
-
-  /** Returns the holder's fault. A failing health check is none, because the service may work. */
   public static HolderFault of(Lease lease, @Nullable Member holder) {
     if (holder == null || !lease.started()) {
-      return HolderFault.HOLDER_FAULT_UNSPECIFIED;
+      return NONE;
     }
     boolean unhealthy = holder.readiness() == MemberReadiness.UNHEALTHY;
     if (unhealthy && WorkVerdict.isHang(holder.readinessDetail())) {
-      return HolderFault.HOLDER_FAULT_HANGS;
+      return HANGS;
     }
     Lease.Revocation revocation = lease.revocation();
     boolean failedAgain = revocation != null && revocation.cause().isFailureOfWork();
     return holder.startFailed() && lease.unconfirmed() && (failedAgain || !unhealthy)
-        ? HolderFault.HOLDER_FAULT_KEEPS_FAILING
-        : HolderFault.HOLDER_FAULT_UNSPECIFIED;
+        ? KEEPS_FAILING
+        : NONE;
   }
 }
