@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
       "",
       "--timeout limits the whole wait. By default the command waits as long as a holder is "
           + "finishing its work (up to its group's demote-deadline), and gives up after 1m without "
-          + "progress. After a timeout (exit code 7) or Ctrl-C the drain continues. An aborted "
+          + "progress, plus up to 10m for a successor's settle time. After a timeout (exit code 7) or Ctrl-C the drain continues. An aborted "
           + "handover exits with 1, a host or zone that cannot be verified with 5, a forced stop with 0.",
       "",
       "The command also waits until every successor works. It exits with 1 if a role returns to the drained member, because no successor started or caught up. If all successors are known to fail, the holder keeps working, and the command exits with 1, also with --dry-run."

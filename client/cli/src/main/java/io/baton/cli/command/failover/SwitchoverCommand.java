@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "--timeout limits the whole wait. By default the command waits for 1m, plus --deadline, plus "
-          + "the time that the group allows the holder to stop. After a timeout (exit code 7) or "
+          + "the time that the group allows the holder to stop, plus up to 10m for the successor's settle time. After a timeout (exit code 7) or "
           + "Ctrl-C the handover continues. An aborted handover exits with 1, a forced one with 0.",
       "",
       "The command succeeds only when the successor works. A member that is known to fail is skipped, unless --to names it or --force is given. In a group with replication, the target must catch up within catch-up-deadline. The command exits with 1 if the role returns to the holder, or goes to another member than --to."

@@ -20,6 +20,12 @@ import java.util.TreeMap;
  * still return to the drained member during that time. One thread uses it at a time.
  */
 final class DrainSuccessors {
+  /**
+   * How much longer a default wait lasts once a successor has started. The settle time is an option
+   * of the member, which the cluster does not know. A successor that fails ends the wait earlier.
+   */
+  static final Duration SETTLE_ALLOWANCE = Duration.ofMinutes(10);
+
   private final Map<String, GroupMove> moves = new TreeMap<>();
   private final boolean awaitsAll;
 
@@ -111,6 +117,15 @@ final class DrainSuccessors {
   /** Returns the names of the groups in which a successor does not work yet. */
   Set<String> groups() {
     return Set.copyOf(moves.keySet());
+  }
+
+  /** Returns the names of the groups in which a start is not confirmed yet. */
+  List<String> settlingGroups() {
+    return moves.values().stream()
+        .map(GroupMove::group)
+        .filter(group -> group.getLeasesList().stream().anyMatch(Lease::getUnconfirmed))
+        .map(Group::getName)
+        .toList();
   }
 
   /** Describes a handover that has given the role back to the drained member, if there is one. */

@@ -39,6 +39,9 @@ final class FailedStarts {
       case EventNames.LEASE_REVOKED, EventNames.LEASE_ENDED -> {
         if (startingEpochs.remove(event.getEpoch())) {
           failures.put(event.getMember(), event.getCause());
+          if (!detail.isEmpty()) {
+            explanations.put(event.getMember(), detail);
+          }
         }
       }
       case EventNames.READINESS_CHANGED, EventNames.OBSTACLE_CHANGED -> {

@@ -111,7 +111,9 @@ final class GroupMove {
                 lease ->
                     "waiting for "
                         + lease.getMember()
-                        + (lease.getStarted() ? " to confirm its start" : " to start"))
+                        + (lease.getStarted()
+                            ? " to confirm its start, after its settle time"
+                            : " to start"))
             .orElseGet(() -> GroupHealth.downReason(group));
     return group.getName()
         + ": "

@@ -110,6 +110,11 @@ public final class HandoverTracker {
     return state == State.RUNNING && endedAtMillis != 0 && epoch == 0;
   }
 
+  /** Returns whether a new lease has started, but its start is not confirmed yet. */
+  boolean isSettling() {
+    return state == State.RUNNING && startedEpoch != 0 && startedEpoch == epoch;
+  }
+
   /** Returns whether the wait for the target to reach the holder's final offset has timed out. */
   boolean catchUpTimedOut() {
     return catchUpTimedOut;
@@ -357,7 +362,8 @@ public final class HandoverTracker {
     startedEpoch = event.getEpoch();
     holder = event.getMember();
     if (awaitsConfirmation && !FailedStarts.confirmsStart(event)) {
-      return line(event, "reported ACTIVE but unconfirmed", startedAtMillis - grantedAtMillis);
+      return line(
+          event, "reported ACTIVE, waiting for its settle time", startedAtMillis - grantedAtMillis);
     }
     state = State.DONE;
     return line(event, "reported ACTIVE", startedAtMillis - grantedAtMillis);

@@ -34,6 +34,7 @@ final class ReleaseMonitor {
   private final ReportSchedule catchUpSchedule = new ReportSchedule();
   private boolean reported;
   private boolean catchUpReported;
+  private boolean settlingAllowed;
 
   ReleaseMonitor(
       ClusterClient cluster,
@@ -55,6 +56,10 @@ final class ReleaseMonitor {
    * @return how much longer the handover may take by the group's settings; empty if not known now
    */
   Optional<Duration> poll(boolean urgent) {
+    if (handover.isSettling() && !settlingAllowed) {
+      settlingAllowed = true;
+      return Optional.of(DrainSuccessors.SETTLE_ALLOWANCE);
+    }
     if (handover.isSlotFree()) {
       return catchUpSchedule.takeIfDue() || (urgent && !catchUpReported)
           ? reportCatchUp(readGroup())

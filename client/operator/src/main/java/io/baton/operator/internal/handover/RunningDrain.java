@@ -96,6 +96,7 @@ public final class RunningDrain implements Drain {
     RemainingLeases before = RemainingLeases.NONE;
     RemainingLeases remaining = readRemainingWithRetry(deadline);
     Set<String> awaited = new HashSet<>();
+    Set<String> settling = new HashSet<>();
     while (!remaining.isEmpty() || !successors.groups().isEmpty()) {
       Optional<Event> abort = history.abortAmong(remaining);
       if (abort.isPresent()) {
@@ -115,6 +116,9 @@ public final class RunningDrain implements Drain {
       report.update(successors);
       if (extend && awaited.addAll(successors.groups())) {
         deadline = deadline.orLater(Deadline.in(timeout.plus(successors.allowance())));
+      }
+      if (extend && settling.addAll(successors.settlingGroups())) {
+        deadline = deadline.orLater(Deadline.in(timeout.plus(DrainSuccessors.SETTLE_ALLOWANCE)));
       }
       if (extend) {
         deadline = extended(deadline, timeout, before, remaining);

@@ -51,6 +51,17 @@ public record RunningSwitchover(
         new AtomicReference<>(Optional.empty()));
   }
 
+  /** Returns the same switchover, whose waits end as soon as the successor has started. */
+  public RunningSwitchover untilStarted() {
+    return new RunningSwitchover(clients, request, sentAt, begun, false, observedLoss);
+  }
+
+  /** Returns the same switchover, whose timeouts count from now. */
+  public RunningSwitchover fromNow() {
+    return new RunningSwitchover(
+        clients, request, Deadline.in(Duration.ZERO), begun, awaitsConfirmation, observedLoss);
+  }
+
   @Override
   public Optional<DiscardedLog> discarded() {
     return Objects.requireNonNull(observedLoss.get());
@@ -87,6 +98,10 @@ public record RunningSwitchover(
     if (!ended) {
       Duration waited = extend ? sentAt.elapsed().truncatedTo(ChronoUnit.SECONDS) : timeout;
       CommandFailure failure = timeoutFailure(handover.state(), waited);
+      if (handover.isSettling()) {
+        failure =
+            failure.withSuffix("the successor has started, but its settle time has not passed");
+      }
       FailedStarts failed = handover.failedStarts();
       throw failed.isEmpty() ? failure : failure.withSuffix(failed.describeWithRemedy());
     }
