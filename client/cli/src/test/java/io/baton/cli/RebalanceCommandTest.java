@@ -3,14 +3,20 @@ package io.baton.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
+import io.baton.agent.Agent;
 import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
+import io.baton.agent.internal.runtime.Takeover;
 import io.baton.proto.v1.Mode;
 import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -101,6 +107,35 @@ final class RebalanceCommandTest {
   void stopsIfTheHolderDoesNotStopCleanly() {
     whenAStops = RebalanceCommandTest::throwDiskFull;
     assertStopsAfterTheFirstMove(1, "FORCED", "was forced");
+  }
+
+  @Test
+  @Tag(Tier.GATE)
+  @Tag(Area.OPERATIONS)
+  void onlyTheFirstSuccessorSettlesAloneAndALaterFailureIsReported() {
+    Map<String, Agent> successors = new TreeMap<>();
+    for (String group : List.of("h1", "h2", "h3", "h4")) {
+      cluster.createGroup(group, Mode.MODE_ACTIVE_PASSIVE);
+      cluster.join(group, "a", agent -> agent);
+      successors.put(group, cluster.join(group, "b", agent -> agent));
+      Takeover.of(successors.get(group), group).confirmAfter(Duration.ofHours(1));
+    }
+    CompletableFuture<CommandRun> rebalance =
+        CompletableFuture.supplyAsync(
+            () -> cluster.baton("rebalance h1 h2 h3 h4 -o json"), task -> new Thread(task).start());
+
+    LiveCluster.eventually(() -> successors.get("h1").group().lease().isPresent());
+    assertThat(cluster.holders()).endsWith("b", "a", "a", "a");
+    Takeover.of(successors.get("h1"), "h1").confirmAfter(Duration.ZERO);
+    LiveCluster.eventually(() -> successors.get("h4").group().lease().isPresent());
+    Takeover.of(successors.get("h2"), "h2").confirmAfter(Duration.ZERO);
+    successors.get("h3").group().fail("disk full");
+    Takeover.of(successors.get("h4"), "h4").confirmAfter(Duration.ZERO);
+
+    CommandRun run = rebalance.join();
+    assertThat(run.code()).as(run.err()).isEqualTo(1);
+    assertThat(run.out()).containsSubsequence("DONE", "DONE", "FAILED", "DONE", "disk full");
+    assertThat(cluster.holders()).endsWith("b", "b", "a", "b");
   }
 
   private void assertStopsAfterTheFirstMove(int code, String outcome, String error) {

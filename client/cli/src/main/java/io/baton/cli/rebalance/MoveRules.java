@@ -61,6 +61,12 @@ final class MoveRules {
     return members.keySet();
   }
 
+  /** Returns the name under which a member's lease counts, or an empty string if it has none. */
+  String unit(LoadUnit by, String id) {
+    Member member = members.get(id);
+    return by.of(member == null ? Member.newBuilder().setId(id).build() : member);
+  }
+
   /** Returns a new map from each holder to its slot. */
   NavigableMap<String, Integer> holders() {
     NavigableMap<String, Integer> holders = new TreeMap<>();
@@ -101,7 +107,22 @@ final class MoveRules {
         .orElse(null);
   }
 
+  /** Returns why none of the group's leases may move if they are counted by this unit, or null. */
+  @Nullable String skipReason(LoadUnit by) {
+    String reason = skipReason();
+    return reason != null
+        ? reason
+        : holders().keySet().stream()
+            .filter(holder -> unit(by, holder).isEmpty())
+            .findFirst()
+            .map(holder -> "its active member " + holder + " reports no " + by)
+            .orElse(null);
+  }
+
   private @Nullable String skipReason(Lease lease) {
+    if (GroupHealth.hasFault(lease)) {
+      return "its active member " + lease.getMember() + " " + GroupHealth.describeFault(lease);
+    }
     if (!GroupHealth.isWorking(lease) || lease.hasRelease() || lease.getSlot() >= slots()) {
       return "a handover is in progress";
     }

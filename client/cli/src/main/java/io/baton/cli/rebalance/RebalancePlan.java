@@ -2,7 +2,6 @@ package io.baton.cli.rebalance;
 
 import io.baton.proto.v1.GetStatusResponse;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -11,37 +10,63 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The moves that even out the members' loads. A member's load is the number of leases that are held
- * under its ID in all active-passive and n-active groups.
- *
- * @param moves the moves in the order of execution
- * @param loads the load of each member of the selected groups, before the moves
- * @param skipped the reason for each selected group whose leases may not move
+ * The moves that even out the loads of the members or of the hosts. A load is the number of leases
+ * that are held under a member ID, or on a host, in all active-passive and n-active groups.
  */
-public record RebalancePlan(
-    List<Move> moves, NavigableMap<String, Integer> loads, NavigableMap<String, String> skipped) {
-  /** Plans the moves in the named groups, or in all groups if none is named. */
-  public static RebalancePlan of(GetStatusResponse status, Set<String> names) {
-    Collection<MoveRules> groups = MoveRules.of(status).values();
+public final class RebalancePlan {
+
+  private final NavigableMap<String, MoveRules> groups;
+  private final Set<String> names;
+  private final LoadUnit by;
+  private final NavigableMap<String, String> skipped = new TreeMap<>();
+  private final List<Move> moves;
+
+  private RebalancePlan(NavigableMap<String, MoveRules> groups, Set<String> names, LoadUnit by) {
+    this.groups = groups;
+    this.names = names;
+    this.by = by;
     List<MoveRules> movable = new ArrayList<>();
-    NavigableMap<String, Integer> loads = new TreeMap<>();
-    NavigableMap<String, String> skipped = new TreeMap<>();
-    for (MoveRules group : groups) {
-      if (names.isEmpty() ? group.hasMovableRoles() : names.contains(group.name())) {
-        group.members().forEach(member -> loads.put(member, 0));
-        String reason = group.skipReason();
-        if (reason == null) {
-          movable.add(group);
-        } else {
-          skipped.put(group.name(), reason);
-        }
+    for (MoveRules group : selected()) {
+      String reason = group.skipReason(by);
+      if (reason == null) {
+        movable.add(group);
+      } else {
+        skipped.put(group.name(), reason);
       }
     }
-    groups.stream()
-        .filter(MoveRules::hasMovableRoles)
-        .flatMap(group -> group.holders().keySet().stream())
-        .forEach(holder -> loads.computeIfPresent(holder, (id, load) -> load + 1));
-    return new RebalancePlan(RebalancePlanner.plan(movable, loads), loads, skipped);
+    this.moves = RebalancePlanner.plan(movable, by, loadsAfter(by, List.of()));
+  }
+
+  /** Plans the moves in the named groups, or in all groups if none is named. */
+  public static RebalancePlan of(GetStatusResponse status, Set<String> names, LoadUnit by) {
+    return new RebalancePlan(MoveRules.of(status), names, by);
+  }
+
+  /** Returns the moves in the order of execution. */
+  public List<Move> moves() {
+    return moves;
+  }
+
+  LoadUnit by() {
+    return by;
+  }
+
+  /** Returns the reason for each selected group whose leases may not move. */
+  NavigableMap<String, String> skipped() {
+    return skipped;
+  }
+
+  /** Returns whether this plan is empty, although counting by host would move leases. */
+  boolean leavesHostsUneven() {
+    return moves.isEmpty()
+        && by != LoadUnit.host
+        && !new RebalancePlan(groups, names, LoadUnit.host).moves.isEmpty();
+  }
+
+  /** Returns the host of a move's target, or else the target's ID. */
+  public String destination(Move move) {
+    String host = unit(LoadUnit.host, move, move.to());
+    return host.isEmpty() ? move.to() : host;
   }
 
   /** Returns why a move is not allowed in the given state, or empty if it is. */
@@ -62,13 +87,32 @@ public record RebalancePlan(
         : Optional.of(move.to() + " no longer qualifies");
   }
 
-  /** Returns the loads after the first {@code count} moves. */
-  NavigableMap<String, Integer> loadsAfter(int count) {
-    NavigableMap<String, Integer> after = new TreeMap<>(loads);
-    for (Move move : moves.subList(0, count)) {
-      after.merge(move.from(), -1, Integer::sum);
-      after.merge(move.to(), 1, Integer::sum);
+  /** Returns the loads of the selected groups' members or hosts after the given moves. */
+  NavigableMap<String, Integer> loadsAfter(LoadUnit unit, List<Move> done) {
+    NavigableMap<String, Integer> loads = new TreeMap<>();
+    selected().forEach(group -> group.members().forEach(id -> loads.put(group.unit(unit, id), 0)));
+    loads.remove("");
+    for (MoveRules group : groups.values()) {
+      if (group.hasMovableRoles()) {
+        for (String holder : group.holders().keySet()) {
+          loads.computeIfPresent(group.unit(unit, holder), (name, load) -> load + 1);
+        }
+      }
     }
-    return after;
+    for (Move move : done) {
+      loads.merge(unit(unit, move, move.from()), -1, Integer::sum);
+      loads.merge(unit(unit, move, move.to()), 1, Integer::sum);
+    }
+    return loads;
+  }
+
+  private String unit(LoadUnit unit, Move move, String member) {
+    return Objects.requireNonNull(groups.get(move.group())).unit(unit, member);
+  }
+
+  private List<MoveRules> selected() {
+    return groups.values().stream()
+        .filter(group -> names.isEmpty() ? group.hasMovableRoles() : names.contains(group.name()))
+        .toList();
   }
 }

@@ -19,12 +19,15 @@ import java.util.stream.Stream;
  * the successive shortest path algorithm for minimum-cost flows. The result is optimal for groups
  * with one slot. With several slots, the moves of a group depend on each other, and the result may
  * be a local optimum.
+ *
+ * <p>If the leases are counted by host, hosts take the place of the members in the chains.
  */
 final class RebalancePlanner {
   /**
-   * A transfer of one lease, which adds {@code cost} moves to the plan. The cost can be negative.
+   * A transfer of one lease from the member {@code source} to {@code target}, which count as {@code
+   * from} and {@code to}. It adds {@code cost} moves to the plan, which can be negative.
    */
-  private record Shift(int group, String from, String to, int cost) {}
+  private record Shift(int group, String source, String target, String from, String to, int cost) {}
 
   private record Chain(String from, String to, List<Shift> shifts, int cost) {
     Chain then(Shift shift) {
@@ -40,11 +43,13 @@ final class RebalancePlanner {
     }
   }
 
+  private final LoadUnit by;
   private final NavigableMap<String, Integer> loads;
   private final List<GroupPlan> plans = new ArrayList<>();
   private final NavigableMap<Integer, List<Shift>> shiftsByGroup = new TreeMap<>();
 
-  private RebalancePlanner(List<MoveRules> groups, Map<String, Integer> loads) {
+  private RebalancePlanner(List<MoveRules> groups, LoadUnit by, Map<String, Integer> loads) {
+    this.by = by;
     this.loads = new TreeMap<>(loads);
     groups.forEach(rules -> plans.add(GroupPlan.empty(rules, rules.holders())));
   }
@@ -52,10 +57,10 @@ final class RebalancePlanner {
   /**
    * Returns the moves in the order of execution.
    *
-   * @param loads the number of leases of each member, including those that cannot move
+   * @param loads the number of leases of each member or host, including those that cannot move
    */
-  static List<Move> plan(List<MoveRules> groups, Map<String, Integer> loads) {
-    RebalancePlanner planner = new RebalancePlanner(groups, loads);
+  static List<Move> plan(List<MoveRules> groups, LoadUnit by, Map<String, Integer> loads) {
+    RebalancePlanner planner = new RebalancePlanner(groups, by, loads);
     List<Move> moves = new ArrayList<>();
     // The last pass is what a second run would do, so a second run moves nothing.
     for (List<Move> pass = planner.pass(); !pass.isEmpty(); pass = planner.pass()) {
@@ -76,11 +81,14 @@ final class RebalancePlanner {
 
   private void setPlan(int group, GroupPlan plan) {
     List<Shift> shifts = new ArrayList<>();
-    for (String from : plan.holders().keySet()) {
-      for (String to : plan.rules().members()) {
-        GroupPlan next = plan.shift(from, to);
+    for (String source : plan.holders().keySet()) {
+      String from = plan.rules().unit(by, source);
+      for (String target : plan.rules().members()) {
+        String to = plan.rules().unit(by, target);
+        GroupPlan next = to.isEmpty() || to.equals(from) ? null : plan.shift(source, target);
         if (next != null) {
-          shifts.add(new Shift(group, from, to, next.moves().size() - plan.moves().size()));
+          int cost = next.moves().size() - plan.moves().size();
+          shifts.add(new Shift(group, source, target, from, to, cost));
         }
       }
     }
@@ -149,7 +157,7 @@ final class RebalancePlanner {
     int cost = 0;
     for (Shift shift : chain.shifts()) {
       GroupPlan before = changed.getOrDefault(shift.group(), plans.get(shift.group()));
-      GroupPlan after = before.shift(shift.from(), shift.to());
+      GroupPlan after = before.shift(shift.source(), shift.target());
       if (after == null) {
         return false;
       }

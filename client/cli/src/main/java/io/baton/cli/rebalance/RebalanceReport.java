@@ -6,10 +6,9 @@ import io.baton.cli.text.Display;
 import io.baton.cli.text.Table;
 import io.baton.operator.ExitCode;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.stream.IntStream;
 
 /** Collects the outcomes of a plan's moves, and formats them as text or JSON. Not thread-safe. */
@@ -33,7 +32,7 @@ public final class RebalanceReport {
 
   private final RebalancePlan plan;
   private final boolean dryRun;
-  private final List<Outcome> outcomes = new ArrayList<>();
+  private final Map<Integer, Outcome> outcomes = new HashMap<>();
   private String error = "";
 
   public RebalanceReport(RebalancePlan plan, boolean dryRun) {
@@ -41,9 +40,9 @@ public final class RebalanceReport {
     this.dryRun = dryRun;
   }
 
-  /** Records the outcome of the next move. */
-  public void add(Outcome outcome) {
-    outcomes.add(outcome);
+  /** Records the outcome of the move at this position of the plan. */
+  public void set(int index, Outcome outcome) {
+    outcomes.put(index, outcome);
   }
 
   public void setError(String message) {
@@ -51,16 +50,33 @@ public final class RebalanceReport {
   }
 
   private Outcome outcome(int index) {
-    return index < outcomes.size() ? outcomes.get(index) : Outcome.PLANNED;
+    return outcomes.getOrDefault(index, Outcome.PLANNED);
   }
 
-  private int completed() {
-    return Collections.frequency(outcomes, Outcome.DONE)
-        + Collections.frequency(outcomes, Outcome.FORCED);
+  private List<Move> completed() {
+    return IntStream.range(0, plan.moves().size())
+        .filter(i -> outcome(i) == Outcome.DONE || outcome(i) == Outcome.FORCED)
+        .mapToObj(plan.moves()::get)
+        .toList();
   }
 
-  private NavigableMap<String, Integer> loadsAfter() {
-    return plan.loadsAfter(dryRun ? plan.moves().size() : completed());
+  private record Load(String name, int before, int after) {}
+
+  private List<Load> loads(LoadUnit unit) {
+    Map<String, Integer> before = plan.loadsAfter(unit, List.of());
+    return plan.loadsAfter(unit, dryRun ? plan.moves() : completed()).entrySet().stream()
+        .map(row -> new Load(row.getKey(), before.getOrDefault(row.getKey(), 0), row.getValue()))
+        .toList();
+  }
+
+  private JsonArray loadsJson(LoadUnit unit) {
+    JsonArray array = new JsonArray();
+    for (Load load : loads(unit)) {
+      JsonObject item = addItem(array, unit.name(), load.name());
+      item.addProperty("before", load.before());
+      item.addProperty("after", load.after());
+    }
+    return array;
   }
 
   public JsonObject json() {
@@ -73,21 +89,16 @@ public final class RebalanceReport {
       item.addProperty("to", move.to());
       item.addProperty("outcome", outcome(i).name());
     }
-    JsonArray members = new JsonArray();
-    loadsAfter()
-        .forEach(
-            (member, after) -> {
-              JsonObject item = addItem(members, "member", member);
-              item.addProperty("before", plan.loads().get(member));
-              item.addProperty("after", after);
-            });
     JsonArray skipped = new JsonArray();
     plan.skipped()
         .forEach((group, reason) -> addItem(skipped, "group", group).addProperty("reason", reason));
     JsonObject json = new JsonObject();
     json.addProperty("dryRun", dryRun);
     json.add("moves", moves);
-    json.add("members", members);
+    json.add("members", loadsJson(LoadUnit.member));
+    if (plan.by() == LoadUnit.host) {
+      json.add("hosts", loadsJson(LoadUnit.host));
+    }
     json.add("skipped", skipped);
     json.addProperty("error", error);
     return json;
@@ -105,16 +116,20 @@ public final class RebalanceReport {
     if (!plan.moves().isEmpty()) {
       lines.add(moveTable(display).stripTrailing() + "\n");
     }
-    if (!plan.loads().isEmpty()) {
-      lines.add(loadTable(display).stripTrailing() + "\n");
+    List<Load> loads = loads(plan.by());
+    if (!loads.isEmpty()) {
+      lines.add(loadTable(loads, display).stripTrailing() + "\n");
     }
     plan.skipped().forEach((group, reason) -> lines.add("Skipped " + group + ": " + reason + "."));
     if (plan.moves().isEmpty()) {
       lines.add("Nothing to move: no allowed handover makes the load more even.");
+      if (plan.leavesHostsUneven()) {
+        lines.add("The hosts are uneven, though. To count by host, add: --by host");
+      }
     } else if (dryRun) {
       lines.add("Dry run: nothing was moved.");
     } else {
-      lines.add("Handovers completed: " + completed() + " of " + plan.moves().size() + ".");
+      lines.add("Handovers completed: " + completed().size() + " of " + plan.moves().size() + ".");
     }
     return String.join("\n", lines);
   }
@@ -130,11 +145,11 @@ public final class RebalanceReport {
         .render(IntStream.range(0, moves.size()).boxed().toList(), display);
   }
 
-  private String loadTable(Display display) {
-    return new Table<Map.Entry<String, Integer>>()
-        .text("MEMBER", Map.Entry::getKey)
-        .text("BEFORE", row -> plan.loads().getOrDefault(row.getKey(), 0))
-        .text("AFTER", Map.Entry::getValue)
-        .render(List.copyOf(loadsAfter().entrySet()), display);
+  private String loadTable(List<Load> loads, Display display) {
+    return new Table<Load>()
+        .text(plan.by() == LoadUnit.host ? "HOST" : "MEMBER", Load::name)
+        .text("BEFORE", Load::before)
+        .text("AFTER", Load::after)
+        .render(loads, display);
   }
 }

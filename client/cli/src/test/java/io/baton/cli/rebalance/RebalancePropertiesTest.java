@@ -24,7 +24,7 @@ final class RebalancePropertiesTest {
   @Property(tries = 200)
   void everyMoveIsAllowedAndASecondRunMovesNothing(@ForAll long seed) {
     GetStatusResponse.Builder status = Clusters.random(seed, 10, 3);
-    RebalancePlan plan = RebalancePlan.of(status.build(), Set.of());
+    RebalancePlan plan = RebalancePlan.of(status.build(), Set.of(), LoadUnit.member);
 
     for (Move move : plan.moves()) {
       Group.Builder group = status.getGroupsBuilder(Integer.parseInt(move.group().substring(1)));
@@ -38,11 +38,13 @@ final class RebalancePropertiesTest {
       }
     }
 
-    RebalancePlan second = RebalancePlan.of(status.build(), Set.of());
+    RebalancePlan second = RebalancePlan.of(status.build(), Set.of(), LoadUnit.member);
     assertThat(second.moves()).isEmpty();
-    assertThat(second.loads()).isEqualTo(plan.loadsAfter(plan.moves().size()));
+    assertThat(second.loadsAfter(LoadUnit.member, List.of()))
+        .isEqualTo(plan.loadsAfter(LoadUnit.member, plan.moves()));
     if (!plan.moves().isEmpty()) {
-      assertThat(squares(second.loads().values())).isLessThan(squares(plan.loads().values()));
+      assertThat(squares(second.loadsAfter(LoadUnit.member, List.of()).values()))
+          .isLessThan(squares(plan.loadsAfter(LoadUnit.member, List.of()).values()));
     }
   }
 
@@ -56,10 +58,10 @@ final class RebalancePropertiesTest {
           Stream.concat(Stream.of(holder), targets(status, group, holder).stream()).toList());
     }
 
-    RebalancePlan plan = RebalancePlan.of(status, Set.of());
+    RebalancePlan plan = RebalancePlan.of(status, Set.of(), LoadUnit.member);
 
     int moves = plan.moves().size();
-    assertThat(100 * squares(plan.loadsAfter(moves).values()) + moves)
+    assertThat(100 * squares(plan.loadsAfter(LoadUnit.member, plan.moves()).values()) + moves)
         .isEqualTo(bestScore(choices, new HashMap<>()));
   }
 
