@@ -37,6 +37,10 @@ public final class Dialer {
   public static final Metadata.Key<String> UNUSABLE_FILES =
       Metadata.Key.of("baton-unusable-files", Metadata.ASCII_STRING_MARSHALLER);
 
+  /** The header with which an agent says that it enforces a group's {@code max-silence}. */
+  public static final Metadata.Key<String> WATCHES_WORK =
+      Metadata.Key.of("baton-watches-work", Metadata.ASCII_STRING_MARSHALLER);
+
   /**
    * The request header with which a client asks a follower to relay the call to the leader, instead
    * of redirecting it. Its value is {@code true}.

@@ -134,7 +134,10 @@ public enum ProblemCode {
   /** Work has been silent for unusually long, in a group without {@code max-silence}. */
   WORK_SILENT(Area.GROUPS, Severity.NOTE),
 
-  /** A group has {@code max-silence}, but a member cannot see the progress of its work. */
+  /**
+   * A group has {@code max-silence}, but a member cannot see the progress of its work, or has an
+   * agent before 0.6.0.
+   */
   WORK_UNWATCHED(Area.GROUPS, Severity.NOTE),
   /**
    * The command of {@code baton run} hands its work to a daemon, which keeps running without a

@@ -44,6 +44,7 @@ public final class Problems {
           WaitingFailoverRule::check,
           DrainRules::checkCluster,
           OldTokenRule::check,
+          WorkRules::checkAgents,
           CrashLoopRule::check);
 
   private static final List<GroupRule> GROUP_RULES =

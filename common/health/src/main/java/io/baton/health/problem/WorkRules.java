@@ -5,6 +5,7 @@ import io.baton.health.ReadinessCode;
 import io.baton.proto.v1.HolderFault;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
+import io.baton.proto.v1.UnwatchedMember;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,6 +23,20 @@ final class WorkRules {
     String detail = member.getReadinessDetail();
     return GroupHealth.isUnhealthy(member)
         && (ReadinessCode.STUCK.isCodeOf(detail) || ReadinessCode.STALLED.isCodeOf(detail));
+  }
+
+  /** Reports the members whose agents are too old to say that they cannot watch their work. */
+  static void checkAgents(ProblemFacts facts, Consumer<Problem> found) {
+    for (UnwatchedMember each : facts.status().getUnwatchedMembersList()) {
+      found.accept(
+          Problem.ofGroup(
+              ProblemCode.WORK_UNWATCHED,
+              each.getGroup(),
+              each.getMember(),
+              "%s of %s is not protected by max-silence, because its agent does not know the setting"
+                  .formatted(each.getMember(), each.getGroup()),
+              Remedy.advice("upgrade the member to Baton 0.6.0 or later")));
+    }
   }
 
   static void check(ProblemFacts facts, GroupFacts group, Consumer<Problem> found) {

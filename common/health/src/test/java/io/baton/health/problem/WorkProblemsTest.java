@@ -69,6 +69,13 @@ class WorkProblemsTest {
   }
 
   @Test
+  void aMemberWithAnOlderAgentIsUnwatched() {
+    status.addUnwatchedMembersBuilder().setGroup("web").setMember("b");
+
+    assertThat(listed()).containsExactly("NOTE work-unwatched b");
+  }
+
+  @Test
   void aReleaseWithoutAStandbyBecomesAWarningAfterAnHour() {
     a.putMetadata("baton.rollout", "v0");
     b.putMetadata("baton.rollout", "v1");

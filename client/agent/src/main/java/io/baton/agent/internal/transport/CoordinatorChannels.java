@@ -86,6 +86,7 @@ public class CoordinatorChannels extends ConnectionPool {
   /** Returns the headers of a session stream or a leader watch. */
   synchronized Metadata agentHeaders() {
     Metadata headers = new Metadata();
+    headers.put(Dialer.WATCHES_WORK, "true");
     if (credentials().isSecure()) {
       if (processId == null) {
         processId = UUID.randomUUID().toString();

@@ -10,10 +10,12 @@ import io.grpc.Metadata;
  * @param process the value of {@link Dialer#PROCESS}, or an empty string for an older agent
  * @param startedMillis the wall-clock time of the call
  * @param hasUnusableFiles whether the agent cannot reload its credentials
+ * @param watchesWork whether the agent enforces {@code max-silence}, as it does from 0.6.0 on
  */
-public record AgentCall(String process, long startedMillis, boolean hasUnusableFiles) {
+public record AgentCall(
+    String process, long startedMillis, boolean hasUnusableFiles, boolean watchesWork) {
   /** The value for any other call. */
-  public static final AgentCall NONE = new AgentCall("", 0, false);
+  public static final AgentCall NONE = new AgentCall("", 0, false, false);
 
   static final String SESSION = SessionServiceGrpc.getSessionMethod().getFullMethodName();
   static final String WATCH = SessionServiceGrpc.getWatchLeaderMethod().getFullMethodName();
@@ -33,6 +35,7 @@ public record AgentCall(String process, long startedMillis, boolean hasUnusableF
     return new AgentCall(
         process != null && valid ? process : "",
         System.currentTimeMillis(),
-        headers.containsKey(Dialer.UNUSABLE_FILES));
+        headers.containsKey(Dialer.UNUSABLE_FILES),
+        headers.containsKey(Dialer.WATCHES_WORK));
   }
 }
