@@ -21,7 +21,7 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- For GrantFence. No other class may refer to the agent: programs under "baton run" lack it. -->
+    <!-- For GrantFence and FenceLog. No other class may refer to the agent: programs under "baton run" lack it. -->
     <dependency>
       <groupId>io.baton</groupId>
       <artifactId>baton-agent</artifactId>

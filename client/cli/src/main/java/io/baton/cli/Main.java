@@ -2,6 +2,7 @@ package io.baton.cli;
 
 import io.baton.cli.command.ArgumentAliases;
 import io.baton.cli.command.BatonCommand;
+import io.baton.cli.output.ErrorOutput;
 import io.baton.cli.output.ProcessStreams;
 import io.baton.files.InputLimit;
 import io.baton.files.Passwords;
@@ -10,10 +11,12 @@ import io.baton.operator.internal.CommandFailure;
 import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.NativeText;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;
@@ -28,11 +31,17 @@ public final class Main {
    */
   private static final Logger GRPC = Logger.getLogger("io.grpc");
 
+  /** The subcommands that make decisions while they run, and must not wait for their log. */
+  private static final Set<String> SIDECARS =
+      Set.of("run", "once", "lock", "witness", "proxy", "lb");
+
+  private final ErrorOutput errors;
   private final ProcessStreams streams;
 
   /** Creates a CLI that uses the given streams and environment. */
   public Main(ProcessStreams streams) {
-    this.streams = streams;
+    errors = new ErrorOutput(streams.err());
+    this.streams = streams.withErr(new PrintStream(errors, true, StandardCharsets.UTF_8));
   }
 
   /** Runs one command line and exits the process with its exit code. */
@@ -42,7 +51,11 @@ public final class Main {
     // The command of "baton run" must get its arguments byte for byte.
     String[] arguments =
         InheritedEnvironment.wasSavedByLauncher() ? NativeText.exactArguments(args) : args;
-    System.exit(new Main(ProcessStreams.ofThisProcess()).run(arguments));
+    Main cli = new Main(ProcessStreams.ofThisProcess());
+    // The libraries and the built-in recipes log to System.err.
+    System.setErr(cli.streams.err());
+    Runtime.getRuntime().addShutdownHook(new Thread(cli.errors::close, "baton-flush"));
+    System.exit(cli.run(arguments));
   }
 
   /** Runs one command line, blocks until it completes, and returns the exit code. Never throws. */
@@ -61,6 +74,7 @@ public final class Main {
     int code = execute(ArgumentAliases.translate(args));
     streams.out().flush();
     streams.err().flush();
+    errors.close();
     return code;
   }
 
@@ -87,8 +101,16 @@ public final class Main {
     return BatonCommand.commandLine(streams, words)
         .setOut(new PrintWriter(streams.out(), true, StandardCharsets.UTF_8))
         .setErr(new PrintWriter(streams.err(), true, StandardCharsets.UTF_8))
+        .setExecutionStrategy(this::executeParsed)
         .setExecutionExceptionHandler((failure, line, parsed) -> report(failure))
         .setParameterExceptionHandler((failure, arguments) -> reportUsageError(failure, words));
+  }
+
+  private int executeParsed(CommandLine.ParseResult parsed) {
+    if (parsed.hasSubcommand() && SIDECARS.contains(parsed.subcommand().commandSpec().name())) {
+      errors.stopBlocking();
+    }
+    return new CommandLine.RunLast().execute(parsed);
   }
 
   private int report(Exception exception) {

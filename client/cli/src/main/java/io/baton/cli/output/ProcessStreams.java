@@ -74,6 +74,11 @@ public record ProcessStreams(
         ProcessStreams::promptOnTerminal);
   }
 
+  /** Returns these streams with another stream for errors and notices. */
+  public ProcessStreams withErr(PrintStream other) {
+    return new ProcessStreams(out, other, in, interactive, environment, terminal, prompter);
+  }
+
   /**
    * Writes to the terminal itself, so that the prompt is visible even if standard error is
    * redirected.

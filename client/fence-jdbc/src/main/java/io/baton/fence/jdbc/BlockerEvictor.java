@@ -1,6 +1,5 @@
 package io.baton.fence.jdbc;
 
-import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * grace period, and explains a timeout. Used by the calling thread only.
  */
 final class BlockerEvictor {
-  private static final Logger LOG = System.getLogger(Fence.class.getName());
   private static final long LOG_INTERVAL_MILLIS = 2_000;
   private static final int MAX_NAMED = 5;
 
@@ -80,7 +78,7 @@ final class BlockerEvictor {
   private void terminate(ClaimStepRunner steps, Blocker blocker) throws SQLException {
     try {
       if (steps.inspect(sql -> steps.dialect().terminate(sql, token, blocker))) {
-        LOG.log(Level.WARNING, "Fence: " + token + " terminated " + blocker);
+        FenceLog.log(Level.WARNING, "Fence: " + token + " terminated " + blocker);
       }
     } catch (SQLException e) {
       if (!SqlErrors.isDenied(e)) {
@@ -88,7 +86,8 @@ final class BlockerEvictor {
       }
       if (denial == null) {
         String remedy = steps.dialect().terminationRemedy();
-        LOG.log(Level.WARNING, "Fence: " + token + " may not terminate " + blocker + ". " + remedy);
+        FenceLog.log(
+            Level.WARNING, "Fence: " + token + " may not terminate " + blocker + ". " + remedy);
       }
       denial = e;
     }
@@ -97,7 +96,7 @@ final class BlockerEvictor {
   private void logWait() {
     long elapsed = deadline.elapsedMillis();
     if (elapsed >= nextLogMillis) {
-      LOG.log(
+      FenceLog.log(
           elapsed < LOG_INTERVAL_MILLIS ? Level.INFO : Level.WARNING,
           "Fence: " + token + " has waited " + elapsed + " ms for " + describeBlockers());
       nextLogMillis = elapsed + LOG_INTERVAL_MILLIS;

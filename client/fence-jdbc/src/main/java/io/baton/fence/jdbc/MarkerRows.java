@@ -1,6 +1,5 @@
 package io.baton.fence.jdbc;
 
-import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * ends. Another session can test that lock.
  */
 final class MarkerRows {
-  private static final Logger LOG = System.getLogger(Fence.class.getName());
   private static final String INSERT = "INSERT INTO baton_fence (resource, epoch, holder) ";
 
   private final String sessionId;
@@ -108,7 +106,7 @@ final class MarkerRows {
         if (!SqlErrors.isDenied(e)) {
           throw e;
         }
-        LOG.log(
+        FenceLog.log(
             Level.WARNING,
             "Fence: a successor cannot reliably tell which of this member's sessions to terminate."
                 + " Run GRANT DELETE ON baton_fence TO <user>, and restart the member");

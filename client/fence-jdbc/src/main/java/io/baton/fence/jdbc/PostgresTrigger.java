@@ -1,6 +1,5 @@
 package io.baton.fence.jdbc;
 
-import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -24,7 +23,6 @@ final class PostgresTrigger {
           + " AND tgname = 'baton_fence_claim' AND tgenabled IN ('O', 'A')"
           + " AND pg_relation_filenode(tgrelid) IS NOT NULL)";
 
-  private static final Logger LOG = System.getLogger(Fence.class.getName());
   private static final String FILE = "postgresql-trigger.sql";
 
   /** How long the installation waits for the table's writers. Claims queue behind it meanwhile. */
@@ -46,7 +44,7 @@ final class PostgresTrigger {
       if (SqlErrors.isConnectionLost(e)) {
         throw e;
       }
-      LOG.log(
+      FenceLog.log(
           Level.INFO,
           "Fence: this member did not add the trigger baton_fence_claim: " + e.getMessage());
     }
@@ -63,7 +61,7 @@ final class PostgresTrigger {
   /** Logs the cost of the missing trigger, once. */
   void warnOfAbsence() {
     if (!warned.getAndSet(true)) {
-      LOG.log(
+      FenceLog.log(
           Level.WARNING,
           "Fence: baton_fence lacks the trigger baton_fence_claim, so transactions lock its row. That is safe,"
               + " but concurrent ones create multixacts. As the table's owner, call Fence.createTable(),"

@@ -1,5 +1,6 @@
 package io.baton.bridge;
 
+import io.baton.agent.runtime.BackgroundLog;
 import io.baton.bridge.OldElection.Candidacy;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -58,8 +59,11 @@ final class RenewedCandidacy implements Candidacy {
       leaderUntilNanos =
           !withdrawn && leaderRecord.tryAcquire() ? sentNanos + leadNanos : sentNanos;
     } catch (RuntimeException e) {
-      LOG.warn(
-          "failed to acquire or renew leadership in the old election; retrying: {}", e.toString());
+      BackgroundLog.submit(
+          () ->
+              LOG.warn(
+                  "failed to acquire or renew leadership in the old election; retrying: {}",
+                  e.toString()));
     } catch (OutOfMemoryError e) {
       // Throwing would cancel all later renewals.
     }

@@ -3,6 +3,7 @@ package io.baton.dbscheduler;
 import com.github.kagkarlsson.scheduler.Scheduler;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.Locks;
+import io.baton.agent.runtime.BackgroundLog;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -68,7 +69,9 @@ final class DeadNodeDetector {
   private void recover(HeldLock deadNodeLock) {
     try (deadNodeLock) {
       String owner = deadNodeLock.name();
-      LOG.info("node {} no longer holds its lock; treating its executions as dead", owner);
+      BackgroundLog.submit(
+          () ->
+              LOG.info("node {} no longer holds its lock; treating its executions as dead", owner));
       boolean allHandled = picked.handleDeadExecutionsOf(owner);
       backoffs.put(owner, backoffOf(owner).next(!allHandled));
     }

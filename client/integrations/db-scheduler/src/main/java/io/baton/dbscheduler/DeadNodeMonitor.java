@@ -3,6 +3,7 @@ package io.baton.dbscheduler;
 import com.github.kagkarlsson.scheduler.Scheduler;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.Locks;
+import io.baton.agent.runtime.BackgroundLog;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -146,9 +147,11 @@ final class DeadNodeMonitor {
     } catch (RuntimeException e) {
       if (System.nanoTime() - nextLogNanos >= 0) {
         nextLogNanos = System.nanoTime() + LOG_INTERVAL_NANOS;
-        LOG.warn(
-            "dead node detection through Baton failed; relying on heartbeats until it recovers: {}",
-            e.toString());
+        BackgroundLog.submit(
+            () ->
+                LOG.warn(
+                    "dead node detection through Baton failed; relying on heartbeats until it recovers: {}",
+                    e.toString()));
       }
       return false;
     } catch (OutOfMemoryError e) {

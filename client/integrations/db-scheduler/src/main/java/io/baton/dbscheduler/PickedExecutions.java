@@ -9,6 +9,7 @@ import com.github.kagkarlsson.scheduler.task.Execution;
 import com.github.kagkarlsson.scheduler.task.ExecutionComplete;
 import com.github.kagkarlsson.scheduler.task.ExecutionOperations;
 import com.github.kagkarlsson.scheduler.task.Task;
+import io.baton.agent.runtime.BackgroundLog;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -83,7 +84,8 @@ record PickedExecutions(
         try {
           tasks.resolve(row).ifPresent(task -> handleDeadExecution(row, (Task<?>) task));
         } catch (RuntimeException e) {
-          LOG.warn("failed to handle dead execution {}; will retry", row, e);
+          BackgroundLog.submit(
+              () -> LOG.warn("failed to handle dead execution {}; will retry", row, e));
           all = false;
         }
       }

@@ -201,7 +201,7 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
 
   @Override
   public void leaseExpired(String why) {
-    giveUpLease(why);
+    Takeover.of(agent(), group).onLeaseExpired(why);
   }
 
   @Override

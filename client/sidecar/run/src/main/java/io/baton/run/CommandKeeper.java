@@ -89,7 +89,7 @@ public final class CommandKeeper {
             result.complete("");
           } catch (IOException e) {
             status.log("cannot restart the command: " + e.getMessage());
-            giveUp("the restart failed: " + e.getMessage());
+            onRestartFailed("the restart failed: " + e.getMessage());
             result.complete(String.valueOf(e.getMessage()));
             return;
           } finally {
@@ -191,7 +191,7 @@ public final class CommandKeeper {
         crashes.restarted();
       } catch (IOException e) {
         status.log("cannot restart the command: " + e.getMessage());
-        giveUp(exit.describe("the command") + "; the restart failed: " + e.getMessage());
+        onRestartFailed(exit.describe("the command") + "; the restart failed: " + e.getMessage());
         return;
       }
     }
@@ -202,6 +202,12 @@ public final class CommandKeeper {
       TimeUnit.NANOSECONDS.sleep(retryAt.remaining().toNanos());
       try {
         Optional<ProgramExit> exit = mode.standBy();
+        if (exit.isPresent() && exit.get().reason() == ProgramExit.Reason.LEASE_EXPIRED) {
+          // This is no crash, so it uses up no restart.
+          status.log(exit.get().describe("the command") + "; restarting it");
+          status.syncing(exit.get().describe("the command"));
+          continue;
+        }
         if (exit.isEmpty() || isFinished(exit.get())) {
           return;
         }
@@ -251,6 +257,14 @@ public final class CommandKeeper {
     status.log("restarting the command" + (delaySeconds == 0 ? "" : " in " + delaySeconds + " s"));
     TimeUnit.NANOSECONDS.sleep(delayNanos.getAsLong());
     return true;
+  }
+
+  private void onRestartFailed(String reason) {
+    if (command.hasLeaseExpired()) {
+      status.leaseExpired(reason);
+    } else {
+      giveUp(reason);
+    }
   }
 
   private void giveUpAfter(Throwable unexpected) {

@@ -138,6 +138,9 @@ public final class CommandRoleListener implements Workload {
       mode.activate(environment);
     } catch (IOException e) {
       status.log("cannot make the command active: " + e.getMessage());
+      if (command.hasLeaseExpired()) {
+        status.leaseExpired(String.valueOf(e.getMessage()));
+      }
       throw e;
     }
     keeper.keepActive(environment);

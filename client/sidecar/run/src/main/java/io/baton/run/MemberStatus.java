@@ -42,7 +42,7 @@ public interface MemberStatus {
    */
   void failed(String reason, Duration retryAfter);
 
-  /** Gives up the lease after the guard has killed the command that ran under it. */
+  /** Gives up the lease as lapsed, after the command was killed at the lease's deadline. */
   void leaseExpired(String reason);
 
   /**

@@ -159,6 +159,11 @@ public final class SupervisedCommand {
     }
   }
 
+  /** Returns whether the guard has enforced the lease's deadline, and so starts nothing. */
+  public boolean hasLeaseExpired() {
+    return guard.hasExpired();
+  }
+
   /** Begins a graceful stop, and does not wait for it. */
   public void sendStopSignal() {
     guard.stopCommand(settings.stop().signal());

@@ -20,9 +20,11 @@ import org.jspecify.annotations.Nullable;
 final class SupervisorFixture implements MemberStatus, AutoCloseable {
   static final long EPOCH = 7;
 
+  final RunSettings settings;
   final CommandRoleListener listener;
   final CommandMetrics metrics = new CommandMetrics();
   final List<String> failures = new CopyOnWriteArrayList<>();
+  final List<String> lapses = new CopyOnWriteArrayList<>();
   final List<String> log = new CopyOnWriteArrayList<>();
   final Map<MemberWarning, String> warnings = new ConcurrentHashMap<>();
   final Map<String, Verdict> verdicts = new ConcurrentHashMap<>();
@@ -58,6 +60,7 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
 
   SupervisorFixture(GuardClient guard, RunSettings settings)
       throws IOException, InterruptedException {
+    this.settings = settings;
     listener = new CommandRoleListener(settings, guard, this, metrics);
     listener.start();
   }
@@ -128,7 +131,7 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
 
   @Override
   public void leaseExpired(String reason) {
-    failures.add(reason);
+    lapses.add(reason);
   }
 
   @Override

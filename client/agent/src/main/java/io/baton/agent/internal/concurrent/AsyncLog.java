@@ -1,12 +1,8 @@
 package io.baton.agent.internal.concurrent;
 
+import io.baton.agent.runtime.BackgroundLog;
 import io.baton.tls.TerminalText;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,14 +18,17 @@ public final class AsyncLog implements AutoCloseable {
   private static final int QUEUE_CAPACITY = 1_000;
   private static final int FLUSH_TIMEOUT_MILLIS = 500;
 
-  private final AtomicLong dropped = new AtomicLong();
-  private final ThreadPoolExecutor executor;
+  private final LogQueue queue;
 
   public AsyncLog(ThreadFactory threads) {
-    executor =
-        new ThreadPoolExecutor(
-            1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(QUEUE_CAPACITY), threads);
-    boolean unused = executor.prestartCoreThread();
+    queue =
+        new LogQueue(QUEUE_CAPACITY, threads) {
+          @Override
+          protected void reportDropped(String message) {
+            LOG.warn(message);
+          }
+        };
+    queue.keepThread();
   }
 
   public void info(String line) {
@@ -56,7 +55,7 @@ public final class AsyncLog implements AutoCloseable {
     try {
       write(() -> writeWithFallback(level, TerminalText.escape(line), cause));
     } catch (RuntimeException | Error e) { // out of memory
-      dropped.incrementAndGet();
+      queue.countDropped(1);
     }
   }
 
@@ -78,50 +77,23 @@ public final class AsyncLog implements AutoCloseable {
 
   /** Queues an arbitrary action for the logging thread, or drops it if the queue is full. */
   void write(Runnable line) {
-    try {
-      executor.execute(() -> writeNow(line));
-    } catch (RuntimeException | Error e) {
-      dropped.incrementAndGet();
-    }
-  }
-
-  private void writeNow(Runnable line) {
-    try {
-      long lost = dropped.getAndSet(0);
-      if (lost > 0) {
-        LOG.warn("dropped {} log lines because logging could not keep up", lost);
-      }
-      line.run();
-    } catch (Throwable e) { // keep this thread alive: starting a new one might fail
-      dropped.incrementAndGet();
-    }
+    queue.submit(line);
   }
 
   long dropped() {
-    return dropped.get();
+    return queue.dropped();
   }
 
-  /** Waits briefly for the lines that are currently queued to be written. */
+  /** Waits briefly for the lines that are queued here or in the {@link BackgroundLog}. */
   public void flush() {
-    CountDownLatch written = new CountDownLatch(1);
-    if (!executor.isShutdown()) {
-      write(written::countDown);
-      try {
-        boolean unused = written.await(FLUSH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
+    queue.flush(FLUSH_TIMEOUT_MILLIS);
+    BackgroundLog.flush();
   }
 
-  /** Stops accepting lines, and waits briefly for the queued ones to be written. */
+  /** Lets the thread exit, and waits briefly for the queued lines to be written. */
   @Override
   public void close() {
-    executor.shutdown();
-    try {
-      boolean unused = executor.awaitTermination(FLUSH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    queue.releaseThread();
+    flush();
   }
 }

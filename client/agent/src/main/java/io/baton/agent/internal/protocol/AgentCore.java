@@ -302,6 +302,12 @@ public final class AgentCore {
     evaluate();
   }
 
+  /** Ends the group's leases, because their work was killed before a late renewal arrived. */
+  public void lapse(AgentInstant at, String group, String reason) {
+    beginInput(at, group).supervisor().lapse(reason, at.nanos());
+    evaluate();
+  }
+
   /** Ends one lease immediately, and reports that its slot's task has failed. */
   public void failSlot(AgentInstant at, LeaseLifecycle lease, String reason) {
     beginInput(at, lease.group()).supervisor().failSlot(lease, reason, at.nanos());

@@ -78,6 +78,17 @@ final class LeaseSupervisor {
     }
   }
 
+  /** Ends all started leases as if their deadline had passed, which is no failure. */
+  void lapse(String reason, long now) {
+    for (GroupMembership membership : memberships.all()) {
+      for (LeaseLifecycle lease : membership.leases()) {
+        if (lease.isStartingOrActive()) {
+          membership.end(lease, Cause.DEADLINE, reason, now);
+        }
+      }
+    }
+  }
+
   /** Ends one lease immediately, because its slot's task has failed. */
   void failSlot(LeaseLifecycle lease, String reason, long now) {
     GroupMembership membership = memberships.holderOf(lease);

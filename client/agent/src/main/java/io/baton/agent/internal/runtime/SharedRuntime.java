@@ -7,6 +7,8 @@ import io.baton.agent.internal.clock.TestClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
 import io.baton.agent.internal.transport.CoordinatorChannels;
+import io.baton.agent.internal.transport.LibraryLogs;
+import io.baton.agent.runtime.BackgroundLog;
 import io.baton.tls.Credentials;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -24,6 +26,14 @@ import org.slf4j.LoggerFactory;
  * public subclass is {@link io.baton.agent.runtime.AgentRuntime}.
  */
 public class SharedRuntime extends RuntimeServices {
+  static {
+    try {
+      LibraryLogs.moveToBackground();
+    } catch (LinkageError e) {
+      // DependencyCheck explains what is missing.
+    }
+  }
+
   private final DeadlineWatchdog watchdog;
   private final RuntimeThreads threads;
   private final CloseWaiter closeWaiter;
@@ -190,6 +200,6 @@ public class SharedRuntime extends RuntimeServices {
 
   /** These warnings have a logger of their own, because {@code baton run} shows no others. */
   private static void warnOfCredentials(String warning) {
-    LoggerFactory.getLogger("io.baton.agent.credentials").warn(warning);
+    BackgroundLog.submit(() -> LoggerFactory.getLogger("io.baton.agent.credentials").warn(warning));
   }
 }

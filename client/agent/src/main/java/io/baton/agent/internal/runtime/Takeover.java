@@ -61,6 +61,11 @@ public final class Takeover {
     engine.drive((core, now) -> core.setWorkRunning(now, group, false));
   }
 
+  /** Gives up the lease as lapsed, because its work was killed at the lease's deadline. */
+  public void onLeaseExpired(String reason) {
+    engine.drive((core, now) -> core.lapse(now, group, reason));
+  }
+
   /** Suspends or resumes confirmations, for a reason that is not a start or a crash. */
   public void setWorking(boolean working) {
     engine.drive((core, now) -> core.setWorkRunning(now, group, working));

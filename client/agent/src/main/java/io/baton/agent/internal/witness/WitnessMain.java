@@ -1,5 +1,7 @@
 package io.baton.agent.internal.witness;
 
+import io.baton.agent.internal.concurrent.LogQueue;
+import io.baton.agent.internal.concurrent.QueuedOutput;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -46,7 +48,9 @@ public final class WitnessMain {
       Runtime.getRuntime().halt(0);
     }
     try {
-      watch(List.of(args), System.err);
+      watch(
+          List.of(args),
+          new PrintStream(new QueuedOutput(System.err), false, StandardCharsets.UTF_8));
     } catch (IllegalArgumentException invalid) {
       System.err.println("baton: " + invalid.getMessage());
       Runtime.getRuntime().halt(USAGE_ERROR);
@@ -59,6 +63,8 @@ public final class WitnessMain {
         WitnessMain.class,
         DeathProof.class,
         DirectoryWitness.class,
+        LogQueue.class,
+        QueuedOutput.class,
         Registration.class,
         ReportCall.class,
         ReportDelivery.class,

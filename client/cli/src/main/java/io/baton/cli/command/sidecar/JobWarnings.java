@@ -2,6 +2,7 @@ package io.baton.cli.command.sidecar;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.baton.agent.runtime.BackgroundLog;
 import java.io.PrintStream;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,7 @@ final class JobWarnings extends PrintStream {
 
   @Override
   public void close() {
+    BackgroundLog.flush();
     System.setErr(original);
   }
 }

@@ -233,8 +233,9 @@ public final class RunCommand implements Callable<Integer> {
     }
   }
 
-  private static void shutDown(Supervisor supervisor) {
+  private void shutDown(Supervisor supervisor) {
     supervisor.close();
+    context.streams().err().close(); // waits for the last lines
     Runtime.getRuntime().halt(ExitCode.OK.number());
   }
 

@@ -1,6 +1,7 @@
 package io.baton.fence.jdbc.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.baton.fence.jdbc.servers.Account;
 import io.baton.fence.jdbc.servers.PostgresServer;
@@ -9,6 +10,7 @@ import io.baton.testing.Area;
 import io.baton.testing.Need;
 import io.baton.testing.Requires;
 import io.baton.testing.Tier;
+import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,11 +39,15 @@ final class PostgresWithoutTriggerIT extends Conformance implements SharedLockCa
     member.write(17);
     member.write(17);
 
-    assertThat(db().log)
-        .filteredOn(line -> line.contains("multixacts"))
-        .singleElement()
-        .asString()
-        .contains("postgresql-trigger.sql");
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () ->
+                assertThat(db().log)
+                    .filteredOn(line -> line.contains("multixacts"))
+                    .singleElement()
+                    .asString()
+                    .contains("postgresql-trigger.sql"));
   }
 
   @Test

@@ -37,9 +37,16 @@ interface WaitingCases extends Cases {
 
     assertThat(db().rows(17)).isZero();
     assertThat(db().rows(23)).isEqualTo(1);
-    assertThat(db().log)
-        .anyMatch(line -> line.matches(".*epoch 23 of \"jobs\" has waited .* \\(epoch 17, .*"))
-        .anyMatch(line -> line.matches(".*terminated session \\d+ \\(epoch 17, user .*"));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () ->
+                assertThat(db().log)
+                    .anyMatch(
+                        line ->
+                            line.matches(".*epoch 23 of \"jobs\" has waited .* \\(epoch 17, .*"))
+                    .anyMatch(
+                        line -> line.matches(".*terminated session \\d+ \\(epoch 17, user .*")));
   }
 
   @Test
@@ -68,7 +75,9 @@ interface WaitingCases extends Cases {
     assertThatThrownBy(() -> Fixture.finish(db().start(() -> successor.claim(23))))
         .isInstanceOf(SQLTimeoutException.class)
         .hasMessageContaining(db().server.terminationRemedy());
-    assertThat(db().log).anyMatch(line -> line.contains("has waited"));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(db().log).anyMatch(line -> line.contains("has waited")));
 
     db().server.allowTermination(user);
     db().member(db().pool(Fixture.settings(user, 2)), "b").write(23);

@@ -2,6 +2,7 @@ package io.baton.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
 import io.baton.agent.lock.HeldLock;
@@ -192,7 +193,9 @@ final class DirectCallProxyTest {
       context.getBean(Counter.class).run();
 
       assertThat(context.getBean(Counter.class).calls).hasValue(1);
-      assertThat(output).contains("without its lock");
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(() -> assertThat(output).contains("without its lock"));
     }
   }
 }

@@ -195,7 +195,9 @@ final class DirectCallTest {
     assertThatThrownBy(a.getBean(Payments.class)::refund)
         .isInstanceOf(LocksUnavailableException.class);
     assertThat(diary.lines()).containsExactly("ran");
-    assertThat(output).contains("pay() without its lock and fence");
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(output).contains("pay() without its lock and fence"));
   }
 
   @Test
@@ -208,7 +210,9 @@ final class DirectCallTest {
     payments.pay();
 
     assertThat(diary.lines()).containsExactly("ran");
-    assertThat(output).contains("pay() without its lock and fence");
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(output).contains("pay() without its lock and fence"));
   }
 
   @Test

@@ -151,7 +151,10 @@ class RunOnceFencingTest {
     runWithFake(job(Payments.class, RunOnceFencingTest::failFirstAttempt));
 
     assertThat(applications.payments()).containsExactly("attempt 1", "attempt 2");
-    assertThat(output).contains("A retry of job pay can repeat its writes");
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () -> assertThat(output).contains("A retry of job pay can repeat its writes"));
   }
 
   private void pause() {

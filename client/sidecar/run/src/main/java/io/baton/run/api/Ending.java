@@ -17,6 +17,14 @@ sealed interface Ending {
   /** The client went away without having seen the grant, so no work has begun. */
   record Undelivered() implements Ending {}
 
-  /** The holder has to be killed. The reason continues the sentence "it ...". */
-  record Abandoned(String reason) implements Ending {}
+  /**
+   * The holder has to be killed. The reason continues the sentence "it ...".
+   *
+   * @param killedAtDeadline whether the guard has killed it at a deadline, so it has not failed
+   */
+  record Abandoned(String reason, boolean killedAtDeadline) implements Ending {
+    Abandoned(String reason) {
+      this(reason, false);
+    }
+  }
 }

@@ -180,7 +180,7 @@ final class GrantKeeper {
       }
       String killed = doubt.map(why -> "the whole command, because " + why).orElse("its processes");
       log(grant, reason + "; killed " + killed);
-      return new Ending.Abandoned(reason);
+      return new Ending.Abandoned(reason, guard.hasExpired());
     }
     return ending;
   }

@@ -143,7 +143,7 @@ final class RoleGrants implements ShardListener, OptionalRoleWork {
     if (ending instanceof Ending.Released released && released.failed()) {
       return Optional.of("the work of " + request.holder() + " failed: " + released.message());
     }
-    return ending instanceof Ending.Abandoned abandoned
+    return ending instanceof Ending.Abandoned abandoned && !abandoned.killedAtDeadline()
         ? Optional.of(abandoned.reason())
         : Optional.empty();
   }

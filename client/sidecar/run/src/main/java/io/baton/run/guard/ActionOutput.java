@@ -2,7 +2,6 @@ package io.baton.run.guard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.baton.run.os.Descriptor;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -10,19 +9,21 @@ import java.util.List;
 
 /**
  * Collects the standard output of a recipe's action, and logs its standard error line by line. Each
- * stream is written by one thread of an {@link OutputRelay}. No lock is held while logging.
+ * stream is written by one thread of an {@link OutputRelay}. A stalled log delays no action.
  */
 final class ActionOutput {
   private static final int MAX_LINE_BYTES = 512;
   private static final int KEPT_LINES = 16;
 
   private final GuardRequest.RunAction action;
+  private final GuardLog log;
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final ByteArrayOutputStream partialLine = new ByteArrayOutputStream();
   private final Deque<String> lastLines = new ArrayDeque<>();
   private boolean truncated;
 
-  ActionOutput(GuardRequest.RunAction action) {
+  ActionOutput(GuardRequest.RunAction action, GuardLog log) {
+    this.log = log;
     this.action = action;
   }
 
@@ -53,8 +54,7 @@ final class ActionOutput {
     }
     remember(line);
     if (!action.mutedLines().contains(line)) {
-      byte[] bytes = (action.logPrefix() + line + "\n").getBytes(UTF_8);
-      OutputRelay.write(Descriptor.STDERR, bytes, bytes.length);
+      log.println(action.logPrefix() + line);
     }
   }
 

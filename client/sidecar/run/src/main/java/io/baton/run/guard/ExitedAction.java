@@ -10,8 +10,8 @@ final class ExitedAction {
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(5);
 
   /**
-   * Limits the wait to about 2 s, because a daemon or a blocked log can keep a pipe open. Counting
-   * polls instead of time loses no output if the guard is suspended meanwhile.
+   * Limits the wait to about 2 s, because a daemon can keep a pipe open. Counting polls instead of
+   * time loses no output if the guard is suspended meanwhile.
    */
   private static final int MAX_POLLS = 64;
 

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GuardClient implements AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration PING_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration NO_TIMEOUT = Duration.ofDays(3_650);
 
   /** How long the guard has for a kill before the supervisor also kills the processes itself. */
@@ -172,6 +173,18 @@ public final class GuardClient implements AutoCloseable {
     return current()
         .map(guard -> send(guard, arm).done().thenApply(GuardResponse.OK::equals))
         .orElseGet(() -> CompletableFuture.completedFuture(false));
+  }
+
+  /**
+   * Returns whether the guard has acted on its deadline since the last {@link #disarm}. The lease
+   * may still be valid, if a renewal arrived just too late for the guard.
+   */
+  public boolean hasExpired() {
+    return current()
+        .map(guard -> send(guard, new GuardRequest.Ping()).done())
+        .filter(response -> completesWithin(response, PING_TIMEOUT))
+        .filter(response -> response.join().equals(new GuardResponse.Done(false)))
+        .isPresent();
   }
 
   /** Removes the deadline. */

@@ -1,6 +1,7 @@
 package io.baton.run.guard;
 
 import com.sun.jna.Native;
+import io.baton.agent.internal.concurrent.QueuedOutput;
 import io.baton.run.os.ClassLocation;
 import io.baton.run.os.Descriptor;
 import io.baton.run.os.InheritedEnvironment;
@@ -87,7 +88,12 @@ final class GuardLauncher {
     arguments.addAll(JVM_OPTIONS);
     Optional.ofNullable(System.getProperty(ARCHIVE_OPTION)).ifPresent(arguments::add);
     arguments.add("-cp");
-    arguments.add(ClassLocation.of(GuardMain.class) + ":" + ClassLocation.of(Native.class));
+    arguments.add(
+        ClassLocation.of(GuardMain.class)
+            + ":"
+            + ClassLocation.of(Native.class)
+            + ":"
+            + ClassLocation.of(QueuedOutput.class));
     arguments.add(GuardMain.class.getName());
     arguments.add(Integer.toString(socket.number()));
     return Spawner.spawn(arguments, inheritance, Descriptor.STDOUT, Descriptor.STDERR);

@@ -44,6 +44,7 @@ final class GuardLoop {
   }
 
   private final ControlSocket socket;
+  private final GuardLog log;
   private final Containment containment;
   private final String epochFile;
   private final SignalQueue signals = new SignalQueue(Signal.mask(Signal.CHLD, Signal.CONT));
@@ -63,13 +64,18 @@ final class GuardLoop {
   private @Nullable Program onExpiry;
   private boolean supervisorGone;
 
-  GuardLoop(ControlSocket socket, GuardRequest.Configure configuration, ProgramStarter starter)
+  GuardLoop(
+      ControlSocket socket,
+      GuardRequest.Configure configuration,
+      ProgramStarter starter,
+      GuardLog log)
       throws IOException {
     this.socket = socket;
+    this.log = log;
     containment = configuration.containment();
     epochFile = configuration.epochFile();
     timers = new DeadlineTimers(containment);
-    hooks = new RunningHooks(starter, this::respond);
+    hooks = new RunningHooks(starter, log, this::respond);
     command = new CommandTree(starter, hooks, this::respond);
   }
 
@@ -142,7 +148,10 @@ final class GuardLoop {
       requireUnexpired();
       hooks.startAction(id, action);
     } else if (request instanceof GuardRequest.KillCommand) {
+      expireIfDue(); // the supervisor also kills at the deadline, and that is no crash
       command.kill(id);
+    } else if (request instanceof GuardRequest.Ping) {
+      respond(id, new GuardResponse.Done(state == State.SERVING));
     } else if (request instanceof GuardRequest.KillHookJobs kill) {
       hooks.killJobs(id, kill.spareLatest());
     } else if (request instanceof GuardRequest.SendSignal send) {
@@ -231,7 +240,7 @@ final class GuardLoop {
         Files.deleteIfExists(Path.of(epochFile));
       }
     } catch (IOException e) {
-      System.err.println("baton: guard: cannot delete the epoch file: " + e);
+      log.println("baton: guard: cannot delete the epoch file: " + e);
     }
   }
 
@@ -246,7 +255,7 @@ final class GuardLoop {
       cleanupDeadlineNanos = KernelTimer.nowNanos() + CLEANUP_TIMEOUT_NANOS;
       return true;
     } catch (IOException e) {
-      System.err.println("baton: guard: cannot run --on-passive: " + e.getMessage());
+      log.println("baton: guard: cannot run --on-passive: " + e.getMessage());
       return false;
     }
   }

@@ -25,13 +25,14 @@ public final class GuardMain {
       return;
     }
     GuardRequest.Configure configuration;
+    GuardLog log = new GuardLog();
     ProgramStarter starter;
     GuardLoop loop;
     try {
       configuration = (GuardRequest.Configure) MessageCodec.decodeRequest(first.fields());
       ThisProcess.becomeSubreaper();
-      starter = new ProgramStarter(configuration.inheritance());
-      loop = new GuardLoop(socket, configuration, starter);
+      starter = new ProgramStarter(configuration.inheritance(), log);
+      loop = new GuardLoop(socket, configuration, starter, log);
     } catch (IOException e) {
       socket.write(
           first.id(),
@@ -44,6 +45,7 @@ public final class GuardMain {
     if (!configuration.marker().isEmpty()) {
       writeMarker(Path.of(configuration.marker()));
     }
+    log.flush();
     starter.flushOutput(FLUSH_TIMEOUT);
     // A normal exit would wait 300 ms for threads that are in native code.
     Runtime.getRuntime().halt(0);

@@ -76,6 +76,6 @@ sealed interface GuardRequest {
   /** Kills everything but running hooks. The response follows once those processes are gone. */
   record KillCommand() implements GuardRequest {}
 
-  /** Tests whether the guard responds. */
+  /** Tests whether the guard responds. The result is false if its deadline has expired. */
   record Ping() implements GuardRequest {}
 }

@@ -3,6 +3,7 @@ package io.baton.run.guard;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.baton.run.os.Descriptor;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,10 @@ final class OutputRelay {
   private static final int KEPT_BYTES = 2_048;
   private static final int KEPT_LINES = 5;
   private static final int BUFFER_BYTES = 16_384;
+
+  /** The default capacity of a pipe. */
+  private static final int PIPE_BYTES = 65_536;
+
   private static final Pattern FATAL = Pattern.compile("\\b(FATAL|PANIC)\\b");
 
   /** Receives the bytes of a pipe, and finally a count of 0. */
@@ -26,37 +31,91 @@ final class OutputRelay {
     void accept(byte[] bytes, int count);
   }
 
+  private final GuardLog log;
   private final List<Thread> threads = new ArrayList<>();
+  private final List<Copier> copiers = new ArrayList<>();
   private final byte[] tail = new byte[KEPT_BYTES];
   private long totalBytes;
 
+  OutputRelay(GuardLog log) {
+    this.log = log;
+  }
+
   /** Starts to read a pipe, and closes the pipe at the end of its input. */
   void copy(Descriptor pipe, Sink target) {
-    Thread thread = new Thread(() -> copyToEnd(pipe, target), "baton-output");
+    Copier copier = new Copier(pipe, target);
+    Thread thread = new Thread(copier, "baton-output");
     thread.setDaemon(true);
     thread.start();
     threads.add(thread);
+    copiers.add(copier);
   }
 
-  private void copyToEnd(Descriptor pipe, Sink target) {
-    byte[] buffer = new byte[BUFFER_BYTES];
-    try {
-      for (int count = pipe.read(buffer); count > 0; count = pipe.read(buffer)) {
-        remember(buffer, count);
-        target.accept(buffer, count);
-      }
-    } catch (IOException e) {
-      System.err.println("baton: guard: cannot read the command's output: " + e.getMessage());
+  /**
+   * Reads what an exited program has left in pipes whose sinks are blocked, so that {@link
+   * #lastLines} has the end of its output. The sinks get those bytes later. Does not block.
+   */
+  void readAhead() {
+    copiers.forEach(Copier::readAhead);
+  }
+
+  /** Copies one pipe. Another thread may read the pipe only while this one is in the sink. */
+  private final class Copier implements Runnable {
+    private final Descriptor pipe;
+    private final Sink target;
+    private final ByteArrayOutputStream ahead = new ByteArrayOutputStream();
+    private boolean inSink;
+
+    Copier(Descriptor pipe, Sink target) {
+      this.pipe = pipe;
+      this.target = target;
     }
-    target.accept(buffer, 0);
-    pipe.close();
-  }
 
-  static void write(Descriptor target, byte[] buffer, int count) {
-    try {
-      target.write(buffer, count);
-    } catch (IOException logIsClosedOrFull) {
-      // The output is lost, but the service keeps running.
+    @Override
+    public void run() {
+      byte[] buffer = new byte[BUFFER_BYTES];
+      try {
+        for (int count = pipe.read(buffer); count > 0; count = pipe.read(buffer)) {
+          enterSink(buffer, count);
+          target.accept(buffer, count);
+          for (byte[] rest = takeAhead(); rest.length > 0; rest = takeAhead()) {
+            target.accept(rest, rest.length);
+          }
+        }
+      } catch (IOException e) {
+        logFailure(e);
+      }
+      target.accept(buffer, 0);
+      pipe.close();
+    }
+
+    private synchronized void enterSink(byte[] bytes, int count) {
+      remember(bytes, count);
+      inSink = true;
+    }
+
+    private synchronized byte[] takeAhead() {
+      byte[] bytes = ahead.toByteArray();
+      ahead.reset();
+      inSink = bytes.length > 0;
+      return bytes;
+    }
+
+    synchronized void readAhead() {
+      try {
+        if (inSink && pipe.isReadable()) {
+          byte[] buffer = new byte[PIPE_BYTES];
+          int count = pipe.read(buffer);
+          remember(buffer, count);
+          ahead.write(buffer, 0, count);
+        }
+      } catch (IOException e) {
+        logFailure(e);
+      }
+    }
+
+    private void logFailure(IOException failure) {
+      log.println("baton: guard: cannot read the command's output: " + failure.getMessage());
     }
   }
 

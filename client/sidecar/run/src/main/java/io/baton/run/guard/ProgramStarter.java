@@ -43,16 +43,24 @@ final class ProgramStarter {
       if (status.isSuccess() || reason == ProgramExit.Reason.LEASE_EXPIRED) {
         return new ProgramExit(status, reason, List.of());
       }
-      boolean unused = output.awaitEnd(LAST_LINES_TIMEOUT);
+      if (!output.awaitEnd(LAST_LINES_TIMEOUT)) {
+        output.readAhead();
+      }
       return new ProgramExit(status, reason, output.lastLines());
     }
   }
 
   private final InheritedEnvironment inheritance;
+  private final GuardLog log;
+  private final OutputRelay.Sink standardOutput;
+  private final OutputRelay.Sink standardError;
   private final boolean mergeOutput = isStderrSameAsStdout();
   private final List<OutputRelay> relays = new ArrayList<>();
 
-  ProgramStarter(InheritedEnvironment inheritance) {
+  ProgramStarter(InheritedEnvironment inheritance, GuardLog log) {
+    this.log = log;
+    standardOutput = log.sink(Descriptor.STDOUT);
+    standardError = log.sink(Descriptor.STDERR);
     this.inheritance = inheritance;
     // posix_spawn can make a child ignore a signal only if the calling process ignores it too.
     for (int number = 1; number <= Signal.MAX; number++) {
@@ -84,7 +92,7 @@ final class ProgramStarter {
     if (quiet) {
       return start(program, (bytes, count) -> {}, null);
     }
-    return start(program, sink(Descriptor.STDOUT), mergeOutput ? null : sink(Descriptor.STDERR));
+    return start(program, standardOutput, mergeOutput ? null : standardError);
   }
 
   /**
@@ -113,7 +121,7 @@ final class ProgramStarter {
     } finally {
       pipes.forEach(pipe -> pipe.far().close());
     }
-    OutputRelay output = new OutputRelay();
+    OutputRelay output = new OutputRelay(log);
     output.copy(pipes.get(0).near(), stdout);
     if (stderr != null) {
       output.copy(pipes.get(1).near(), stderr);
@@ -121,10 +129,6 @@ final class ProgramStarter {
     relays.removeIf(relay -> relay.awaitEnd(Duration.ZERO));
     relays.add(output);
     return new Child(pid, output);
-  }
-
-  private static OutputRelay.Sink sink(Descriptor target) {
-    return (bytes, count) -> OutputRelay.write(target, bytes, count);
   }
 
   /** Starts a program that writes to the guard's own output, so its last lines are not kept. */
@@ -135,7 +139,7 @@ final class ProgramStarter {
             inheritance.with(program.variables()),
             Descriptor.STDOUT,
             Descriptor.STDERR);
-    return new Child(pid, new OutputRelay());
+    return new Child(pid, new OutputRelay(log));
   }
 
   /** Waits until the output of all programs has been copied, or until the timeout. */

@@ -34,6 +34,7 @@ final class RunningHooks {
   }
 
   private final ProgramStarter starter;
+  private final GuardLog log;
   private final GuardResponse.Sender supervisor;
   private final Map<Integer, Hook> running = new HashMap<>();
 
@@ -45,8 +46,9 @@ final class RunningHooks {
   /** The sessions of role hooks that have exited, oldest first. */
   private final List<Integer> finishedSessions = new ArrayList<>();
 
-  RunningHooks(ProgramStarter starter, GuardResponse.Sender supervisor) {
+  RunningHooks(ProgramStarter starter, GuardLog log, GuardResponse.Sender supervisor) {
     this.starter = starter;
+    this.log = log;
     this.supervisor = supervisor;
   }
 
@@ -56,7 +58,7 @@ final class RunningHooks {
   }
 
   void startAction(long id, GuardRequest.RunAction action) throws IOException {
-    ActionOutput output = new ActionOutput(action);
+    ActionOutput output = new ActionOutput(action, log);
     Child child = starter.start(action.program(), output::onOutput, output::onError);
     running.put(child.pid(), new Hook(id, child, false, output));
   }

@@ -106,6 +106,16 @@ class OwnReleaseTest {
   }
 
   @Test
+  void workThatWasKilledAtTheDeadlineIsReportedAsALapseOfAHealthyMember() {
+    script.core.lapse(script.now(), GROUP, "killed");
+
+    assertThat(script.isValid(lease)).isFalse();
+    assertThat(script.lastReport().lapsed())
+        .containsExactly(new Lapse(0, 30, Cause.DEADLINE, "killed"));
+    assertThat(script.lastReport().readiness()).isNotEqualTo(Readiness.UNHEALTHY);
+  }
+
+  @Test
   void aQuickCloseIsOneReport() {
     script.core.close(script.now());
     script.onPassiveReturns(30);

@@ -1,5 +1,6 @@
 package io.baton.spring.internal;
 
+import io.baton.agent.runtime.BackgroundLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +20,8 @@ public final class SafeCallbacks {
       callback.run();
       return true;
     } catch (RuntimeException e) {
-      LOG.error("An application callback failed during a role change", e);
+      BackgroundLog.submit(
+          () -> LOG.error("An application callback failed during a role change", e));
       return false;
     }
   }

@@ -3,6 +3,7 @@ package io.baton.spring.internal.config;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.runtime.AgentRuntime;
+import io.baton.agent.runtime.BackgroundLog;
 import io.baton.spring.BatonProperties;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ExtendedProperties;
@@ -95,11 +96,13 @@ public final class ClusterCoordination implements Coordination {
         .execute(
             () -> {
               if (!agent.isConnected() && agent.problem().isPresent()) {
-                LOG.warn(
-                    "Not connected to a coordinator at baton.endpoints={}, so this instance stays"
-                        + " passive, runs no @RunOnce jobs, and keeps trying. If this lasts, check"
-                        + " the coordinators, the property, and BATON_ENDPOINTS, which overrides it",
-                    String.join(",", properties.endpoints()));
+                BackgroundLog.submit(
+                    () ->
+                        LOG.warn(
+                            "Not connected to a coordinator at baton.endpoints={}, so this instance stays"
+                                + " passive, runs no @RunOnce jobs, and keeps trying. If this lasts, check"
+                                + " the coordinators, the property, and BATON_ENDPOINTS, which overrides it",
+                            String.join(",", properties.endpoints())));
               }
             });
   }

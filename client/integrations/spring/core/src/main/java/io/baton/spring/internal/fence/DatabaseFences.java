@@ -1,5 +1,6 @@
 package io.baton.spring.internal.fence;
 
+import io.baton.agent.runtime.BackgroundLog;
 import io.baton.fence.FencedException;
 import io.baton.fence.jdbc.Fence;
 import io.baton.spring.internal.ConfiguredGroups;
@@ -147,13 +148,15 @@ final class DatabaseFences {
     try {
       of(token).claim(token.epoch());
     } catch (FencedException e) {
-      LOG.warn(
-          "Cannot claim the fence on {}: {}. If this repeats, another cluster (such as a"
-              + " development server) has used this database. Once none of that cluster's members"
-              + " is running, delete the row '{}' from baton_fence and restart this application",
-          target.name(),
-          e.getMessage(),
-          token.resource());
+      BackgroundLog.submit(
+          () ->
+              LOG.warn(
+                  "Cannot claim the fence on {}: {}. If this repeats, another cluster (such as a"
+                      + " development server) has used this database. Once none of that cluster's members"
+                      + " is running, delete the row '{}' from baton_fence and restart this application",
+                  target.name(),
+                  e.getMessage(),
+                  token.resource()));
       throw e;
     } finally {
       CLAIMING.remove();

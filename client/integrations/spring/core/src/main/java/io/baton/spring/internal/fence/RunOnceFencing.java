@@ -1,5 +1,6 @@
 package io.baton.spring.internal.fence;
 
+import io.baton.agent.runtime.BackgroundLog;
 import io.baton.spring.RunOnce;
 import io.baton.spring.internal.RunScope;
 import java.sql.Connection;
@@ -55,7 +56,10 @@ final class RunOnceFencing extends AbstractBeanFactoryAwareAdvisingPostProcessor
       if (recordDueTime(scope)) {
         return invocation.proceed();
       }
-      LOG.info("Skipping {}: an earlier attempt has committed its transaction", scope.run());
+      BackgroundLog.submit(
+          () ->
+              LOG.info(
+                  "Skipping {}: an earlier attempt has committed its transaction", scope.run()));
       return null;
     } finally {
       scope.exitMethod();

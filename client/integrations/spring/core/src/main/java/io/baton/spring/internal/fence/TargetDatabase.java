@@ -1,5 +1,6 @@
 package io.baton.spring.internal.fence;
 
+import io.baton.agent.runtime.BackgroundLog;
 import io.baton.fence.jdbc.Fence;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -46,7 +47,8 @@ final class TargetDatabase {
         table.createTable();
       }
       table.verify();
-      LOG.info("Fencing the transactions of guarded methods on {}", name);
+      BackgroundLog.submit(
+          () -> LOG.info("Fencing the transactions of guarded methods on {}", name));
       prepared = true;
     }
   }

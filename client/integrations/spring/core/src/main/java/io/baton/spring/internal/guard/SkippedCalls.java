@@ -1,5 +1,6 @@
 package io.baton.spring.internal.guard;
 
+import io.baton.agent.runtime.BackgroundLog;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,12 +57,14 @@ public final class SkippedCalls {
     if (now - due < 0 || !counter.nextLogNanos.compareAndSet(due, now + LOG_INTERVAL_NANOS)) {
       return false;
     }
-    LOG.info(
-        "Skipped {} in group {}: {} (skipped calls so far: {})",
-        method.name(),
-        method.group(),
-        reason,
-        count);
+    BackgroundLog.submit(
+        () ->
+            LOG.info(
+                "Skipped {} in group {}: {} (skipped calls so far: {})",
+                method.name(),
+                method.group(),
+                reason,
+                count));
     return true;
   }
 

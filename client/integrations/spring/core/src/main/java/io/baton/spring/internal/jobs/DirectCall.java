@@ -9,6 +9,7 @@ import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LockRequest;
 import io.baton.agent.lock.Locks;
 import io.baton.agent.lock.LocksUnavailableException;
+import io.baton.agent.runtime.BackgroundLog;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.EnclosingTransaction;
 import io.baton.spring.internal.FencingToken;
@@ -68,10 +69,12 @@ final class DirectCall {
       if (strict) {
         throw e;
       }
-      LOG.warn(
-          "Calling {} without its lock and fence, so it can overlap with a run of the job: {}. To refuse such calls, set strict = true in @RunOnce",
-          call.getMethod(),
-          e.getMessage());
+      BackgroundLog.submit(
+          () ->
+              LOG.warn(
+                  "Calling {} without its lock and fence, so it can overlap with a run of the job: {}. To refuse such calls, set strict = true in @RunOnce",
+                  call.getMethod(),
+                  e.getMessage()));
       return Invocations.proceed(call);
     }
     return lock == null
@@ -118,10 +121,13 @@ final class DirectCall {
               job.name(), ProblemCode.NOT_READY, "this member is drained");
         }
         if (step > 0 && step % STEPS_PER_WARNING == 0) {
-          LOG.warn(
-              "A direct call has waited {} s for the lock of job {}; baton locks shows the holder",
-              WAIT_STEP.toSeconds() * step,
-              job.name());
+          long waitedSeconds = WAIT_STEP.toSeconds() * step;
+          BackgroundLog.submit(
+              () ->
+                  LOG.warn(
+                      "A direct call has waited {} s for the lock of job {}; baton locks shows the holder",
+                      waitedSeconds,
+                      job.name()));
         }
         lock = handle.locks().acquire(request.waitTimeout(WAIT_STEP));
       }

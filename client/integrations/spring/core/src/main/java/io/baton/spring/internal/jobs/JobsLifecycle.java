@@ -4,6 +4,7 @@ import io.baton.agent.Agent;
 import io.baton.agent.job.JobTask;
 import io.baton.agent.job.Jobs;
 import io.baton.agent.job.ScheduledJob;
+import io.baton.agent.runtime.BackgroundLog;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.GroupHandles;
@@ -99,7 +100,10 @@ final class JobsLifecycle implements SmartLifecycle, DisposableBean {
         Jobs groupJobs = GroupHandles.of(beans.getBean(Agent.class), group).jobs();
         started.put(
             job.name(), StartedJob.start(groupJobs, definition, task, available.of(definition)));
-        LOG.info("Scheduled job {} in group {}: {}", job.name(), group, definition.schedule());
+        BackgroundLog.submit(
+            () ->
+                LOG.info(
+                    "Scheduled job {} in group {}: {}", job.name(), group, definition.schedule()));
       }
     }
   }

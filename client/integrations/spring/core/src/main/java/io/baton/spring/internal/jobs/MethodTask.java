@@ -2,6 +2,7 @@ package io.baton.spring.internal.jobs;
 
 import io.baton.agent.job.JobRun;
 import io.baton.agent.job.JobTask;
+import io.baton.agent.runtime.BackgroundLog;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.FencingToken;
 import io.baton.spring.internal.RunScope;
@@ -84,12 +85,14 @@ final class MethodTask implements JobTask {
       call.run();
       if (warnUnlessStored && !scope.isDueTimeStored()) {
         warnUnlessStored = false;
-        LOG.warn(
-            "A retry of job {} can repeat its writes, because {} has no read-write transaction of"
-                + " its own on a fenced DataSource. Make it @Transactional, and list the DataSource in"
-                + " baton.fence.data-sources unless it is the primary one",
-            run.name(),
-            method);
+        BackgroundLog.submit(
+            () ->
+                LOG.warn(
+                    "A retry of job {} can repeat its writes, because {} has no read-write transaction of"
+                        + " its own on a fenced DataSource. Make it @Transactional, and list the DataSource in"
+                        + " baton.fence.data-sources unless it is the primary one",
+                    run.name(),
+                    method));
       }
     }
   }

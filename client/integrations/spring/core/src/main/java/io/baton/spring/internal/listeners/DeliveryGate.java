@@ -2,6 +2,7 @@ package io.baton.spring.internal.listeners;
 
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
+import io.baton.agent.runtime.BackgroundLog;
 import io.baton.fence.FencedException;
 import io.baton.spring.internal.LeaseGuard;
 import io.baton.spring.internal.listeners.DeliveryRefusedException.Signal;
@@ -127,21 +128,25 @@ final class DeliveryGate {
             ? listener.hazard().map(hazard -> hazard.problem() + ". " + hazard.fix())
             : Optional.of("the application has its own Agent bean. Use an AgentStarter instead.");
     if (obstacle.isEmpty()) {
-      LOG.warn(
-          "Listener \"{}\" called an @OnlyWhileActive method while this instance was not active."
-              + " From now on it runs only while the instance is active in group {}."
-              + " Add @OnlyWhileActive to the listener method, or name the listener in"
-              + " baton.listeners.on-every-instance if each instance gets its own messages.",
-          listener.id(),
-          groupName);
+      BackgroundLog.submit(
+          () ->
+              LOG.warn(
+                  "Listener \"{}\" called an @OnlyWhileActive method while this instance was not active."
+                      + " From now on it runs only while the instance is active in group {}."
+                      + " Add @OnlyWhileActive to the listener method, or name the listener in"
+                      + " baton.listeners.on-every-instance if each instance gets its own messages.",
+                  listener.id(),
+                  groupName));
       listener.assign(group);
     } else if (reportedHazard.compareAndSet(false, true)) {
-      LOG.error(
-          "Listener \"{}\" called an @OnlyWhileActive method while this instance was not active."
-              + " Such messages go to its error handler and may be lost, because {}"
-              + " Also add @OnlyWhileActive to the listener method.",
-          listener.id(),
-          obstacle.get());
+      BackgroundLog.submit(
+          () ->
+              LOG.error(
+                  "Listener \"{}\" called an @OnlyWhileActive method while this instance was not active."
+                      + " Such messages go to its error handler and may be lost, because {}"
+                      + " Also add @OnlyWhileActive to the listener method.",
+                  listener.id(),
+                  obstacle.get()));
     }
     return obstacle.isEmpty();
   }
@@ -154,12 +159,14 @@ final class DeliveryGate {
   /** Stops the container, and returns the exception that sends the message back. */
   DeliveryRefusedException refuse(@Nullable Throwable failure) {
     if (!isStopping() || listener.currentRun().wasRestarted()) {
-      LOG.warn(
-          "Listener \"{}\" is stopping and returns its message to the broker: {}",
-          listener.id(),
-          failure == null
-              ? "this instance is not active"
-              : NestedExceptionUtils.getMostSpecificCause(failure).toString());
+      BackgroundLog.submit(
+          () ->
+              LOG.warn(
+                  "Listener \"{}\" is stopping and returns its message to the broker: {}",
+                  listener.id(),
+                  failure == null
+                      ? "this instance is not active"
+                      : NestedExceptionUtils.getMostSpecificCause(failure).toString()));
     }
     listener.stop();
     GroupListeners group = listener.group();

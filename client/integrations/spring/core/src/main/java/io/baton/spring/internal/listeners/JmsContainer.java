@@ -1,5 +1,6 @@
 package io.baton.spring.internal.listeners;
 
+import io.baton.agent.runtime.BackgroundLog;
 import io.baton.spring.internal.Invocations;
 import io.baton.spring.internal.SafeCallbacks;
 import jakarta.jms.Message;
@@ -89,10 +90,12 @@ final class JmsContainer implements ListenerContainer {
       caching.setCacheConsumers(false);
     }
     if (!(container instanceof DefaultMessageListenerContainer)) {
-      LOG.warn(
-          "A stopped {} keeps its prefetched messages from the active instance."
-              + " Use a DefaultJmsListenerContainerFactory for listeners that follow the role.",
-          container.getClass().getSimpleName());
+      BackgroundLog.submit(
+          () ->
+              LOG.warn(
+                  "A stopped {} keeps its prefetched messages from the active instance."
+                      + " Use a DefaultJmsListenerContainerFactory for listeners that follow the role.",
+                  container.getClass().getSimpleName()));
     } else if (!settings.isTransacted()
         && container.getSessionAcknowledgeMode() == Session.AUTO_ACKNOWLEDGE) {
       container.setSessionAcknowledgeMode(Session.CLIENT_ACKNOWLEDGE);
@@ -110,7 +113,9 @@ final class JmsContainer implements ListenerContainer {
           if (handler != null) {
             handler.handleError(failure);
           } else {
-            LOG.warn("A JMS message listener failed, and it has no ErrorHandler", failure);
+            BackgroundLog.submit(
+                () ->
+                    LOG.warn("A JMS message listener failed, and it has no ErrorHandler", failure));
           }
         });
   }

@@ -1,6 +1,7 @@
 package io.baton.spring.internal.listeners;
 
 import io.baton.agent.Lease;
+import io.baton.agent.runtime.BackgroundLog;
 import io.baton.spring.internal.LeaseGuard;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -142,7 +143,8 @@ final class ListenerRunner {
       return !isLeaseUsable();
     } catch (RuntimeException | Error e) {
       if (!started.completeExceptionally(e)) {
-        LOG.error("Listener \"{}\" failed to start; trying again", listener.id(), e);
+        BackgroundLog.submit(
+            () -> LOG.error("Listener \"{}\" failed to start; trying again", listener.id(), e));
       }
       return false;
     } finally {

@@ -2,6 +2,7 @@ package io.baton.spring.internal.role;
 
 import io.baton.agent.Agent;
 import io.baton.agent.runtime.AgentRuntime;
+import io.baton.agent.runtime.BackgroundLog;
 import io.baton.spring.internal.GroupHandles;
 import java.time.Duration;
 import java.util.Comparator;
@@ -90,11 +91,13 @@ public final class GracefulShutdown
             : agent.closeAsync(times.interrupt());
     timedOut = timesOut(step, times.proceed());
     if (timedOut) {
-      LOG.warn(
-          "Guarded work is still running or a lock is still held after {} ms. The shutdown"
-              + " continues, and no other instance takes over until that work has ended or this"
-              + " process has exited. To wait longer, raise baton.close-timeout",
-          times.proceed().toMillis());
+      BackgroundLog.submit(
+          () ->
+              LOG.warn(
+                  "Guarded work is still running or a lock is still held after {} ms. The shutdown"
+                      + " continues, and no other instance takes over until that work has ended or this"
+                      + " process has exited. To wait longer, raise baton.close-timeout",
+                  times.proceed().toMillis()));
     }
   }
 
@@ -108,6 +111,7 @@ public final class GracefulShutdown
               ? times.proceed()
               : DISCONNECT_TIME;
       boolean unused = timesOut(shutdown.agent().closeAsync(times.interrupt()), limit);
+      BackgroundLog.flush();
     }
   }
 
@@ -120,7 +124,7 @@ public final class GracefulShutdown
     } catch (TimeoutException e) {
       return true;
     } catch (ExecutionException e) {
-      LOG.error("Closing the agent failed", e.getCause());
+      BackgroundLog.submit(() -> LOG.error("Closing the agent failed", e.getCause()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
