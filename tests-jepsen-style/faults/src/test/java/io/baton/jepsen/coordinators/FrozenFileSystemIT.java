@@ -49,7 +49,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 /**
  * Freezes the file system with all coordinators' data, certificates, logs, GC logs and temporary
  * files, under mutual TLS. Roles, a lock and a job run must continue, and the coordinators must
- * stay alive. A holder that is lost meanwhile is replaced after the thaw.
+ * stay alive. A holder that is lost meanwhile is replaced after the thaw, and until then the status
+ * is DOWN.
  */
 @Tag(Area.COORDINATORS)
 @Requires({Need.NAMESPACES, Need.VOLATILE_DISKS})
@@ -109,6 +110,7 @@ final class FrozenFileSystemIT {
                 assertCoordinatorsAreAlive();
                 return System.nanoTime() - endNanos >= 0;
               });
+      assertTheStatusIsDown();
       assertThat(successor.group().lease()).as("a grant without a disk").isEmpty();
     } finally {
       thaw.repair();
@@ -196,6 +198,19 @@ final class FrozenFileSystemIT {
               }
             });
     await().atMost(TIMEOUT).until(() -> !jobSteps.isEmpty());
+  }
+
+  private void assertTheStatusIsDown() throws Exception {
+    OperatorShell shell =
+        OperatorShell.of(testbed.cluster())
+            .with("BATON_ENDPOINTS", String.join(",", testbed.cluster().harnessEndpoints()))
+            .with(Credentials.VARIABLE, testbed.directory().resolve("admin").toString());
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(shell.run("baton status --check || echo exit code $?"))
+                    .contains("DOWN", "no failover can happen", "can write", "exit code 11"));
   }
 
   /** A collection writes to the GC log and to the performance counters, while all threads wait. */
