@@ -5,7 +5,6 @@ import io.baton.jepsen.machine.Machine;
 import io.baton.jepsen.machine.Signals;
 import io.baton.jepsen.testbed.Testbed;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -44,8 +43,7 @@ final class Hang {
         service.group().switchoverTo(hang.standby());
       }
       case STOP -> Signals.send("STOP", service.process(hang.holder).pid());
-      case IDLE_CLIENT ->
-          testbed.closeAfterwards(new Socket(InetAddress.getByName(hang.victim.address()), 8080));
+      case IDLE_CLIENT -> testbed.closeAfterwards(new Socket(hang.victim.address(), 8080));
       case FREEZE -> {}
     }
     return hang;
