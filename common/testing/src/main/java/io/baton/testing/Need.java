@@ -78,6 +78,9 @@ public enum Need {
   OPENSSL(debian("openssl", "openssl")),
   CRON(debian("cron", "cron")),
 
+  /** The client of the sd_notify protocol. */
+  SYSTEMD_NOTIFY(debian("systemd-notify", "systemd")),
+
   /** Debian's Python, which is {@code /usr/bin/python3}. */
   PYTHON(debian("/usr/bin/python3", "python3")),
 

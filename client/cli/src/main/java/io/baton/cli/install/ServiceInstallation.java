@@ -73,7 +73,7 @@ public final class ServiceInstallation {
 
     String report = "The credentials in " + credentials + " " + writeCredentials(before, after);
     if (!workload.units().isEmpty() && !after.runsLike(before)) {
-      return report + " " + adoptUnits(after, progress);
+      return report + " " + adoptUnits(after, before.optionsFor(workload), progress);
     }
     if (!after.equals(before)) {
       after.write(target, group);
@@ -140,12 +140,12 @@ public final class ServiceInstallation {
     return Optional.empty();
   }
 
-  private String adoptUnits(ServiceSetup setup, Consumer<String> progress)
+  private String adoptUnits(ServiceSetup setup, List<String> options, Consumer<String> progress)
       throws IOException, InterruptedException {
     return new UnitInstallation(group)
         .install(
             workload.units(),
-            workload.allOptions(),
+            options,
             Map.of(
                 Credentials.VARIABLE,
                 credentials,

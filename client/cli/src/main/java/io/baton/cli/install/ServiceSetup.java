@@ -24,6 +24,7 @@ record ServiceSetup(EnvironmentFile environment, String user) {
   private static final String COMMAND = "COMMAND";
   private static final String OPTIONS = "OPTIONS";
   private static final String DEFAULT_HTTP = "--http=0.0.0.0:7080";
+  private static final String RESTART_UNHEALTHY = "--restart-unhealthy";
 
   static ServiceSetup read(InstallTarget target, String group) throws IOException {
     return new ServiceSetup(
@@ -72,7 +73,7 @@ record ServiceSetup(EnvironmentFile environment, String user) {
           "cannot change between a command and --unit; first run: baton run GROUP --uninstall");
     }
     EnvironmentFile next = environment;
-    List<String> options = new ArrayList<>(workload.allOptions());
+    List<String> options = optionsFor(workload);
     if (!workload.command().isEmpty()) {
       next = next.with(COMMAND, ServiceEnvironment.words(workload.command()));
       if (httpIsFree && options.stream().noneMatch(option -> option.startsWith("--http="))) {
@@ -84,6 +85,21 @@ record ServiceSetup(EnvironmentFile environment, String user) {
     }
     boolean setsUser = hasWorkload() ? !workload.user().isEmpty() : workload.isGiven();
     return new ServiceSetup(next, setsUser ? workload.user() : user);
+  }
+
+  /**
+   * Returns the workload's options. A new service is restarted if it is unhealthy, unless they say
+   * otherwise. An installed one stays as it is, so that a repeated installation changes nothing.
+   */
+  List<String> optionsFor(Workload workload) {
+    List<String> options = new ArrayList<>(workload.allOptions());
+    boolean wanted =
+        !hasWorkload() || value(OPTIONS).matches("(?s)(.*\\s)?" + RESTART_UNHEALTHY + "(\\s.*)?");
+    if (wanted
+        && options.stream().noneMatch(each -> each.matches("--(restart-unhealthy|recipe)\\b.*"))) {
+      options.add(RESTART_UNHEALTHY);
+    }
+    return options;
   }
 
   /** Returns whether the running service would notice no difference, except in its endpoints. */

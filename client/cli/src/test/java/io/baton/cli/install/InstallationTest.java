@@ -167,7 +167,9 @@ final class InstallationTest {
     Path environment = root.resolve("etc/baton/jobs.env");
     assertThat(environment)
         .content()
-        .contains("COMMAND='work --name \"a b\"'\n", "OPTIONS='--http=0.0.0.0:7080'\n");
+        .contains(
+            "COMMAND='work --name \"a b\"'\n",
+            "OPTIONS='--http=0.0.0.0:7080 --restart-unhealthy'\n");
     assertThat(mode("etc/baton/credentials/jobs/tls.key")).isEqualTo("rw-------");
     append("etc/baton/jobs.env", "OPTIONS=--zone=a\nTZ=UTC\n");
     ca.setEndpoints("n2:7000,n4:7000");
@@ -227,7 +229,30 @@ final class InstallationTest {
     install(service("jobs"), command("work"), false);
     install(service("mail"), command("work"), false);
 
-    assertThat(root.resolve("etc/baton/mail.env")).content().contains("OPTIONS=''\n");
+    assertThat(root.resolve("etc/baton/mail.env"))
+        .content()
+        .contains("OPTIONS='--restart-unhealthy'\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--recipe=redis", "--restart-unhealthy=false"})
+  void aNewServiceIsNotRestartedIfItsOptionsRuleThatOut(String option) throws Exception {
+    install(service("jobs"), new Workload(List.of("work"), List.of(), List.of(option), ""), false);
+
+    assertThat(root.resolve("etc/baton/jobs.env")).content().contains(":7080 " + option + "'\n");
+  }
+
+  @Test
+  void aRepeatedInstallationKeepsTheOptionsOfAnEarlierRelease() throws Exception {
+    Workload work = new Workload(List.of("work"), List.of(), List.of("--zone=a"), "");
+    install(service("jobs"), work, false);
+    install(service("jobs"), work, false);
+    Path file = root.resolve("etc/baton/jobs.env");
+    Files.writeString(file, Files.readString(file).replace(" --restart-unhealthy", ""));
+
+    install(service("jobs"), work, false);
+
+    assertThat(file).content().doesNotContain("--restart-unhealthy");
   }
 
   @Test

@@ -33,6 +33,7 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   private String reason = "baton run is starting";
   private String startProblem = "";
   private String programProblem = "";
+  private String restart = "";
   private volatile String refusal = "";
   private boolean withheld;
   private boolean onlyForVacancy;
@@ -61,6 +62,11 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
     return takeover().isOnTrial();
   }
 
+  @Override
+  public Duration settleTime() {
+    return takeover().settleTime();
+  }
+
   private synchronized void onActiveMembersChanged() {
     if (onlyForVacancy) {
       publish();
@@ -87,6 +93,23 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   public synchronized void setProgramProblem(String problem) {
     if (!problem.equals(programProblem)) {
       programProblem = problem;
+      publish();
+    }
+  }
+
+  /** Returns whether the program has reported that it is not ready. */
+  public synchronized boolean hasProgramProblem() {
+    return !programProblem.isEmpty();
+  }
+
+  /**
+   * Makes the member UNHEALTHY while its program is restarted, so that the history has the restart.
+   *
+   * @param detail the readiness detail, or empty once the restart is over
+   */
+  public synchronized void setRestart(String detail) {
+    if (!detail.equals(restart)) {
+      restart = detail;
       publish();
     }
   }
@@ -178,8 +201,8 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
     }
   }
 
-  /** Returns the verdict that makes the member UNHEALTHY, if there is one. */
-  synchronized Optional<Verdict> hang() {
+  @Override
+  public synchronized Optional<Verdict> hang() {
     return verdicts.values().stream().filter(Verdict::unhealthy).findFirst();
   }
 
@@ -239,6 +262,8 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
     Optional<Verdict> hang = hang();
     if (hang.isPresent()) {
       agent().group(group).setReadiness(Readiness.UNHEALTHY, hang.get().detail());
+    } else if (!restart.isEmpty()) {
+      agent().group(group).setReadiness(Readiness.UNHEALTHY, restart);
     } else if (withheld) {
       agent().group(group).setReadiness(Readiness.SYNCING, "checking that the group suits --ip");
     } else if (!programProblem.isEmpty()) {

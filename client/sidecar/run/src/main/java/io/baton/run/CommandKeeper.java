@@ -226,9 +226,10 @@ public final class CommandKeeper {
   /** Logs the exit, and ends the supervisor if the command has completed its work. */
   private boolean isFinished(ProgramExit exit) {
     status.log(exit.describe("the command"));
-    if (!exit.isSuccess() || !mode.canFinish()) {
+    boolean unhealthy = command.wasEndedAsUnhealthy();
+    if (unhealthy || !exit.isSuccess() || !mode.canFinish()) {
       metrics.onFailure();
-      crashes.failed(exit.describe("the command"), wasKilled(exit));
+      crashes.failed(exit.describe("the command"), unhealthy || wasKilled(exit));
       return false;
     }
     if (exit.reason() == ProgramExit.Reason.LEFT_PROCESSES) {
@@ -248,6 +249,10 @@ public final class CommandKeeper {
 
   /** Waits until the command may be restarted, or gives up and returns false. */
   private boolean awaitRestart(ProgramExit exit) throws InterruptedException {
+    if (command.wasEndedAsUnhealthy() && !status.isOnTrial()) {
+      // The delay has passed before the stop, and no other member has taken over meanwhile.
+      return true;
+    }
     OptionalLong delayNanos = restarts.nextDelayNanos(System.nanoTime());
     if (delayNanos.isEmpty() || status.isOnTrial()) {
       giveUp(exit.describe("the command"));

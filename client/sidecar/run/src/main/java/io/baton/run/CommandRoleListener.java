@@ -10,6 +10,7 @@ import io.baton.run.guard.GuardDeadline;
 import io.baton.run.os.Signal;
 import io.baton.run.recipe.Recipe;
 import io.baton.run.recipe.RecipeService;
+import io.baton.run.stuck.WatchedProgram;
 import io.baton.run.warm.WarmMode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -93,6 +94,11 @@ public final class CommandRoleListener implements Workload {
   }
 
   @Override
+  public Optional<WatchedProgram> program() {
+    return service == null ? Optional.of(command) : Optional.empty();
+  }
+
+  @Override
   public boolean holdsLease() {
     return lease != null;
   }
@@ -157,6 +163,10 @@ public final class CommandRoleListener implements Workload {
       } else {
         keeper.pause();
         MonotonicDeadline deadline = settings.stop().deadline(ending, cause);
+        if (command.isRunning() && status.hang().isPresent()) {
+          stopHung(ending, cause, deadline);
+          return;
+        }
         if (command.isRunning()) {
           status.log("giving up the lease (" + label(cause) + "): " + mode.deactivationStep());
         }
@@ -179,6 +189,16 @@ public final class CommandRoleListener implements Workload {
       if (cause != Cause.CLOSING) {
         keeper.keepPassive();
       }
+    }
+  }
+
+  /** A command that hangs would keep the successor waiting until the lease has expired. */
+  private void stopHung(Lease ending, Cause cause, MonotonicDeadline deadline) {
+    status.log("giving up the lease (" + label(cause) + "): stopping the command, which hangs");
+    try {
+      command.stop(deadline.atMost(WatchedProgram.HUNG_STOP_GRACE));
+    } finally {
+      mode.deactivate(ending, LeaseEnvironment.of(settings, ending), deadline);
     }
   }
 

@@ -16,9 +16,6 @@ import java.util.concurrent.TimeUnit;
  */
 public final class CrashWatch {
 
-  /** A command that fails sooner than this has not really started. */
-  private static final Duration MIN_RUN_TIME = Duration.ofSeconds(5);
-
   /** How long a failed start keeps planned moves away, as it does on the coordinators. */
   private static final Duration BROKEN_TIME = Duration.ofMinutes(10);
 
@@ -59,7 +56,7 @@ public final class CrashWatch {
    */
   public synchronized void failed(String description, boolean killed) {
     long now = nowMillis();
-    hasRun |= killed || now - startedAtMillis >= MIN_RUN_TIME.toMillis();
+    hasRun |= killed || now - startedAtMillis >= status.settleTime().toMillis();
     failedAtMillis = new ArrayList<>(CrashLoopRule.recent(failedAtMillis, now));
     failedAtMillis.add(now);
     long remainingMillis = CrashLoopRule.remainingMillis(failedAtMillis, now);

@@ -3,6 +3,7 @@ package io.baton.run;
 import io.baton.health.MemberWarning;
 import io.baton.run.stuck.Verdict;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Reports the command's state to the cluster and to the log. Thread-safe. */
 public interface MemberStatus {
@@ -33,6 +34,9 @@ public interface MemberStatus {
 
   void clearVerdict(String source);
 
+  /** Returns the verdict that makes the member UNHEALTHY, if there is one. */
+  Optional<Verdict> hang();
+
   /** Reports that the member cannot take a lease yet. */
   void syncing(String reason);
 
@@ -51,6 +55,9 @@ public interface MemberStatus {
    * orchestrator removes the old members.
    */
   boolean isOnTrial();
+
+  /** Returns how long the command must run for its start to have worked. */
+  Duration settleTime();
 
   /** Reports that the command has completed its work, which makes the supervisor exit. */
   void finished();

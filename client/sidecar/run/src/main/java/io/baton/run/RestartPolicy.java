@@ -43,7 +43,7 @@ public final class RestartPolicy {
     if (restarts.size() >= maxRestarts) {
       return OptionalLong.empty();
     }
-    long delayNanos = restarts.isEmpty() ? 0 : doubled(INITIAL_DELAY_NANOS, restarts.size() - 1);
+    long delayNanos = delayNanos(restarts.size());
     restarts.addLast(nowNanos);
     return OptionalLong.of(delayNanos);
   }
@@ -58,7 +58,10 @@ public final class RestartPolicy {
     return backoffNanos;
   }
 
-  private static long doubled(long delayNanos, int times) {
-    return Math.min(delayNanos << Math.min(times, 10), MAX_DELAY_NANOS);
+  /** Returns the delay before a restart that follows this many recent ones. */
+  public static long delayNanos(int earlierRestarts) {
+    return earlierRestarts == 0
+        ? 0
+        : Math.min(INITIAL_DELAY_NANOS << Math.min(earlierRestarts - 1, 10), MAX_DELAY_NANOS);
   }
 }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param mode how the service follows the member's role
  * @param restarts how often a failed command is restarted within {@code restartWindow} before the
  *     member gives up its lease
+ * @param restartUnhealthy whether a program that hangs or fails a check is restarted in place
  * @param epochFile the file to which the lease variables are written, or null for none
  * @param standbyCheck tests whether a standby could take over, or null for none
  */
@@ -36,6 +37,7 @@ public record RunSettings(
     Stop stop,
     int restarts,
     Duration restartWindow,
+    boolean restartUnhealthy,
     @Nullable Path epochFile,
     @Nullable CheckLine standbyCheck) {
   public RunSettings {
@@ -67,6 +69,7 @@ public record RunSettings(
         nextStop,
         restarts,
         restartWindow,
+        restartUnhealthy,
         epochFile,
         standbyCheck);
   }

@@ -4,7 +4,14 @@ import io.baton.agent.ForcedStopException;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
+import io.baton.run.stuck.ProcessEvidence;
+import io.baton.run.stuck.Watchdog;
+import io.baton.run.stuck.WatchedProgram;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -16,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Starts and stops the supervised command. At most one instance of the command runs at a time, and
  * it counts as running until all of its processes have exited. One thread at a time may start, stop
- * or await it.
+ * or await it, and any thread may watch it.
  */
-public final class SupervisedCommand {
+public final class SupervisedCommand implements WatchedProgram {
   /** The instance number that no instance has. */
   public static final long NOT_RUNNING = 0;
 
@@ -31,6 +38,11 @@ public final class SupervisedCommand {
 
   /** The number of the latest instance. It is raised before {@link #exit} is replaced. */
   private final AtomicLong instance = new AtomicLong();
+
+  private volatile @Nullable Watchdog watchdog;
+  private volatile long startedAtNanos;
+  private volatile boolean stopping;
+  private volatile boolean unhealthy;
 
   public SupervisedCommand(RunSettings settings, GuardClient guard, CommandMetrics metrics) {
     this.settings = settings;
@@ -68,9 +80,23 @@ public final class SupervisedCommand {
     if (isRunning()) {
       kill();
     }
-    instance.incrementAndGet();
+    synchronized (this) {
+      instance.incrementAndGet();
+      startedAtNanos = System.nanoTime();
+      stopping = false;
+      unhealthy = false;
+    }
+    if (guard.isKillingCommand()) {
+      // The previous instance has exited just before its kill, which must not hit this one.
+      kill();
+    }
+    Map<String, String> variables = new LinkedHashMap<>(program.variables());
+    Watchdog offered = watchdog;
+    if (offered != null) {
+      variables.putAll(offered.onStart());
+    }
     try {
-      exit = guard.startCommand(program, settings.forking());
+      exit = guard.startCommand(new Program(program.arguments(), variables), settings.forking());
     } catch (InterruptedException e) {
       kill();
       throw e;
@@ -166,6 +192,7 @@ public final class SupervisedCommand {
 
   /** Begins a graceful stop, and does not wait for it. */
   public void sendStopSignal() {
+    stopping = true;
     guard.stopCommand(settings.stop().signal());
   }
 
@@ -176,5 +203,50 @@ public final class SupervisedCommand {
     if (latest != null) {
       var unused = latest.join();
     }
+  }
+
+  @Override
+  public void offer(Watchdog offered) {
+    watchdog = offered;
+  }
+
+  @Override
+  public synchronized Optional<Instance> instance() {
+    Phase unkilled = stopping ? Phase.STOPPING : Phase.RUNNING;
+    return isRunning()
+        ? Optional.of(
+            new Instance(startedAtNanos, guard.isKillingCommand() ? Phase.KILLING : unkilled))
+        : Optional.empty();
+  }
+
+  @Override
+  public List<Integer> processes() {
+    int guardPid = guard.pid();
+    return guardPid == 0 ? List.of() : ProcessEvidence.childrenOf(guardPid);
+  }
+
+  /** Only ends the instance. The {@link CommandKeeper} starts the next one, as after a crash. */
+  @Override
+  public synchronized boolean restart(Instance expected, Duration grace) {
+    if (!instance().equals(Optional.of(expected))) {
+      return false;
+    }
+    unhealthy = true;
+    sendStopSignal();
+    long number = instance.get();
+    CompletableFuture.delayedExecutor(grace.toNanos(), TimeUnit.NANOSECONDS)
+        .execute(() -> killIfRunning(number));
+    return true;
+  }
+
+  private synchronized void killIfRunning(long number) {
+    if (isRunning(number)) {
+      guard.beginKillingCommand();
+    }
+  }
+
+  /** Returns whether {@link #restart} has ended the latest instance, whatever its exit status. */
+  public boolean wasEndedAsUnhealthy() {
+    return unhealthy;
   }
 }

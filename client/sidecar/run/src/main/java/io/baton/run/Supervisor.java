@@ -7,6 +7,7 @@ import io.baton.agent.health.Check;
 import io.baton.agent.internal.runtime.AgentMeters;
 import io.baton.agent.internal.runtime.GroupTimes;
 import io.baton.agent.internal.runtime.Takeover;
+import io.baton.agent.internal.stuck.Silence;
 import io.baton.files.internal.MetadataKeys;
 import io.baton.metrics.MeterGroup;
 import io.baton.run.address.AddressKeeper;
@@ -19,6 +20,8 @@ import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
 import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Signal;
+import io.baton.run.stuck.ProgramWatch;
+import io.baton.run.stuck.Watchdog;
 import io.baton.run.unit.UnitDeadline;
 import io.baton.run.unit.UnitWorkload;
 import java.io.IOException;
@@ -27,6 +30,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -43,6 +47,9 @@ public final class Supervisor implements AutoCloseable {
   private static final Duration JOIN_POLL = Duration.ofMillis(50);
   private static final Duration ONE_SECOND = Duration.ofSeconds(1);
 
+  /** How long a command that runs in both roles waits for the group's settings before it starts. */
+  private static final Duration JOIN_WAIT = Duration.ofSeconds(3);
+
   /** The time allowed for closing the agent, in addition to the time to stop the command. */
   private static final Duration CLOSE_ALLOWANCE = Duration.ofSeconds(5);
 
@@ -50,7 +57,7 @@ public final class Supervisor implements AutoCloseable {
    * The number of threads. Each slow periodic task has its own, because the checks and a write to
    * the guard can block.
    */
-  private static final int THREADS = 5;
+  private static final int THREADS = 6;
 
   private final Consumer<String> log;
   private final SystemdNotifier systemd = new SystemdNotifier(System.getenv());
@@ -62,6 +69,7 @@ public final class Supervisor implements AutoCloseable {
   private final Optional<Workload> command;
   private final Optional<StartProbe> probe;
   private final Optional<AddressKeeper> addresses;
+  private final Optional<ProgramWatch> watch;
   private final Agent agent;
   private final ProblemLog problems;
   private final String group;
@@ -87,7 +95,7 @@ public final class Supervisor implements AutoCloseable {
         floating.isEmpty() ? Optional.empty() : Optional.of(new AddressKeeper(floating, status));
     // The supervisor notifies systemd itself, so the command must not do so.
     InheritedEnvironment inheritance =
-        InheritedEnvironment.fromLauncher().without(List.of(SystemdNotifier.SOCKET_VARIABLE));
+        InheritedEnvironment.fromLauncher().without(Watchdog.VARIABLES);
     boolean outlived = !floating.isEmpty() || settings.mode() instanceof RunSettings.Units;
     SupervisorMarker marker =
         stateDirectory == null ? null : new SupervisorMarker(stateDirectory, outlived);
@@ -125,7 +133,12 @@ public final class Supervisor implements AutoCloseable {
       marker.deleteEarlier();
     }
     status.attach(agent);
-    metrics.reportTo(Takeover.of(agent, group));
+    Takeover takeover = Takeover.of(agent, group);
+    metrics.reportTo(takeover);
+    watch =
+        command
+            .flatMap(Workload::program)
+            .map(program -> new ProgramWatch(settings, program, status, takeover));
     AgentMeters.of(agent)
         .orElseThrow()
         .addToPage(
@@ -245,6 +258,9 @@ public final class Supervisor implements AutoCloseable {
       agentBuilder.metadata(
           MetadataKeys.MIN_TTL_MILLIS, Long.toString(UnitDeadline.MIN_TTL.toMillis()));
     }
+    if (settings.restartUnhealthy()) {
+      agentBuilder.metadata(MetadataKeys.RESTART_UNHEALTHY, "true");
+    }
     Duration grace = settings.stop().grace();
     return grace == null ? agentBuilder : agentBuilder.closeTimeout(grace.plus(CLOSE_ALLOWANCE));
   }
@@ -258,7 +274,7 @@ public final class Supervisor implements AutoCloseable {
     };
   }
 
-  private void begin(RunSettings settings) {
+  private void begin(RunSettings settings) throws InterruptedException {
     if (!settings.command().isEmpty()) {
       Containment containment = settings.containment();
       log.accept(
@@ -275,10 +291,24 @@ public final class Supervisor implements AutoCloseable {
     schedulePeriodically(ONE_SECOND, () -> guard.lastingStartFailure().ifPresent(status::abort));
     schedulePeriodically(systemd.interval(), this::reportLiveness);
     // The first results must reach the coordinators no later than the readiness.
-    runNowAndEverySecond(() -> status.takeover().updateSurvivalTime(settings));
+    runNowAndEverySecond(() -> status.takeover().updateConfirmation(settings));
     runNowAndEverySecond(this::probeStart);
     runNowAndEverySecond(new StandbyCheck(settings, command, guard, status, this::holdsLease));
+    if (watch.isPresent()) {
+      schedulePeriodically(Silence.SAMPLE_INTERVAL, watch.get());
+      if (!settings.isCold()) {
+        awaitGroupSettings();
+      }
+    }
     command.ifPresentOrElse(Workload::start, status::ready);
+  }
+
+  /** The command's environment depends on {@code max-silence}, but it starts without it too. */
+  private void awaitGroupSettings() throws InterruptedException {
+    MonotonicDeadline deadline = MonotonicDeadline.after(JOIN_WAIT);
+    while (status.groupTimes().isEmpty() && !deadline.hasPassed()) {
+      Thread.sleep(JOIN_POLL.toMillis() / 5);
+    }
   }
 
   private void runNowAndEverySecond(Runnable task) {
@@ -402,8 +432,23 @@ public final class Supervisor implements AutoCloseable {
     agent.close();
     command.ifPresent(each -> systemd.stopping(MonotonicDeadline.after(each.shutdownGrace())));
     addresses.ifPresent(AddressKeeper::close);
-    command.ifPresent(Workload::close);
+    command.ifPresent(this::closeUnlessUnkillable);
     timers.shutdownNow();
+    watch.ifPresent(ProgramWatch::close);
     guard.close();
+  }
+
+  /** A process that outlives SIGKILL runs none of its own code again, so it can be left behind. */
+  private void closeUnlessUnkillable(Workload workload) {
+    CompletableFuture<Void> done =
+        CompletableFuture.runAsync(workload::close, task -> daemonThread(task).start());
+    while (!done.thenApply(result -> true)
+        .completeOnTimeout(false, ONE_SECOND.toMillis(), TimeUnit.MILLISECONDS)
+        .join()) {
+      if (watch.filter(ProgramWatch::isUnkillable).isPresent()) {
+        log.accept("warning: exiting although the program has not ended after SIGKILL");
+        return;
+      }
+    }
   }
 }

@@ -13,8 +13,6 @@ import java.util.TreeMap;
  * <p>A warm standby whose command is stopped has no obstacle, because a promotion starts it.
  */
 public final class TakeoverReporter {
-  private static final Duration SURVIVAL_TIME = Duration.ofSeconds(2);
-
   /** The reasons against a takeover. The first one that applies is reported. */
   public enum Reason {
     PROGRAM_UNUSABLE,
@@ -25,7 +23,7 @@ public final class TakeoverReporter {
 
   private final Takeover takeover;
   private final SortedMap<Reason, String> reasons = new TreeMap<>();
-  private Duration survivalTime = Duration.ZERO;
+  private Duration confirmAfter = Duration.ZERO;
   private boolean working = true;
 
   TakeoverReporter(Takeover takeover) {
@@ -59,14 +57,14 @@ public final class TakeoverReporter {
         : Obstacle.CANNOT_START;
   }
 
-  /** Makes a start count only after a short time, unless the mode or a health check confirms it. */
-  synchronized void updateSurvivalTime(RunSettings settings) {
+  /** Makes a start count only after the settle time, unless the mode or a check confirms it. */
+  synchronized void updateConfirmation(RunSettings settings) {
     // Under --api, the checks pass in both roles, so they say nothing about the active work.
     boolean needed =
         settings.isCold() ? !takeover.hasChecks() : settings.mode() instanceof RunSettings.Api;
-    Duration next = needed ? SURVIVAL_TIME : Duration.ZERO;
-    if (!next.equals(survivalTime)) {
-      survivalTime = next;
+    Duration next = needed ? settleTime() : Duration.ZERO;
+    if (!next.equals(confirmAfter)) {
+      confirmAfter = next;
       takeover.confirmAfter(next);
     }
   }
@@ -86,5 +84,9 @@ public final class TakeoverReporter {
 
   boolean isOnTrial() {
     return takeover.isOnTrial();
+  }
+
+  Duration settleTime() {
+    return takeover.settleTime();
   }
 }

@@ -5,6 +5,7 @@ import io.baton.agent.AgentBuilder;
 import io.baton.agent.RoleListener;
 import io.baton.agent.replication.ReplicatedService;
 import io.baton.run.os.Signal;
+import io.baton.run.stuck.WatchedProgram;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,6 +21,9 @@ public interface Workload extends RoleListener {
   default Optional<ReplicatedService> replicatedService() {
     return Optional.empty();
   }
+
+  /** Returns the program to watch for hangs, or empty if a recipe's probes do that. */
+  Optional<WatchedProgram> program();
 
   /** Receives the agent once it has started, before {@link #start}. */
   default void attach(Agent agent) throws IOException {}

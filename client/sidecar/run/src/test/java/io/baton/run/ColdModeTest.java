@@ -112,6 +112,17 @@ final class ColdModeTest extends RealGuardTest {
   }
 
   @Test
+  void aCommandThatFailsAfterTheSettleTimeIsNotTakenForBroken() throws Exception {
+    command = new SupervisorFixture(guard, "exit 3", null, null, 0);
+    command.settleTime = Duration.ZERO;
+    command.promote();
+    until(() -> !command.failures.isEmpty());
+    command.demote();
+
+    assertThat(command.warnings).isEmpty();
+  }
+
+  @Test
   void aCrashDuringATrialIsNotRestarted() throws Exception {
     command = new SupervisorFixture(guard, "exit 3", null, null, 1);
     command.onTrial = true;

@@ -40,6 +40,7 @@ abstract class ScriptedRecipeTest extends RealGuardTest {
                 new RunSettings.Stop(Signal.TERM, Duration.ZERO, null, false),
                 3,
                 Duration.ofMinutes(10),
+                false,
                 null,
                 null));
     service = command.listener.replicatedService().orElseThrow();

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
   final Map<String, Verdict> verdicts = new ConcurrentHashMap<>();
   volatile Duration leaseRemaining = Duration.ofHours(1);
   volatile Duration demoteDeadline = Duration.ofMinutes(1);
+  volatile Duration settleTime = Duration.ofSeconds(5);
   volatile boolean ready;
   volatile boolean readyForVacancy;
   volatile boolean finished;
@@ -54,6 +56,7 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
             new RunSettings.Stop(Signal.TERM, Duration.ZERO, stopGrace, false),
             restarts,
             Duration.ofMinutes(10),
+            false,
             null,
             null));
   }
@@ -137,6 +140,16 @@ final class SupervisorFixture implements MemberStatus, AutoCloseable {
   @Override
   public boolean isOnTrial() {
     return onTrial;
+  }
+
+  @Override
+  public Duration settleTime() {
+    return settleTime;
+  }
+
+  @Override
+  public Optional<Verdict> hang() {
+    return verdicts.values().stream().filter(Verdict::unhealthy).findFirst();
   }
 
   @Override

@@ -5,6 +5,9 @@ package io.baton.files.internal;
  * are stored in the log, so they must never change.
  */
 public final class MetadataKeys {
+  /** Marks a member of {@code baton run --restart-unhealthy}, which is told of each pause. */
+  public static final String RESTART_UNHEALTHY = "baton.restart-unhealthy";
+
   /** Marks a member of {@code baton run --api}, which can hold several slots but expects one. */
   public static final String LOCAL_API = "baton.api";
 

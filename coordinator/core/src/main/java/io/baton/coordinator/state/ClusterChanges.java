@@ -79,10 +79,12 @@ final class ClusterChanges {
   void clusterPaused(ClusterEvent.ClusterPaused event) {
     state.cluster(state.cluster().pause(new PauseRecord(state.revision(), changes.actor())));
     changes.resetPauseTimer("", event.millis());
+    state.groups().values().forEach(changes::markPauseChanged);
   }
 
   void clusterResumed(ClusterEvent.ClusterResumed event) {
     state.cluster(state.cluster().pause(null));
+    state.groups().values().forEach(changes::markPauseChanged);
     changes.endDelay(PendingDelay.keyOf("", PendingDelay.Kind.PAUSE, 0));
     changes.unsettleAllGroups();
   }

@@ -182,10 +182,12 @@ public final class GroupChanges {
     changes.updateOperatingState(
         event.group(), s -> s.pause(new PauseRecord(state.revision(), changes.actor())));
     changes.resetPauseTimer(event.group(), event.millis());
+    changes.markPauseChanged(state.requireGroup(event.group()));
   }
 
   void groupResumed(GroupEvent.GroupResumed event) {
     changes.updateOperatingState(event.group(), s -> s.pause(null));
+    changes.markPauseChanged(state.requireGroup(event.group()));
     changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.PAUSE, 0));
   }
 

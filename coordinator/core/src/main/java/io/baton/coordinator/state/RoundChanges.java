@@ -246,6 +246,13 @@ public final class RoundChanges {
     changedAssignments.add(new MembershipRef(session, group));
   }
 
+  /** Records that a pause of the group, or of the cluster, has begun or ended. */
+  void markPauseChanged(Group group) {
+    group.members().values().stream()
+        .filter(Member::followsPauses)
+        .forEach(member -> markAssignmentChanged(member.session(), member.group()));
+  }
+
   /** Records that the group's watchers must be notified of its active members. */
   public void markViewChanged(String group) {
     changedViews.add(group);

@@ -36,6 +36,7 @@ final class BrokenSuccessorIT {
     testbed
         .member("web", "b")
         .options("--host=host-b", "--restarts=20")
+        .variable("BATON_SETTLE_TIME", "")
         .startReady(List.of("sh", "missing.sh"));
 
     String switchover = baton(testbed, "switchover web");
@@ -57,6 +58,13 @@ final class BrokenSuccessorIT {
         .contains("returned to a", "b failed to start")
         .endsWith("exit 1\n");
     await().atMost(TIMEOUT).until(() -> Files.readAllLines(starts).size() == 3);
+
+    testbed.machine("b").write("missing.sh", "sleep 3; exit 1\n");
+    assertThat(baton(testbed, "drain --host host-a --force"))
+        .as("a failure within the default settle time")
+        .contains("returned to a")
+        .endsWith("exit 1\n");
+    await().atMost(TIMEOUT).until(() -> Files.readAllLines(starts).size() == 4 && web.isReady("b"));
 
     testbed.machine("b").write("missing.sh", "exec sleep 600\n");
     assertThat(baton(testbed, "drain --host host-a --force")).endsWith("exit 0\n");

@@ -63,7 +63,7 @@ final class UnitGroup {
 
   /** Returns the one command that makes units highly available. */
   String install(String options) {
-    return "baton run web %s --install --timeout 8m -e %s"
+    return "baton run web %s --install --settle-time 2s --timeout 8m -e %s"
         .formatted(options, testbed.cluster().endpoints().get(0));
   }
 

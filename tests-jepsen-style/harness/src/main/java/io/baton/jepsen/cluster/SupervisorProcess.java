@@ -46,6 +46,8 @@ public final class SupervisorProcess implements AutoCloseable {
 
   /** Starts a process that is, or replaces itself with, {@code baton run}. Does not wait. */
   public static SupervisorProcess start(String member, ProcessBuilder builder) {
+    // Planned moves wait for the settle time. An empty value selects the product's default.
+    builder.environment().putIfAbsent("BATON_SETTLE_TIME", "2s");
     return new SupervisorProcess(ChildProcess.start("baton run of " + member, builder));
   }
 

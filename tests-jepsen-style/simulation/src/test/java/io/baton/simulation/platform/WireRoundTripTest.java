@@ -205,6 +205,7 @@ final class WireRoundTripTest {
             1,
             null,
             null,
+            false,
             false),
         new InboundMessage.Assignment(
             1,
@@ -252,6 +253,7 @@ final class WireRoundTripTest {
             1,
             null,
             null,
+            false,
             false);
 
     assertThat(WireRoundTrip.decodeToAgent(wire.encodeToAgent(FeatureLevel.LATEST, sent)))

@@ -167,7 +167,8 @@ public final class InboundCodec {
           case ROLLOUT_STATE_FAILED -> Standing.Rollout.FAILED;
           case ROLLOUT_STATE_PASSED -> Standing.Rollout.PASSED;
         },
-        assignment.getProvisional());
+        assignment.getProvisional(),
+        assignment.getPaused());
   }
 
   private static CheckDefinition check(Check check) {

@@ -128,6 +128,12 @@ final class ActiveOnlyChecks implements HealthChecks {
   }
 
   @Override
+  public List<ProbeStatus> probes() {
+    Activation current = activation;
+    return current == null ? List.of() : current.health.probes();
+  }
+
+  @Override
   public @Nullable Throwable causeOf(String why) {
     Activation current = activation;
     return current == null ? null : current.health.causeOf(why);

@@ -6,6 +6,7 @@ import io.baton.agent.health.CheckSettings;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.base.RuntimeServices;
 import io.baton.agent.internal.concurrent.InternalErrors;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -26,6 +27,7 @@ final class CheckLoop {
   private final Runnable onResult;
   private volatile Verdict verdict;
   private volatile @Nullable Throwable cause;
+  private volatile OptionalLong passedAtNanos = OptionalLong.empty();
   private @Nullable CheckRun currentRun;
   private boolean closed;
 
@@ -64,6 +66,10 @@ final class CheckLoop {
    */
   @Nullable Throwable cause() {
     return cause;
+  }
+
+  ProbeStatus status() {
+    return new ProbeStatus(verdict, passedAtNanos);
   }
 
   void start() {
@@ -128,6 +134,7 @@ final class CheckLoop {
       }
       if (failure == null) {
         counter.succeeded();
+        passedAtNanos = OptionalLong.of(System.nanoTime());
       } else {
         counter.failed(failure);
       }

@@ -49,6 +49,9 @@ interface HealthChecks extends AutoCloseable {
   /** Returns the current combined verdict of all checks. Never blocks. */
   Verdict verdict();
 
+  /** Returns the running checks of the spec that probe the service itself. */
+  List<ProbeStatus> probes();
+
   /**
    * Returns the exception of the check that is unhealthy for the given reason, or null if there is
    * no such check or it threw nothing.

@@ -1,6 +1,7 @@
 package io.baton.agent.internal.health;
 
 import io.baton.agent.Resync;
+import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.base.RuntimeServices;
 import io.baton.agent.internal.protocol.CheckDefinition;
 import java.util.List;
@@ -24,6 +25,7 @@ public final class MemberHealth implements AutoCloseable {
 
   private final HealthChecks health;
   private final @Nullable ResyncLoop resync;
+  private volatile UnaryOperator<Verdict> explanation = UnaryOperator.identity();
 
   /** Creates an instance, which runs nothing until {@link #start}. */
   public MemberHealth(
@@ -43,7 +45,17 @@ public final class MemberHealth implements AutoCloseable {
 
   /** Returns the evaluator updated with the current verdict of the checks. Never blocks. */
   public ReadinessEvaluator applyChecks(ReadinessEvaluator evaluator) {
-    return evaluator.checks(health.verdict());
+    return evaluator.checks(explanation.apply(health.verdict()));
+  }
+
+  /** Lets a supervisor add to the verdict of the checks. The function must not block. */
+  public void explainWith(UnaryOperator<Verdict> function) {
+    explanation = function;
+  }
+
+  /** Delegates to {@link HealthChecks#probes}. */
+  public List<ProbeStatus> probes() {
+    return health.probes();
   }
 
   /** Delegates to {@link HealthChecks#onActivated}. */

@@ -143,6 +143,14 @@ final class RunningChecks implements HealthChecks {
   }
 
   @Override
+  public synchronized List<ProbeStatus> probes() {
+    return specLoops.entrySet().stream()
+        .filter(entry -> SpecChecks.isProbe(entry.getKey(), commandsAllowed))
+        .map(entry -> entry.getValue().status())
+        .toList();
+  }
+
+  @Override
   public @Nullable Throwable causeOf(String reason) {
     for (CheckLoop loop : loops) {
       if (loop.verdict().reason().equals(reason)) {

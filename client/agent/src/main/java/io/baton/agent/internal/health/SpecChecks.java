@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * service has allowed it, because anyone who may change the spec could otherwise run commands on
  * this machine.
  */
-final class SpecChecks {
+public final class SpecChecks {
   /** A name prefix that the service's own checks are unlikely to have by accident. */
   private static final String PREFIX = "spec/";
 
@@ -32,6 +32,12 @@ final class SpecChecks {
       case UNKNOWN -> "this agent version does not support its type";
       case HTTP, TCP, GRPC, DISK -> "";
     };
+  }
+
+  /** Returns whether this agent runs the check, and its result says that the service works. */
+  public static boolean isProbe(CheckDefinition check, boolean commandsAllowed) {
+    return check.kind() != CheckDefinition.Kind.DISK
+        && skipReason(check, commandsAllowed).isEmpty();
   }
 
   /** Returns the check's display name. */

@@ -1,11 +1,17 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.Agent;
+import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.health.CrashLoop;
+import io.baton.agent.internal.health.ProbeStatus;
+import io.baton.agent.internal.health.SpecChecks;
 import io.baton.agent.internal.protocol.takeover.Obstacle;
 import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import io.baton.agent.internal.protocol.takeover.Standing;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Lets a supervisor report whether its program can work, which the agent cannot see. Thread-safe.
@@ -86,8 +92,33 @@ public final class Takeover {
         .isPresent();
   }
 
-  /** Returns whether the group is known to have health checks. */
+  /** Returns whether the group is known to have health checks that probe this member's program. */
   public boolean hasChecks() {
-    return engine.assignment().filter(each -> !each.checks().isEmpty()).isPresent();
+    boolean commandsAllowed = engine.runtime().settings().health().allowSpecCommands();
+    return engine.assignment().stream()
+        .flatMap(each -> each.checks().stream())
+        .anyMatch(check -> SpecChecks.isProbe(check, commandsAllowed));
+  }
+
+  /** Returns the states of those checks, while they run. */
+  public List<ProbeStatus> probes() {
+    return engine.health().probes();
+  }
+
+  /**
+   * Passes each verdict of the checks through a function before it is reported. The function runs
+   * under the agent's lock, and must not block. Call {@link #reportChecks} if its result changes.
+   */
+  public void explainChecksWith(UnaryOperator<Verdict> function) {
+    engine.health().explainWith(function);
+  }
+
+  public void reportChecks() {
+    engine.updateReadiness(engine.health()::applyChecks);
+  }
+
+  /** Returns whether the group or the cluster is paused, or empty while the agent is no member. */
+  public Optional<Boolean> isPaused() {
+    return engine.assignment().map(each -> each.standing().paused());
   }
 }

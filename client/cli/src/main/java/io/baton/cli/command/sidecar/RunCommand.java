@@ -163,6 +163,14 @@ public final class RunCommand implements Callable<Integer> {
   Duration restartWindow = Duration.ofMinutes(1);
 
   @Option(
+      names = "--restart-unhealthy",
+      description =
+          "Restart the program if it hangs, or fails a health check that it has passed before, and"
+              + " no other member takes over. It is repeated at growing intervals, but not while"
+              + " the group is paused. Not with --recipe.")
+  boolean restartUnhealthy;
+
+  @Option(
       names = "--epoch-file",
       paramLabel = "FILE",
       description = "Where to write BATON_GROUP, BATON_MEMBER and BATON_EPOCH while active.")
@@ -248,6 +256,15 @@ public final class RunCommand implements Callable<Integer> {
       throw new CommandFailure(
           ExitCode.USAGE, "--warm, --forking, --recipe and --epoch-file need a command");
     }
+    if (restartUnhealthy && recipe != null) {
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          "--restart-unhealthy cannot be used with --recipe, whose probes decide when to restart"
+              + " the service");
+    }
+    if (restartUnhealthy && command.isEmpty() && units.names.isEmpty()) {
+      throw new CommandFailure(ExitCode.USAGE, "--restart-unhealthy needs a command or --unit");
+    }
     if (restarts < 0) {
       throw new CommandFailure(ExitCode.USAGE, "--restarts: must not be negative");
     }
@@ -272,6 +289,7 @@ public final class RunCommand implements Callable<Integer> {
         new RunSettings.Stop(stopSignal(), linger, stopGrace, exitOnSighup),
         restarts,
         restartWindow,
+        restartUnhealthy,
         epochFile,
         standbyCheck.isEmpty()
             ? null

@@ -42,10 +42,10 @@ public final class RunHelp {
               "In the modes with a command:", "--forking --containment --stop-signal --epoch-file"),
           new Section(
               "Restarts and stops:",
-              "--restarts --restart-window --linger --stop-grace --exit-on-sighup"),
+              "--restarts --restart-window --restart-unhealthy --linger --stop-grace --exit-on-sighup"),
           new Section(
               "Standby checks and rollouts:",
-              "--standby-check --standby-check-timeout --rollout --rollout-trial"),
+              "--standby-check --standby-check-timeout --settle-time --rollout --rollout-trial"),
           new Section("Floating IP addresses, in any mode or alone:", "--ip --dev"));
 
   private static Section mode(String title, String arguments, String options) {

@@ -111,6 +111,15 @@ final class RunMemberOptions {
           "How long a new release must work to pass its trial. Default: $BATON_ROLLOUT_TRIAL, or 10s.")
   @Nullable Duration rolloutTrial;
 
+  @Option(
+      names = "--settle-time",
+      paramLabel = "DURATION",
+      description =
+          "How long the command must run for its start to have worked. Without a health check, a"
+              + " switchover or drain waits this long, and fails if the command does. Default:"
+              + " $BATON_SETTLE_TIME, or 5s.")
+  @Nullable Duration settleTime;
+
   @Mixin CreateGroupOption createGroup = new CreateGroupOption();
 
   String id(CliContext context) {
@@ -137,6 +146,9 @@ final class RunMemberOptions {
     }
     if (!peers.isEmpty()) {
       builder.peers(peers, peersAdvertise.isEmpty() ? peers : peersAdvertise);
+    }
+    if (settleTime != null) {
+      builder.settleTime(settleTime);
     }
     addRollout(builder, context.streams().environment().getOrDefault("BATON_ROLLOUT", ""));
     return createGroup.applyTo(builder, context, group);

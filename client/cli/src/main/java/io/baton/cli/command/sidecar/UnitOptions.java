@@ -32,7 +32,8 @@ final class UnitOptions {
           "JAVA_HOME",
           "BATON_JAVA_OPTS",
           "BATON_ROLLOUT",
-          "BATON_ROLLOUT_TRIAL");
+          "BATON_ROLLOUT_TRIAL",
+          "BATON_SETTLE_TIME");
 
   @Option(
       names = "--unit",

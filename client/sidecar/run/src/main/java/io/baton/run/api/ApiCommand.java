@@ -22,6 +22,7 @@ import io.baton.run.Workload;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
 import io.baton.run.os.Signal;
+import io.baton.run.stuck.WatchedProgram;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -145,6 +146,11 @@ public final class ApiCommand implements Workload {
     DelegatedWork.find(settings.command())
         .ifPresent(warning -> status.warn(MemberWarning.WORK_DELEGATED, warning));
     keeper.keepPassive();
+  }
+
+  @Override
+  public Optional<WatchedProgram> program() {
+    return Optional.of(command);
   }
 
   @Override

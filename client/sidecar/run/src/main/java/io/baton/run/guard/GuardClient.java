@@ -34,6 +34,7 @@ public final class GuardClient implements AutoCloseable {
   private final Object startLock = new Object();
   private final AtomicInteger failedStarts = new AtomicInteger();
   private volatile String startFailure = "";
+  private volatile CompletableFuture<?> latestKill = CompletableFuture.completedFuture(null);
   private @Nullable GuardConnection connection;
   private GuardRequest.@Nullable Arm armed;
   private boolean closed;
@@ -334,13 +335,28 @@ public final class GuardClient implements AutoCloseable {
     current()
         .ifPresent(
             guard -> {
-              CompletableFuture<GuardResponse> done =
-                  send(guard, new GuardRequest.KillCommand()).done();
+              CompletableFuture<GuardResponse> done = requestKill(guard);
               if (!completesWithin(done, KILL_TIMEOUT)) {
                 guard.process().killDescendants();
               }
               done.join();
             });
+  }
+
+  /** Like {@link #killCommand}, but does not wait. */
+  public void beginKillingCommand() {
+    var unused = current().map(this::requestKill);
+  }
+
+  private CompletableFuture<GuardResponse> requestKill(GuardConnection guard) {
+    CompletableFuture<GuardResponse> done = send(guard, new GuardRequest.KillCommand()).done();
+    latestKill = done;
+    return done;
+  }
+
+  /** Returns whether a kill of the command has been requested, and is not complete. */
+  public boolean isKillingCommand() {
+    return !latestKill.isDone();
   }
 
   private @Nullable GuardResponse request(GuardRequest request) throws InterruptedException {

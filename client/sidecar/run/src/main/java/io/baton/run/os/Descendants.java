@@ -99,7 +99,8 @@ public final class Descendants {
     }
   }
 
-  private static boolean isDescendant(int pid) {
+  /** Returns whether a process is running below this one. */
+  public static boolean isDescendant(int pid) {
     Optional<ProcessInfo> process = ProcessInfo.of(pid);
     while (process.isPresent() && process.get().parent() != ThisProcess.PID) {
       process = process.get().readParent();

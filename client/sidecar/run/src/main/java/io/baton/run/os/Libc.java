@@ -102,6 +102,10 @@ final class Libc {
 
   static native NativeLong sendmsg(int fd, Pointer message, int flags);
 
+  static native NativeLong recvmsg(int fd, Pointer message, int flags);
+
+  static native int setsockopt(int fd, int level, int name, int[] value, int length);
+
   static native int shutdown(int fd, int how);
 
   static native NativeLong read(int fd, byte[] buffer, NativeLong count);

@@ -71,7 +71,7 @@ public final class UnixDatagrams {
     }
   }
 
-  private static byte[] address(String name) {
+  static byte[] address(String name) {
     byte[] path = name.getBytes(StandardCharsets.UTF_8);
     return ByteBuffer.allocate(Short.BYTES + path.length)
         .order(ByteOrder.nativeOrder())

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 public record ProcessEvidence(List<ThreadState> threads) {
   private static final int MAX_PROCESSES = 200;
   private static final int MAX_LOG_LINES = 100;
-  private static final int SUMMARY_ENTRIES = 4;
+  private static final int SUMMARY_ENTRIES = 5;
 
   /** The calls in which idle threads wait too, so that they say little about a hang. */
   private static final Set<String> IDLE_CALLS =
@@ -41,7 +41,8 @@ public record ProcessEvidence(List<ThreadState> threads) {
     return new ProcessEvidence(threads);
   }
 
-  private static List<Integer> childrenOf(int pid) {
+  /** Returns the PIDs of a process's children. */
+  public static List<Integer> childrenOf(int pid) {
     return ProcessInfo.childPids(pid)
         .orElseGet(() -> Descendants.childrenOf(pid).stream().map(ProcessInfo::pid).toList());
   }

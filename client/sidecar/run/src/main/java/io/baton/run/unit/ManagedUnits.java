@@ -24,6 +24,8 @@ import java.util.function.Supplier;
  * #hasProcesses}.
  */
 public final class ManagedUnits implements Closeable {
+  private static final Duration STOP_POLL = Duration.ofMillis(100);
+
   private final UnitLayout layout;
   private final Systemctl systemctl;
   private final Systemctl.Runner runner;
@@ -145,6 +147,21 @@ public final class ManagedUnits implements Closeable {
   /** Starts the units that have failed. It does not wait, so that {@link #check} sees a hang. */
   void restart(UnitTransitions.Limits limits) throws IOException, InterruptedException {
     startWith("start --no-block", limits);
+  }
+
+  /**
+   * Stops the units for a restart under the same lease, and kills them after the grace.
+   *
+   * @param timeout how long systemd may take after that
+   */
+  void stopForRestart(Duration grace, Duration timeout) throws IOException, InterruptedException {
+    systemctl.call("stop --no-block", units.all(), Systemctl.NO_TIMEOUT);
+    long deadline = System.nanoTime() + grace.toNanos();
+    while (!processes.areGone() && deadline - System.nanoTime() > 0) {
+      Thread.sleep(STOP_POLL.toMillis());
+    }
+    processes.killOnce();
+    systemctl.call("stop", units.all(), timeout);
   }
 
   private void startWith(String subcommand, UnitTransitions.Limits limits)

@@ -47,6 +47,7 @@ final class UnitKeeper {
 
   private final RunSettings settings;
   private final ManagedUnits units;
+  private final WatchedUnits watched;
   private final AgentStatus status;
   private final CommandMetrics metrics;
   private final RestartPolicy restarts;
@@ -59,9 +60,15 @@ final class UnitKeeper {
   private boolean adopted;
   private String warning = "";
 
-  UnitKeeper(RunSettings settings, ManagedUnits units, AgentStatus status, CommandMetrics metrics) {
+  UnitKeeper(
+      RunSettings settings,
+      ManagedUnits units,
+      WatchedUnits watched,
+      AgentStatus status,
+      CommandMetrics metrics) {
     this.settings = settings;
     this.units = units;
+    this.watched = watched;
     this.status = status;
     this.metrics = metrics;
     crashes = new CrashWatch(status);
@@ -90,6 +97,7 @@ final class UnitKeeper {
   void startUnits() throws IOException, InterruptedException {
     metrics.onStart();
     status.takeover().suspendConfirmation();
+    watched.onStart();
     units.start(limits());
     crashes.activated();
   }
@@ -239,6 +247,11 @@ final class UnitKeeper {
     while (true) {
       Thread.sleep(POLL.toMillis());
       requireFit();
+      Optional<Duration> restartGrace = watched.requestedRestart();
+      if (restartGrace.isPresent() && !units.hasExpired()) {
+        restartUnhealthy(restartGrace.get());
+        checkAt = MonotonicDeadline.after(Duration.ZERO);
+      }
       Set<Long> earlier = pids;
       pids = units.pids();
       boolean due = checkAt.hasPassed() || !pids.equals(earlier);
@@ -251,6 +264,7 @@ final class UnitKeeper {
       if (finding.isPresent()) {
         boolean settled = finding.get().condition() == Condition.RUNNING;
         checkAt = MonotonicDeadline.after(settled ? IDLE_CHECK : Duration.ZERO);
+        watched.setSettled(settled);
         respondTo(finding.get());
         // A crashed unit is only "activating" while it waits for its own Restart=.
         if (settled) {
@@ -260,6 +274,16 @@ final class UnitKeeper {
         }
       }
     }
+  }
+
+  private void restartUnhealthy(Duration grace) throws IOException, InterruptedException {
+    metrics.onFailure();
+    crashes.failed("the units were unhealthy", true);
+    units.stopForRestart(grace, TOLERATED_SILENCE.plus(grace()));
+    metrics.onStart();
+    watched.onStart();
+    units.restart(limits());
+    crashes.restarted();
   }
 
   /** Returns empty if systemd does not respond for a short time, as during its own upgrade. */

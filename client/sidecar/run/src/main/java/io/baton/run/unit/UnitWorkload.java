@@ -15,11 +15,13 @@ import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardDeadline;
 import io.baton.run.guard.Program;
 import io.baton.run.os.Signal;
+import io.baton.run.stuck.WatchedProgram;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,7 @@ public final class UnitWorkload implements Workload {
   private final RunSettings settings;
   private final AgentStatus status;
   private final ManagedUnits units;
+  private final WatchedUnits watched;
   private final UnitKeeper keeper;
   private final GuardDeadline guardDeadline;
   private volatile @Nullable Lease lease;
@@ -51,7 +54,8 @@ public final class UnitWorkload implements Workload {
     this.settings = settings;
     this.status = status;
     units = new ManagedUnits(settings.group(), names, (command, time) -> run(guard, command, time));
-    keeper = new UnitKeeper(settings, units, status, metrics);
+    watched = new WatchedUnits(units);
+    keeper = new UnitKeeper(settings, units, watched, status, metrics);
     guardDeadline = new GuardDeadline(guard);
   }
 
@@ -72,6 +76,11 @@ public final class UnitWorkload implements Workload {
   @Override
   public void start() {
     keeper.keepPassive();
+  }
+
+  @Override
+  public Optional<WatchedProgram> program() {
+    return Optional.of(watched);
   }
 
   @Override
@@ -122,7 +131,10 @@ public final class UnitWorkload implements Workload {
       status.log(
           "giving up the lease (%s): stopping the units"
               .formatted(CommandRoleListener.label(cause)));
-      MonotonicDeadline deadline = settings.stop().deadline(ending, cause);
+      watched.setPhase(WatchedProgram.Phase.STOPPING);
+      MonotonicDeadline usual = settings.stop().deadline(ending, cause);
+      MonotonicDeadline deadline =
+          status.hang().isPresent() ? usual.atMost(WatchedProgram.HUNG_STOP_GRACE) : usual;
       Thread.sleep(deadline.atMost(settings.stop().linger()).remaining().toMillis());
       units.stop(deadline::remaining);
       if (units.hasExpired()) {
@@ -152,11 +164,13 @@ public final class UnitWorkload implements Workload {
     units.killNow();
     guardDeadline.closeAll();
     keeper.pause();
+    watched.setPhase(WatchedProgram.Phase.KILLING);
     try {
       units.end();
     } catch (IOException e) {
       status.log("the units have no processes, but their cleanup has failed: " + e.getMessage());
     }
+    watched.setPhase(null);
     lease = null;
   }
 

@@ -225,7 +225,7 @@ public final class WarmMode implements CommandMode {
         status.ready();
       }
       ProgramExit exit = awaitExit(command, LeaseEnvironment.passive(settings));
-      if (exitWindow.hasPassed() || !isGracefulExit(exit)) {
+      if (exitWindow.hasPassed() || !isGracefulExit(exit) || command.wasEndedAsUnhealthy()) {
         return Optional.of(exit);
       }
       if (role != Role.DEMOTED) {

@@ -150,7 +150,11 @@ final class AssignmentBuilder {
         takeover == null || member == null ? null : takeover.rollouts().stateOf(member),
         takeover != null
             && !orders.isEmpty()
-            && orders.stream().allMatch(order -> takeover.isProvisional(order.slot(), sessionId)));
+            && orders.stream().allMatch(order -> takeover.isProvisional(order.slot(), sessionId)),
+        group != null
+            && member != null
+            && member.followsPauses()
+            && (state.cluster().pause() != null || group.info().operating().pause() != null));
   }
 
   private static ToAgent.PeerLists peers(

@@ -75,6 +75,7 @@ public sealed interface ToAgent {
    * @param maxActive how many members may be active at once
    * @param obstacle why no planned move would go to the member, or null
    * @param provisional whether all of the leases can still return to their former holders
+   * @param paused whether the group or the cluster is paused, for a member that needs to know
    * @param rollout the state of the member's rollout ID, or null if it has none that can get a
    *     trial
    */
@@ -96,7 +97,8 @@ public sealed interface ToAgent {
       int maxActive,
       Obstacle.@Nullable Kind obstacle,
       Rollout.@Nullable State rollout,
-      boolean provisional)
+      boolean provisional,
+      boolean paused)
       implements ToAgent {}
 
   /**

@@ -1,5 +1,6 @@
 package io.baton.coordinator.state.model;
 
+import io.baton.files.internal.MetadataKeys;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -151,5 +152,10 @@ public record Member(
         nextGone,
         handlesReleaseRequests,
         obstacle);
+  }
+
+  /** Returns whether the member restarts its program by itself, and so must know of a pause. */
+  public boolean followsPauses() {
+    return metadata.containsKey(MetadataKeys.RESTART_UNHEALTHY);
   }
 }

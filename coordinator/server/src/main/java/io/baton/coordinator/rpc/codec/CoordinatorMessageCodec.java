@@ -142,6 +142,7 @@ public final class CoordinatorMessageCodec {
     assignment.leases().forEach(o -> wire.addLeases(encodeInstruction(o)));
     wire.setMaxActive(assignment.maxActive())
         .setProvisional(assignment.provisional())
+        .setPaused(assignment.paused())
         .setObstacle(WireEnums.obstacle(assignment.obstacle()))
         .setRollout(WireEnums.rollout(assignment.rollout()));
     if (assignment.floatingIpObstacle() != null) {

@@ -194,6 +194,7 @@ class CodecTest {
             1,
             null,
             null,
+            false,
             false);
     Outcome.Rejected rejected = new Outcome.Rejected(Outcome.Code.INVALID, "member", "no");
     List<ToAgent> messages =

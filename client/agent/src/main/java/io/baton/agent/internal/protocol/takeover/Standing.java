@@ -4,10 +4,11 @@ package io.baton.agent.internal.protocol.takeover;
  * The coordinators' judgment of a member, which is part of its assignment.
  *
  * @param provisional whether the member's leases return to their former holders if its work fails
+ * @param paused whether the group or the cluster is paused; only for a member that asks to know
  */
-public record Standing(Obstacle obstacle, Rollout rollout, boolean provisional) {
+public record Standing(Obstacle obstacle, Rollout rollout, boolean provisional, boolean paused) {
   /** Nothing is known against the member. Clusters below feature level 5 always send this. */
-  public static final Standing CLEAR = new Standing(Obstacle.NONE, Rollout.NONE, false);
+  public static final Standing CLEAR = new Standing(Obstacle.NONE, Rollout.NONE, false, false);
 
   /** The state of the member's rollout ID. */
   public enum Rollout {

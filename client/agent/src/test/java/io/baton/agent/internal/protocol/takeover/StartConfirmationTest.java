@@ -98,7 +98,7 @@ class StartConfirmationTest {
   }
 
   private void activate(Rollout rollout) {
-    script.standing = new Standing(Obstacle.NONE, rollout, false);
+    script.standing = new Standing(Obstacle.NONE, rollout, false, false);
     script.joined().activate(LEASE.epoch());
   }
 

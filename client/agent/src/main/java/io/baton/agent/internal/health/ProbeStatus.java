@@ -1,0 +1,16 @@
+package io.baton.agent.internal.health;
+
+import io.baton.agent.health.Verdict;
+import java.util.OptionalLong;
+
+/**
+ * The state of a check in the group's spec that probes the service itself.
+ *
+ * @param passedAtNanos when a run last succeeded, by {@link System#nanoTime}; empty if none has
+ */
+public record ProbeStatus(Verdict verdict, OptionalLong passedAtNanos) {
+  /** Returns whether the check fails although it has passed before, so that it is no mistake. */
+  public boolean hasBegunToFail() {
+    return verdict.isUnhealthy() && passedAtNanos.isPresent();
+  }
+}

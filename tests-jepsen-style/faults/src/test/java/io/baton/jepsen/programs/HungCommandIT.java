@@ -1,0 +1,98 @@
+package io.baton.jepsen.programs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.proto.v1.Check;
+import io.baton.proto.v1.HttpCheck;
+import io.baton.testing.FreePorts;
+import io.baton.testing.Need;
+import io.baton.testing.Requires;
+import io.baton.testing.Tier;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A command that hangs is replaced or restarted, and the history says where it hung. */
+@Tag(Tier.GATE)
+@Requires({Need.PYTHON, Need.SYSTEMD_NOTIFY})
+final class HungCommandIT extends ProgramTestBase {
+  /** Exits with 0 on SIGTERM, which must not count as the end of its work. */
+  private static final String SERVER =
+      """
+      import http.server, os, signal, sys
+      signal.signal(signal.SIGTERM, lambda *_: os._exit(0))
+      server = http.server.HTTPServer(("127.0.0.1", int(sys.argv[1])), http.server.SimpleHTTPRequestHandler)
+      open("pids", "a").write(f"{os.getpid()}\\n")
+      server.serve_forever()
+      """;
+
+  @Test
+  void theOnlyMemberRestartsAFrozenProgramOnceThePauseHasEnded() throws Exception {
+    String port = Integer.toString(FreePorts.one());
+    host.write("server.py", SERVER);
+    spec.getChecksBuilder()
+        .addChecks(
+            Check.newBuilder()
+                .setName("index")
+                .setHttp(HttpCheck.newBuilder().setUrl("http://127.0.0.1:" + port + "/"))
+                .setIntervalMillis(200)
+                .setTimeoutMillis(3_000)
+                .setFall(1));
+    member("a")
+        .options("--restart-unhealthy")
+        .startActive(List.of("/usr/bin/python3", "server.py", port));
+    assertThat(baton("pause", GROUP).exitCode()).isZero();
+
+    host.run("kill -STOP " + pids().get(0));
+
+    await("the evidence").until(() -> log("a").contains("is stopped by a signal"));
+    await("no restart").during(Duration.ofSeconds(4)).until(() -> pids().size() == 1);
+    assertThat(baton("resume", GROUP).exitCode()).isZero();
+    await("the restart").until(() -> pids().size() == 2 && group().isReady("a"));
+    assertThat(history())
+        .containsPattern("check spec/index: .*python\\S* is stopped by a signal")
+        .contains("restart 1 of the unhealthy program: check spec/index");
+  }
+
+  @Test
+  void aSilentHolderIsReplacedAtOnceAndAHungWarmStandbyIsRestarted() throws Exception {
+    spec.setTtlMillis(Duration.ofMinutes(1).toMillis()).setMaxSilenceMillis(4_000);
+    host.write(
+        "daemon.sh",
+        """
+        trap '' TERM
+        mkfifo silent
+        until [ -e hang ]; do systemd-notify WATCHDOG=1 && echo sent >>keepalives; sleep 0.2; done
+        read -r line <>silent
+        """);
+    List<String> dropped = List.of("setpriv", "--reuid=65534", "sh", "daemon.sh");
+    member("a").variable("WATCHDOG_PID", "1").startActive(dropped);
+    member("b")
+        .options(warm("true", "true"))
+        .options("--restart-unhealthy")
+        .startReady(List.of("sh", "-c", "echo $$ >>pids; exec sleep 600"));
+    await("b has started").until(() -> pids().size() == 1 && !text("keepalives").isEmpty());
+
+    host.run("kill -STOP " + pids().get(0));
+    await("the restart").until(() -> pids().size() == 2 && group().isReady("b"));
+    assertThat(group().actives()).containsExactly("a");
+
+    host.write("hang", "");
+    group().awaitActive("b");
+    await("a is a standby again").until(() -> group().isReady("a"));
+    assertThat(log("a")).as("no wait for the lease").contains("had not stopped in time");
+    assertThat(history())
+        .contains("stalled: sleep is stopped by a signal", "stalled: sh waits in read");
+  }
+
+  private List<String> pids() throws Exception {
+    return text("pids").lines().toList();
+  }
+
+  private String history() {
+    String history = baton("history", GROUP).output();
+    System.out.println(history);
+    return history;
+  }
+}
