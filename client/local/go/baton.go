@@ -20,6 +20,11 @@ import (
 	"net/url"
 	"os"
 	"os/exec"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -47,6 +52,9 @@ type Grant struct {
 
 // Work holds a grant until it returns, so it must wait for its goroutines and subprocesses. Its
 // context is done with the caller's, with Lost, and for the role with Ending.
+//
+// Each call of that context's Err or Done is a sign of progress, which the group's max-silence
+// demands of work that makes such calls in a loop. Other work is watched only if it calls Progress.
 //
 // exec.CommandContext kills only the process that it has started. After a cancellation, the grant
 // is therefore kept until the children of that process, which get SIGTERM, have exited too.
@@ -153,11 +161,22 @@ func SetReady(ctx context.Context, ready bool, reason string) error {
 	return call(ctx, "PUT", "/v1/readiness", query)
 }
 
+// Progress gives a sign of progress for the work to which the context, or its parent, was passed.
+// After the first call, that work must keep giving signs even while it waits for the context.
+func Progress(ctx context.Context) {
+	for s, _ := ctx.Value(signsKey{}).(*signs); s != nil; s = s.enclosing {
+		s.mutex.Lock()
+		s.fresh, s.explicit, s.idle = true, true, false
+		s.mutex.Unlock()
+	}
+}
+
 // A line is one event in the response to a request for a grant.
 type line struct {
 	Event, ID     string
 	Epoch, Due    int64
 	Slot, Attempt int
+	MaxSilence    *int64 // Nil if the supervisor is older than 0.6.0.
 }
 
 func hold(ctx context.Context, path string, work Work, options []Option) (err error) {
@@ -182,22 +201,29 @@ func hold(ctx context.Context, path string, work Work, options []Option) (err er
 		if err = stream.Decode(&granted); err != nil {
 			return fmt.Errorf("%w: %w", ErrUnavailable, err)
 		}
+		signs := newSigns(ctx, granted)
 		go func() {
 			for next := (line{}); stream.Decode(&next) == nil && next.Event != "stop"; {
 				if next.Event == "finish" {
 					if end(); path == "/v1/active" {
 						cancel(ErrLost)
 					}
+				} else if next.Event == "inspect" {
+					go signs.answer()
 				}
 			}
 			lose()
 			cancel(ErrLost)
 		}()
 		heartbeat, _ := time.ParseDuration(query.Get("heartbeat"))
-		defer beat(granted.ID, heartbeat/4)()
+		interval := heartbeat / 4
+		if granted.MaxSilence != nil && *granted.MaxSilence > 0 {
+			interval = min(interval, 2*time.Second)
+		}
+		defer beat(signs, interval)()
 		err = errors.New("panic") // Stays if the work does not return.
 		defer func() { err = release(granted, err) }()
-		work = withDrain(granted.ID, work)
+		work = withDrain(granted.ID, signs.observe(work))
 	}
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
@@ -259,7 +285,7 @@ func isCancellation(err error) bool {
 }
 
 // beat sends heartbeats until stop is called.
-func beat(id string, interval time.Duration) (stop func()) {
+func beat(signs *signs, interval time.Duration) (stop func()) {
 	ctx, stop := context.WithCancel(context.Background())
 	go func() {
 		for {
@@ -267,11 +293,196 @@ func beat(id string, interval time.Duration) (stop func()) {
 			case <-ctx.Done():
 				return
 			case <-time.After(interval):
-				_ = call(ctx, "POST", "/v1/grants/"+id+"/heartbeat", nil)
+				signs.heartbeat(ctx, signs.take())
 			}
 		}
 	}()
 	return stop
+}
+
+// signs records how one call of a Work checks its context. A wait for a saved channel or a derived
+// context is invisible, so silence counts only for a loop that is seen to make checks.
+type signs struct {
+	granted   line
+	goroutine string
+	enclosing *signs
+
+	mutex                 sync.Mutex
+	sites                 map[site]int // How often each has checked.
+	latest                site
+	fresh, explicit, idle bool
+	looping               bool
+}
+
+// A site is a place in the program that calls Done or Err.
+type site struct {
+	pc   uintptr
+	done bool
+}
+
+func (s site) function() string {
+	frame, _ := runtime.CallersFrames([]uintptr{s.pc}).Next()
+	return frame.Function
+}
+
+const regularChecks = 3
+
+type signsKey struct{}
+
+type checkedContext struct {
+	context.Context
+	signs *signs
+}
+
+func (c *checkedContext) Done() <-chan struct{} {
+	c.signs.noteCheck(true)
+	return c.Context.Done()
+}
+
+func (c *checkedContext) Err() error {
+	c.signs.noteCheck(false)
+	return c.Context.Err()
+}
+
+// newSigns must be called on the work's goroutine.
+func newSigns(ctx context.Context, granted line) *signs {
+	header := make([]byte, 64)
+	header = header[:runtime.Stack(header, false)]
+	s := &signs{granted: granted, goroutine: strings.Fields(string(header))[1], sites: map[site]int{}}
+	s.enclosing, _ = ctx.Value(signsKey{}).(*signs)
+	return s
+}
+
+func (s *signs) observe(work Work) Work {
+	return func(ctx context.Context, grant Grant) error {
+		return work(&checkedContext{context.WithValue(ctx, signsKey{}, s), s}, grant)
+	}
+}
+
+func (s *signs) noteCheck(done bool) {
+	var caller [1]uintptr
+	runtime.Callers(3, caller[:])
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	s.fresh, s.idle, s.latest = true, false, site{caller[0], done}
+	s.sites[s.latest]++
+	s.looping = s.looping || s.sites[s.latest] >= regularChecks
+}
+
+// take returns the progress of a heartbeat.
+func (s *signs) take() string {
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	fresh := s.fresh
+	s.fresh = false
+	if s.idle || !s.explicit && !s.looping {
+		return "unknown"
+	}
+	return strconv.FormatBool(fresh)
+}
+
+func (s *signs) heartbeat(ctx context.Context, progress string) {
+	var query url.Values
+	if s.granted.MaxSilence != nil {
+		query = url.Values{"progress": {progress}}
+	}
+	_ = call(ctx, "POST", "/v1/grants/"+s.granted.ID+"/heartbeat", query)
+}
+
+// answer tells Baton that the work is not silent after all, or else where it is.
+func (s *signs) answer() {
+	progress := s.take()
+	if progress == "false" {
+		if hung, found := s.findHung(goroutinesOf(s.goroutine)); found {
+			query := url.Values{"frames": {fmt.Sprintf("%.800s", hung)}}
+			_ = call(context.Background(), "POST", "/v1/grants/"+s.granted.ID+"/stack", query)
+			return
+		}
+		progress = "unknown"
+	}
+	s.heartbeat(context.Background(), progress)
+}
+
+// findHung returns the goroutine whose loop has stopped checking. If there is none, or if the work
+// may be waiting for its context, the work counts as idle until its next check.
+func (s *signs) findHung(goroutines []goroutine) (hung goroutine, found bool) {
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	waits := strings.HasPrefix(s.latest.function(), "context.") // It has derived a context.
+	for site, checks := range s.sites {
+		function := site.function()
+		for _, g := range goroutines {
+			depth := slices.IndexFunc(g.frames, func(f frame) bool { return f.function == function })
+			if depth == 0 && site.done && receiving.MatchString(g.state) {
+				waits = true
+			} else if depth >= 0 && checks >= regularChecks {
+				hung, found = g, true
+			}
+		}
+	}
+	if !found && s.explicit && len(goroutines) > 0 {
+		hung = goroutines[0]
+	}
+	found = s.explicit || found && (!waits || uncancellable.MatchString(hung.state))
+	s.idle = !found
+	return hung, found
+}
+
+var (
+	receiving     = regexp.MustCompile(`^(select|chan receive)`)
+	uncancellable = regexp.MustCompile(`^(chan send|sync\.(RW)?Mutex)`)
+	stackHeader   = regexp.MustCompile(`^goroutine (\d+) .*?\[([^,\]]*)`)
+	stackFrame    = regexp.MustCompile(`(?m)^(\S+)\(.*\)\n\t(.*:\d+)`)
+)
+
+type goroutine struct {
+	state  string
+	frames []frame
+}
+
+type frame struct{ function, place string }
+
+// String returns the innermost frame and then the program's own, without their arguments.
+func (g goroutine) String() string {
+	module := "main"
+	if build, ok := debug.ReadBuildInfo(); ok && build.Main.Path != "" {
+		module = build.Main.Path
+	}
+	var shown []string
+	for i, f := range g.frames {
+		own := strings.HasPrefix(f.function, "main.") || strings.HasPrefix(f.function, module)
+		if place := filepath.Base(f.place); i == 0 || own && !strings.HasPrefix(place, "baton.go:") {
+			shown = append(shown, filepath.Base(f.function)+" ("+place+")")
+		}
+	}
+	return strings.Join(shown, ", ") + " [" + g.state + "]"
+}
+
+// goroutinesOf returns a goroutine, and then those that it has started. It briefly stops them all.
+func goroutinesOf(id string) (goroutines []goroutine) {
+	var dump []byte
+	for size := 1 << 18; len(dump) == cap(dump) && size <= 1<<26; size *= 4 {
+		dump = make([]byte, size)
+		dump = dump[:runtime.Stack(dump, true)]
+	}
+	for _, stack := range strings.Split(string(dump), "\n\n") {
+		header := stackHeader.FindStringSubmatch(stack)
+		if header == nil || header[1] != id && !strings.Contains(stack, " in goroutine "+id+"\n") {
+			continue
+		}
+		g := goroutine{state: header[2]}
+		for _, match := range stackFrame.FindAllStringSubmatch(stack, -1) {
+			if !strings.HasPrefix(match[1], "runtime.") {
+				g.frames = append(g.frames, frame{match[1], match[2]})
+			}
+		}
+		if header[1] == id {
+			goroutines = slices.Insert(goroutines, 0, g)
+		} else {
+			goroutines = append(goroutines, g)
+		}
+	}
+	return goroutines
 }
 
 // release ends a grant, and returns the work's error, or ErrLost if the grant had ended.

@@ -8,10 +8,12 @@
  */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { subscribe } from "node:diagnostics_channel";
+import { getEventListeners } from "node:events";
 import http from "node:http";
 import { addAbortSignal } from "node:stream";
 import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
+import { isMainThread, Worker } from "node:worker_threads";
 
 /**
  * The active role, a lock or a job run. It is held until the work's promise settles. An abort
@@ -28,6 +30,8 @@ import { setTimeout as sleep } from "node:timers/promises";
  * @property {AbortSignal} lost asks the work to stop immediately
  * @property {AbortSignal} signal aborts with the caller's signal, with `lost`, and for the role
  *   with `ending`
+ * @property {() => void} progress gives a sign of progress, as each check of a signal does. After
+ *   the first call, a turn of the event loop no longer counts as one
  *
  * @typedef {object} Options
  * @property {AbortSignal} [signal] cancels the wait, and the work
@@ -146,20 +150,26 @@ async function hold(path, query, work, { signal, wait, heartbeat = 10_000 }) {
     ending.abort(reason);
     if (isLost || path === "/v1/active") abort.abort(reason);
   };
+  const signals = { ending: ending.signal, lost: lost.signal, signal: abort.signal };
+  const signs = new Signs();
   const forward = () => abort.abort(signal?.reason);
   signal?.addEventListener("abort", forward);
   try {
     const limits = { wait: duration(wait), heartbeat: duration(heartbeat) };
     const { granted, drain, release } = socketPath()
-      ? await open(path, { ...query, ...limits }, heartbeat, end, abort.signal)
+      ? await open(path, { ...query, ...limits }, heartbeat, end, abort.signal, signs)
       : { granted: localGrant(path, query), drain: async () => {}, release: async () => true };
     const { epoch, slot, due, attempt } = granted;
-    const signals = { ending: ending.signal, lost: lost.signal, signal: abort.signal };
     let value;
     try {
       abort.signal.throwIfAborted();
-      const grant = { epoch, slot, due: due && new Date(due), attempt, ...signals };
-      value = await runToEnd(work, grant, drain);
+      const progress = () => signs.progress();
+      const grant = { epoch, slot, due: due && new Date(due), attempt, progress, ...signals };
+      const watched = () => {
+        signs.observe(Object.values(signals));
+        return work(grant);
+      };
+      value = await runToEnd(watched, grant, drain);
       lost.signal.throwIfAborted(); // Work that was told to stop may be incomplete.
     } catch (error) {
       await release({ result: "failed", message: String(error).slice(0, 200) });
@@ -172,8 +182,130 @@ async function hold(path, query, work, { signal, wait, heartbeat = 10_000 }) {
   }
 }
 
+const REPORT_INTERVAL = 2000;
+const REGULAR_POLLS = 3;
+const POLL_GAP = 100;
+
+/**
+ * The signs of progress of one call of a work function. A turn of the event loop is a sign, unless
+ * the work has shown that it polls its grant, and nothing listens for the abort. Then only its
+ * checks count, so that a promise that never settles is noticed.
+ */
+class Signs {
+  #fresh = false;
+  #explicit = false;
+  #polls = 0;
+  #polledAt = -Infinity;
+  #isListening = () => true;
+  /** Where the program has recently checked its grant. A pending promise has no stack. */
+  place = "";
+
+  /** @param {AbortSignal[]} signals */
+  observe(signals) {
+    const listeners = () => signals.flatMap((each) => getEventListeners(each, "abort")).length;
+    const own = listeners();
+    this.#isListening = () => listeners() > own;
+    for (const signal of signals) {
+      const get = () => {
+        this.#noteCheck(get);
+        return Reflect.get(AbortSignal.prototype, "aborted", signal);
+      };
+      const value = () => {
+        this.#noteCheck(value);
+        AbortSignal.prototype.throwIfAborted.call(signal);
+      };
+      Object.defineProperties(signal, {
+        aborted: { get, configurable: true },
+        throwIfAborted: { value, configurable: true, writable: true },
+      });
+    }
+  }
+
+  progress() {
+    this.#explicit = true;
+    this.#noteCheck(this.progress);
+  }
+
+  /** @param {Function} check */
+  #noteCheck(check) {
+    this.#fresh = true;
+    const now = performance.now();
+    if (now - this.#polledAt < POLL_GAP) return;
+    this.#polledAt = now;
+    const trace = { stack: "" };
+    Error.captureStackTrace(trace, check);
+    const lines = String(trace.stack).split("\n").slice(1);
+    const caller = lines.find((line) => !line.includes(import.meta.url)) ?? "node:";
+    // A library checks the signal once per call, which a server makes only if it has requests.
+    if (/node:|node_modules/.test(caller)) return;
+    this.#polls++;
+    this.place = `after the check ${caller.trim().replace(/[^ (]*\//, "")}`;
+  }
+
+  /** Returns the `progress` of a heartbeat. */
+  take() {
+    const fresh = this.#fresh;
+    this.#fresh = false;
+    return fresh || (!this.#explicit && (this.#polls < REGULAR_POLLS || this.#isListening()));
+  }
+}
+
+/**
+ * The source of a thread that reports where the event loop is blocked. It opens no port, and
+ * connects to the main thread only once a grant's heartbeats have stopped for too long.
+ */
+const INSPECTOR = `
+const timers = new Map();
+require("node:worker_threads").parentPort.on("message", ({ socketPath, path, limit }) => {
+  clearTimeout(timers.get(path));
+  timers.delete(path);
+  if (limit) timers.set(path, setTimeout(inspect, limit, socketPath, path));
+});
+function inspect(socketPath, path) {
+  const session = new (require("node:inspector").Session)();
+  const urls = new Map();
+  session.connectToMainThread();
+  session.on("Debugger.scriptParsed", ({ params }) => urls.set(params.scriptId, params.url));
+  session.once("Debugger.paused", ({ params }) => {
+    session.post("Debugger.resume", () => session.disconnect());
+    const all = params.callFrames.map(({ functionName, location }) => {
+      const url = urls.get(location.scriptId) ?? "";
+      const place = url.split("/").pop() + ":" + (location.lineNumber + 1);
+      return { url, text: (functionName || "<anonymous>") + " (" + place + ")" };
+    });
+    const own = all.filter(({ url }, i) => i === 0 || !/^node:|node_modules|baton.mjs$/.test(url));
+    const frames = own.map(({ text }) => text).join(", ").slice(0, 800);
+    const query = new URLSearchParams({ frames }).toString().replaceAll("+", "%20");
+    require("node:http")
+      .request({ method: "POST", socketPath, path: path + "?" + query, agent: false })
+      .on("error", () => {})
+      .end();
+  });
+  session.post("Debugger.enable");
+  session.post("Debugger.pause");
+}`;
+
+/** @type {Worker | undefined} */
+let inspector;
+
+/**
+ * Has the stack reported unless the next call follows within the limit.
+ *
+ * @param {string} id @param {number} limit 0 to cancel
+ */
+function inspectAfter(id, limit) {
+  try {
+    if (!inspector && isMainThread) {
+      inspector = new Worker(INSPECTOR, { eval: true, execArgv: [], env: {} });
+      inspector.on("error", () => {}).unref();
+    }
+    inspector?.postMessage({ socketPath: socketPath(), path: `/v1/grants/${id}/stack`, limit });
+  } catch {
+    // Node's permissions may forbid threads. Baton then reports the process's system call.
+  }
+}
+
 /** @import { ChildProcess } from "node:child_process" */
-/** @import { Worker } from "node:worker_threads" */
 
 /** What one call of a work function has started, and has neither exited nor been exempted. */
 class Started {
@@ -281,9 +413,9 @@ function stop(helper, lost) {
  * Waits for a grant, and then sends heartbeats and reports events until the release.
  *
  * @param {string} path @param {Query} query @param {number} heartbeat
- * @param {(lost: boolean) => void} end @param {AbortSignal} signal
+ * @param {(lost: boolean) => void} end @param {AbortSignal} signal @param {Signs} signs
  */
-async function open(path, query, heartbeat, end, signal) {
+async function open(path, query, heartbeat, end, signal, signs) {
   const stream = await request("POST", path, query, signal).catch((error) => {
     throw signal.reason ?? error;
   });
@@ -294,17 +426,26 @@ async function open(path, query, heartbeat, end, signal) {
       (response) => Boolean(response.resume()),
       () => false,
     );
-  const timer = setInterval(() => post("heartbeat"), heartbeat / 4);
+  const { maxSilence } = granted; // It is missing if the supervisor is older than 0.6.0.
+  const judged = maxSilence > 0 && path === "/v1/active";
+  const beat = (progress = maxSilence === undefined ? undefined : signs.take()) => {
+    if (judged) inspectAfter(granted.id, Math.min(heartbeat, maxSilence + REPORT_INTERVAL));
+    return post("heartbeat", { progress });
+  };
+  const timer = setInterval(beat, Math.min(heartbeat / 4, maxSilence ? REPORT_INTERVAL : Infinity));
   const follow = async () => {
     for await (const { event } of events) {
       if (event === "finish" || event === "stop") end(event === "stop");
+      if (event === "inspect") signs.take() ? beat(true) : post("stack", { frames: signs.place });
     }
   };
   const lose = () => end(true);
   follow().then(lose, lose);
+  if (judged) await beat(true); // The work may block the event loop at once.
   const release = async (/** @type {Query} */ result) => {
     const counted = await post("release", path.startsWith("/v1/jobs/") ? result : {});
     clearInterval(timer);
+    if (judged) inspectAfter(granted.id, 0);
     stream.destroy(); // Baton kills a holder that closes before it releases.
     return counted;
   };

@@ -13,6 +13,7 @@ import asyncio
 import atexit
 import builtins
 import concurrent.futures
+import faulthandler
 import functools
 import json
 import logging
@@ -23,12 +24,14 @@ import subprocess
 import sys
 import threading
 import time
+import traceback
 from collections.abc import Awaitable, Callable, Generator, Iterator
 from concurrent.futures import Future, InvalidStateError, ProcessPoolExecutor, ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from datetime import datetime, timezone
 from http.client import HTTPException, HTTPResponse
+from types import FrameType
 from typing import Any
 from urllib.parse import quote, urlencode
 from weakref import WeakSet
@@ -37,6 +40,8 @@ HEARTBEAT = 10.0
 """Baton kills a holder whose heartbeat thread, or whose event loop, cannot run for this long."""
 
 _EXIT_TIMEOUT = 10.0
+_REPORT_INTERVAL = 2.0
+_DUMP_SIGNAL = 61  # SIGRTMAX-3
 _sockets: set[socket.socket] = set()
 _grants: set[Grant] = set()
 _open_blocks: ContextVar[tuple[_Started, ...]] = ContextVar("baton", default=())
@@ -87,6 +92,8 @@ class Grant:
 
     A cancellation ends only the block's wait. The grant is therefore kept until the block's calls
     in executors have returned, and its subprocesses, which then get SIGTERM, have exited.
+
+    Each check of an event is a sign of progress, which the group's `max-silence` demands.
     """
 
     epoch: int
@@ -95,7 +102,10 @@ class Grant:
     attempt: int | None
 
     def __init__(self, path: str, wait: float | None, heartbeat: float, **query: object) -> None:
-        self.ending, self.lost = threading.Event(), threading.Event()
+        self._signs = _Signs()
+        self.ending: threading.Event = _CheckedEvent(self._signs)
+        self.lost: threading.Event = _CheckedEvent(self._signs)
+        self._max_silence: int | None = None  # None if the supervisor is older than 0.6.0.
         self._path, self._heartbeat, self._pid, self._url = path, heartbeat, os.getpid(), ""
         self._query = {**query, "wait": _duration(wait), "heartbeat": _duration(heartbeat)}
         self._connection: socket.socket | None = None
@@ -108,7 +118,16 @@ class Grant:
         self._granted_at = 0.0
         self._interrupted_at: float | None = None
 
+    def progress(self) -> None:
+        """Gives a sign of progress from within a long step. It is cheap, and thread-safe.
+
+        After the first call, neither a turn of the event loop nor an endless wait counts as one.
+        """
+        self._signs.explicit = True
+        self._signs.count += 1
+
     def __enter__(self) -> Grant:
+        self._signs.bind(None)
         with self._waiting():
             self._granted.result()
         self._started.begin()
@@ -128,6 +147,7 @@ class Grant:
             raise lost
 
     async def __aenter__(self) -> Grant:
+        self._signs.bind(asyncio.current_task())
         with self._waiting():
             await asyncio.wrap_future(self._granted)
         self._loop = asyncio.get_running_loop()
@@ -198,12 +218,17 @@ class Grant:
             with _response(connection) as stream:
                 granted = json.loads(stream.readline())
                 self._url = f"/v1/grants/{granted['id']}"
+                self._max_silence = granted.get("maxSilence")
+                if self._max_silence and self._path == "/v1/active":  # The work may hang at once.
+                    self._report("heartbeat", progress="true", faulthandler=self._signs.offer())
                 _start(self._beat)
                 self._accept(granted)
                 with suppress(OSError, HTTPException, ValueError):
                     for line in stream:
                         if (event := json.loads(line).get("event")) in ("finish", "stop"):
                             self._end(lost=event == "stop")
+                        elif event == "inspect":
+                            _start(self._answer)
                 self._end(lost=True)
                 self._released.wait()  # Baton kills a holder that closes before it releases.
         except Exception as error:
@@ -219,13 +244,33 @@ class Grant:
         self._granted.set_result(None)
 
     def _beat(self) -> None:
-        while not self._released.wait(self._heartbeat / 4):
-            with suppress(Error, RuntimeError):  # The event loop may be closed.
-                responded = threading.Event()
-                if loop := self._loop:
-                    loop.call_soon_threadsafe(responded.set)
-                if not loop or responded.wait(self._heartbeat):
-                    _call("POST", f"{self._url}/heartbeat")
+        interval = min(self._heartbeat / 4, _REPORT_INTERVAL if self._max_silence else 1e6)
+        while not self._released.wait(interval):
+            if self._loop_turns(self._heartbeat):
+                progress = None if self._max_silence is None else self._signs.take()
+                self._report("heartbeat", progress=progress)
+
+    def _answer(self) -> None:
+        """Tells Baton that the work is not silent after all, or else where it is."""
+        count = self._signs.count
+        turns = self._loop_turns(_REPORT_INTERVAL + 0.5)
+        if (turns or self._signs.count != count) and (progress := self._signs.take()) != "false":
+            self._report("heartbeat", progress=progress)
+        else:
+            self._report("stack", frames=self._signs.stack(loop_turns=turns))
+
+    def _loop_turns(self, timeout: float) -> bool:
+        if not (loop := self._loop):
+            return True
+        responded = threading.Event()
+        with suppress(RuntimeError):  # The event loop may be closed.
+            loop.call_soon_threadsafe(responded.set)
+            return responded.wait(timeout)
+        return False
+
+    def _report(self, action: str, **query: object) -> None:
+        with suppress(Error):
+            _call("POST", f"{self._url}/{action}", **query)
 
     def _end(self, *, lost: bool) -> None:
         if interrupts := lost or self._path == "/v1/active":
@@ -271,6 +316,9 @@ class _Reusable(Grant):
             raise AttributeError(name)
         return getattr(self._of_caller(), name)
 
+    def progress(self) -> None:
+        self._of_caller().progress()
+
     def __enter__(self) -> Grant:
         return self._add(self._next().__enter__())
 
@@ -308,6 +356,109 @@ def _caller() -> object:
     with suppress(RuntimeError):  # This thread runs no event loop.
         return asyncio.current_task()
     return threading.get_ident()
+
+
+class _Signs:
+    """The signs of progress of one block, and the place where it runs.
+
+    A turn of the event loop is a sign, until the block's own task has shown that it polls its
+    grant. From then on only its checks count, so that an `await` that never returns is noticed.
+    """
+
+    REGULAR_POLLS, POLL_GAP = 3, 0.1
+
+    def __init__(self) -> None:
+        self.count = self._reported = self._polls = self._thread = 0
+        self.explicit = False
+        self.timeouts: list[float | None] = []  # Of the threads that wait for the grant's end.
+        self._polled_at = 0.0
+        self._task: asyncio.Task[Any] | None = None
+        self._greenlet: Any = None
+
+    def bind(self, task: asyncio.Task[Any] | None) -> None:
+        self._task, self._thread = task, threading.get_ident()
+        if greenlet := sys.modules.get("greenlet"):
+            self._greenlet = greenlet.getcurrent()
+
+    def note_check(self) -> None:
+        self.count += 1
+        if self._task and self._polls < self.REGULAR_POLLS and _caller() is self._task:
+            now = time.monotonic()
+            if now - self._polled_at >= self.POLL_GAP:
+                self._polls, self._polled_at = self._polls + 1, now
+
+    def take(self) -> str:
+        """Returns the `progress` of a heartbeat. The block's event loop, if any, has turned."""
+        count, timeouts = self.count, self.timeouts.copy()
+        fresh, self._reported = count != self._reported, count
+        if fresh or any(timeouts):
+            return "true"
+        if self.explicit:
+            return "false"
+        if self._task and self._polls < self.REGULAR_POLLS:
+            return "true"
+        return "unknown" if timeouts else "false"
+
+    def stack(self, *, loop_turns: bool) -> str:
+        """Returns the innermost frame, and then the program's own."""
+        frames: list[FrameType] = []
+        if self._task and loop_turns:
+            awaited: Any = self._task.get_coro()
+            while suspended := getattr(awaited, "cr_frame", None):
+                frames.insert(0, suspended)
+                awaited = awaited.cr_await
+        elif top := getattr(self._greenlet, "gr_frame", None) or sys._current_frames().get(
+            self._thread
+        ):
+            frames = [frame for frame, _ in traceback.walk_stack(top)]
+        library = (os.path.dirname(traceback.__file__) + os.sep, "<frozen", __file__)
+        callers = [(frame, frame.f_code.co_filename) for frame in frames[1:]]
+        installed = [frame for frame, file in callers if "-packages/" in file and file != __file__]
+        own = [f for f, file in callers if not file.startswith(library) and f not in installed]
+        return ", ".join(
+            f"{each.f_code.co_name} ({os.path.basename(each.f_code.co_filename)}:{each.f_lineno})"
+            for each in frames[:1] + (own or installed)
+        )[:800]
+
+    def offer(self) -> str | None:
+        """Returns how Baton gets the stack while no Python code can run, as during a regex."""
+        with suppress(AttributeError, ImportError, OSError, RuntimeError, ValueError):
+            if signal.getsignal(_DUMP_SIGNAL) == signal.SIG_DFL:
+                return f"{_DUMP_SIGNAL}:{_dump_file(os.getpid())}:{self._thread:x}"
+        return None
+
+
+@functools.cache
+def _dump_file(pid: int) -> int:
+    """Registers faulthandler once per process, so that a forked child has its own file."""
+    if hasattr(os, "memfd_create"):
+        descriptor = os.memfd_create("baton-stacks")
+    else:  # Portable builds of Python, such as conda's, lack the function.
+        import ctypes
+
+        descriptor = ctypes.CDLL(None).memfd_create(b"baton-stacks", 1)  # MFD_CLOEXEC
+    faulthandler.register(_DUMP_SIGNAL, descriptor)
+    return descriptor
+
+
+class _CheckedEvent(threading.Event):
+    """An event of a grant, whose checks are signs of progress."""
+
+    def __init__(self, signs: _Signs) -> None:
+        super().__init__()
+        self._signs = signs
+
+    def is_set(self) -> bool:
+        self._signs.note_check()
+        return super().is_set()
+
+    def wait(self, timeout: float | None = None) -> bool:
+        self._signs.timeouts.append(timeout)
+        try:
+            return super().wait(timeout)
+        finally:
+            self._signs.note_check()
+            self._signs.timeouts.remove(timeout)
 
 
 class _CancelScope:

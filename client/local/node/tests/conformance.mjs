@@ -51,6 +51,16 @@ async function batch() {
   record(workerData, "done");
 }
 
+/** @param {AbortSignal} signal */
+async function hang(signal) {
+  for (let i = 0; i < 5 && !signal.aborted; i++) await sleep(150);
+  await new Promise(() => {});
+}
+
+function spin() {
+  return /^(a+)+$/.test(`${"a".repeat(60)}b`);
+}
+
 /** @param {baton.Grant} grant */
 async function work({ signal }) {
   const who = holder("role");
@@ -60,6 +70,9 @@ async function work({ signal }) {
     new Worker("setInterval(() => {}, 1000)", { eval: true }).unref(); // As a library's pool does.
     record(who, "working");
     await sleep(3_600_000, null, { signal });
+  } else if (scenario === "hang" || scenario === "spin") {
+    record(who, "working");
+    await (scenario === "hang" ? hang(signal) : spin());
   } else if (scenario === "thread") {
     const worker = thread(who);
     signal.addEventListener("abort", () => worker.postMessage("finish"));

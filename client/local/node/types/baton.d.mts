@@ -53,6 +53,8 @@ export function setReady(ready: boolean, reason?: string): Promise<void>;
  * @property {AbortSignal} lost asks the work to stop immediately
  * @property {AbortSignal} signal aborts with the caller's signal, with `lost`, and for the role
  *   with `ending`
+ * @property {() => void} progress gives a sign of progress, as each check of a signal does. After
+ *   the first call, a turn of the event loop no longer counts as one
  *
  * @typedef {object} Options
  * @property {AbortSignal} [signal] cancels the wait, and the work
@@ -106,6 +108,11 @@ export type Grant = {
      * with `ending`
      */
     signal: AbortSignal;
+    /**
+     * gives a sign of progress, as each check of a signal does. After
+     * the first call, a turn of the event loop no longer counts as one
+     */
+    progress: () => void;
 };
 /**
  * The active role, a lock or a job run. It is held until the work's promise settles. An abort

@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import re
 import subprocess
 import threading
 import time
@@ -58,6 +59,17 @@ async def run(mode: str, who: str) -> None:
     await child.wait()
 
 
+async def hang(grant: baton.Grant) -> None:
+    for _ in range(5):
+        assert not grant.ending.is_set()
+        await asyncio.sleep(0.15)
+    await asyncio.Semaphore(0).acquire()
+
+
+def spin() -> None:
+    re.match("(a+)+$", "a" * 60 + "b")
+
+
 async def work(grant: baton.Grant) -> None:
     who = holder("role")
     record(who, "began")
@@ -65,6 +77,12 @@ async def work(grant: baton.Grant) -> None:
         case "sleep":
             record(who, "working")
             await asyncio.sleep(3600)
+        case "hang":
+            record(who, "working")
+            await hang(grant)
+        case "spin":
+            record(who, "working")
+            spin()
         case "thread":
             await asyncio.to_thread(batch, who, grant.ending)
         case "executor":

@@ -30,6 +30,9 @@ func work(ctx context.Context, _ baton.Grant) error {
 	case "sleep":
 		record(who, "working")
 		<-ctx.Done()
+	case "hang":
+		record(who, "working")
+		hang(ctx)
 	case "thread":
 		batch(ctx, who)
 	case "output":
@@ -42,6 +45,12 @@ func work(ctx context.Context, _ baton.Grant) error {
 		return run(ctx, scenario, who)
 	}
 	return nil
+}
+
+func hang(ctx context.Context) {
+	for full := make(chan int, 5); ctx.Err() == nil; {
+		full <- 0
+	}
 }
 
 func locks() {

@@ -1,9 +1,11 @@
 package io.baton.run;
 
 import io.baton.agent.Agent;
+import io.baton.agent.Lease;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.runtime.FloatingIpCheck;
 import io.baton.agent.internal.runtime.GroupTimes;
+import io.baton.agent.internal.runtime.SlotFailure;
 import io.baton.agent.internal.runtime.Takeover;
 import io.baton.agent.internal.runtime.Vacancies;
 import io.baton.health.MemberWarning;
@@ -230,6 +232,11 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   @Override
   public void giveUpLease(String why) {
     agent().group(group).fail(why);
+  }
+
+  /** Gives up one lease because its work has failed, and keeps the others. */
+  public void giveUpSlot(Lease lease, String why) {
+    SlotFailure.report(agent(), lease, why);
   }
 
   @Override

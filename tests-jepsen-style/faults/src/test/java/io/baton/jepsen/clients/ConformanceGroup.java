@@ -27,19 +27,25 @@ final class ConformanceGroup {
   }
 
   final WorkLog log;
-  private final TestGroup group;
+  final TestGroup group;
   private final Path directory;
   private final Map<String, SupervisorProcess> supervisors = new HashMap<>();
   private String active = "a";
 
   /** The demote deadline is so long that a needless wait fails a test. */
   ConformanceGroup(Testbed testbed, Client client) throws IOException, InterruptedException {
+    this(
+        testbed,
+        client,
+        GroupSpec.newBuilder().setTtlMillis(30_000).setDemoteMillis(3_600_000).build());
+  }
+
+  ConformanceGroup(Testbed testbed, Client client, GroupSpec spec)
+      throws IOException, InterruptedException {
     String name = client.name().toLowerCase(Locale.ROOT);
     directory = Files.createDirectory(testbed.directory().resolve(name));
     log = new WorkLog(directory.resolve("work.log"));
-    group =
-        testbed.createGroup(
-            name, GroupSpec.newBuilder().setTtlMillis(30_000).setDemoteMillis(3_600_000).build());
+    group = testbed.createGroup(name, spec);
     List<String> command = command(client);
     for (String id : List.of("a", "b")) {
       SupervisorProcess supervisor =
@@ -88,6 +94,11 @@ final class ConformanceGroup {
   void switchOver() throws InterruptedException {
     active = active.equals("a") ? "b" : "a";
     group.switchoverTo(active);
+    group.awaitActive(active);
+  }
+
+  void awaitFailover() throws InterruptedException {
+    active = active.equals("a") ? "b" : "a";
     group.awaitActive(active);
   }
 

@@ -6,6 +6,7 @@ import io.baton.agent.Cause;
 import io.baton.agent.ForcedStopException;
 import io.baton.agent.GroupHandle;
 import io.baton.agent.Lease;
+import io.baton.agent.internal.runtime.GroupTimes;
 import io.baton.files.internal.MetadataKeys;
 import io.baton.health.MemberWarning;
 import io.baton.run.AgentStatus;
@@ -22,6 +23,7 @@ import io.baton.run.Workload;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
 import io.baton.run.os.Signal;
+import io.baton.run.stuck.Verdict;
 import io.baton.run.stuck.WatchedProgram;
 import java.io.IOException;
 import java.time.Duration;
@@ -104,6 +106,26 @@ public final class ApiCommand implements Workload {
     public void onRoleDemand(boolean wanted) {
       String detail = wanted ? "" : "no process of the command asks for the role";
       status.takeover().set(TakeoverReporter.Reason.ROLE_NOT_REQUESTED, detail);
+    }
+
+    @Override
+    public Duration maxSilence() {
+      return status.groupTimes().map(GroupTimes::maxSilence).orElse(Duration.ZERO);
+    }
+
+    @Override
+    public void onVerdict(String grantId, Verdict verdict) {
+      status.setVerdict(grantId, verdict);
+    }
+
+    @Override
+    public void onVerdictEnded(String grantId) {
+      status.clearVerdict(grantId);
+    }
+
+    @Override
+    public void onSlotStalled(Lease lease, String reason) {
+      status.giveUpSlot(lease, reason);
     }
 
     @Override

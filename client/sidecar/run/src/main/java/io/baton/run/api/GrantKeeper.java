@@ -16,9 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 
 /**
  * Lends the agent's grants to processes of the command. The rules are the same for a lease, a lock
@@ -32,7 +31,7 @@ final class GrantKeeper {
    */
   private record OpenGrant(
       CompletableFuture<Ending> ending,
-      AtomicLong heartbeats,
+      AtomicReference<HolderReports> reports,
       OrphanDrain drain,
       Semaphore wakeUp) {}
 
@@ -40,8 +39,7 @@ final class GrantKeeper {
   private final GuardClient guard;
   private final GuardDeadline deadline;
   private final GroupTerms terms;
-  private final LongSupplier heardUntilNanos;
-  private final Consumer<String> log;
+  private final GrantWatcher.Context context;
   private final Map<String, OpenGrant> openGrants = new ConcurrentHashMap<>();
 
   GrantKeeper(
@@ -49,14 +47,12 @@ final class GrantKeeper {
       GuardClient guard,
       GuardDeadline deadline,
       GroupTerms terms,
-      LongSupplier heardUntilNanos,
-      Consumer<String> log) {
-    this.heardUntilNanos = heardUntilNanos;
+      GrantWatcher.Context context) {
     this.group = group;
     this.guard = guard;
     this.deadline = deadline;
     this.terms = terms;
-    this.log = log;
+    this.context = context;
   }
 
   /**
@@ -85,18 +81,23 @@ final class GrantKeeper {
     String id = UUID.randomUUID().toString().replace("-", "");
     OrphanDrain drain = new OrphanDrain(request.holder().orphans(), text -> log(grant, text));
     OpenGrant open =
-        new OpenGrant(new CompletableFuture<>(), new AtomicLong(), drain, new Semaphore(0));
+        new OpenGrant(
+            new CompletableFuture<>(),
+            new AtomicReference<>(HolderReports.NONE),
+            drain,
+            new Semaphore(0));
     var unused = open.ending().thenRun(open.wakeUp()::release);
-    try (GuardDeadline.Entry entry = deadline.add(grant)) {
+    try (GuardDeadline.Entry entry = deadline.add(grant);
+        GrantWatcher watcher = new GrantWatcher(context, id, request, grant)) {
       Json granted = event("granted").put("id", id).put("group", group).put("epoch", grant.epoch());
-      granted.putAll(details);
+      granted.putAll(details).put("maxSilence", context.listener().maxSilence().toMillis());
       if (!entry.awaitArmed() || !request.holder().isAlive()) {
         throw new InterruptedException("the grant was lost, or the requesting process is gone");
       }
       openGrants.put(id, open);
       try {
         send(request.exchange(), granted, open);
-        watch(request, grant, open, entry);
+        watch(request, grant, open, entry, watcher);
       } catch (RuntimeException | Error e) {
         open.ending().complete(new Ending.Abandoned("could not be supervised: " + e));
       }
@@ -122,10 +123,16 @@ final class GrantKeeper {
                 .complete(exchange.wasFirstLineUnread() ? new Ending.Undelivered() : closed));
   }
 
-  private void watch(GrantRequest request, Grant grant, OpenGrant open, GuardDeadline.Entry entry) {
-    GrantTimeline timeline = new GrantTimeline(System.nanoTime(), request.maxSilence());
+  private void watch(
+      GrantRequest request,
+      Grant grant,
+      OpenGrant open,
+      GuardDeadline.Entry entry,
+      GrantWatcher watcher) {
+    GrantTimeline timeline = new GrantTimeline(System.nanoTime(), request.heartbeat());
     while (!awaitEnding(grant, open)) {
       boolean lost = terms.mustStop(grant);
+      HolderReports reports = open.reports().get();
       GrantTimeline.Step step =
           timeline.next(
               new GrantTimeline.Observation(
@@ -134,8 +141,10 @@ final class GrantKeeper {
                   lost && terms.mustKill(entry.remaining()),
                   grant.isReleaseRequested() && GuardDeadline.timeLeft(grant).toNanos() > 0,
                   terms.finishLimit(),
-                  open.heartbeats().get(),
-                  heardUntilNanos.getAsLong()));
+                  reports.heartbeats(),
+                  context.heardUntilNanos().getAsLong(),
+                  watcher.defersKill(reports),
+                  watcher.hasResumed()));
       if (step instanceof GrantTimeline.Send send) {
         boolean unused = request.exchange().send(event(send.event()));
       } else if (step instanceof GrantTimeline.Kill kill) {
@@ -144,6 +153,7 @@ final class GrantKeeper {
         // A child that has inherited the connection keeps it open.
         open.ending().complete(new Ending.Abandoned("exited without a release"));
       } else {
+        watcher.step(reports, timeline.isHeartbeatOverdue(), lost || grant.isReleaseRequested());
         open.drain().step(terms.mustStop(grant), grant.isReleaseRequested());
       }
     }
@@ -186,11 +196,12 @@ final class GrantKeeper {
   }
 
   private void log(Grant grant, String text) {
-    log.accept("%s, epoch %d: %s".formatted(grant.resource(), grant.epoch(), text));
+    context.listener().log("%s, epoch %d: %s".formatted(grant.resource(), grant.epoch(), text));
   }
 
-  void heartbeat(String id) throws Refusal {
-    find(id).heartbeats().incrementAndGet();
+  /** Records a heartbeat or a stack. */
+  void report(String id, UnaryOperator<HolderReports> report) throws Refusal {
+    find(id).reports().updateAndGet(report);
   }
 
   /** Ends what cancelled work has left behind. The grant's thread answers the request. */

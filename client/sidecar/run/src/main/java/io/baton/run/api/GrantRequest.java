@@ -12,17 +12,17 @@ final class GrantRequest {
   private final Exchange exchange;
   private final Holder holder;
   private final Optional<Duration> maxWait;
-  private final Optional<Duration> maxSilence;
+  private final Optional<Duration> heartbeat;
   private @Nullable Thread waiter;
   private @Nullable Refusal cancellation;
   private @Nullable Runnable confirmation;
 
   GrantRequest(
-      Exchange exchange, Holder holder, Optional<Duration> maxWait, Optional<Duration> maxSilence) {
+      Exchange exchange, Holder holder, Optional<Duration> maxWait, Optional<Duration> heartbeat) {
     this.exchange = exchange;
     this.holder = holder;
     this.maxWait = maxWait;
-    this.maxSilence = maxSilence;
+    this.heartbeat = heartbeat;
   }
 
   Exchange exchange() {
@@ -37,8 +37,8 @@ final class GrantRequest {
     return maxWait;
   }
 
-  Optional<Duration> maxSilence() {
-    return maxSilence;
+  Optional<Duration> heartbeat() {
+    return heartbeat;
   }
 
   /** Interrupts the wait. Has no effect on a grant that has been sent. */

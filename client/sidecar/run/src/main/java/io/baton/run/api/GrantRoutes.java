@@ -3,6 +3,7 @@ package io.baton.run.api;
 import io.baton.agent.job.Job;
 import io.baton.agent.job.Schedule;
 import io.baton.agent.lock.LockRequest;
+import io.baton.run.api.HolderReports.Progress;
 import io.baton.run.api.http.ApiError;
 import io.baton.run.api.http.Exchange;
 import io.baton.run.api.http.Refusal;
@@ -71,14 +72,31 @@ final class GrantRoutes {
   private GrantRequest reserve(Exchange exchange, Holder holder, Parameters parameters)
       throws Refusal {
     Optional<Duration> maxWait = parameters.duration("wait", Duration.ZERO);
-    Optional<Duration> maxSilence = parameters.duration("heartbeat", MIN_HEARTBEAT);
+    Optional<Duration> heartbeat = parameters.duration("heartbeat", MIN_HEARTBEAT);
     threads.reserve();
-    return new GrantRequest(exchange, holder, maxWait, maxSilence);
+    return new GrantRequest(exchange, holder, maxWait, heartbeat);
   }
 
   void heartbeat(Exchange exchange, String id) throws Refusal {
-    var unused = new Parameters(exchange.request(), "POST");
-    context.keeper().heartbeat(id);
+    Parameters parameters = new Parameters(exchange.request(), "POST", "progress", "faulthandler");
+    Optional<Progress> progress = parameters.parse("progress", GrantRoutes::progress);
+    Optional<FaultHandler> handler = parameters.parse("faulthandler", FaultHandler::parse);
+    context.keeper().report(id, reports -> reports.withHeartbeat(progress, handler));
+    exchange.respondNoContent();
+  }
+
+  private static Progress progress(String text) {
+    return switch (text) {
+      case "true" -> Progress.TRUE;
+      case "false" -> Progress.FALSE;
+      case "unknown" -> Progress.UNKNOWN;
+      default -> throw new IllegalArgumentException("must be true, false or unknown");
+    };
+  }
+
+  void stack(Exchange exchange, String id) throws Refusal {
+    String frames = new Parameters(exchange.request(), "POST", "frames").text("frames").orElse("");
+    context.keeper().report(id, reports -> reports.withStack(frames));
     exchange.respondNoContent();
   }
 

@@ -26,6 +26,9 @@ final class GrantTimeline {
    *     coordinators enforce the limit
    * @param heartbeats how many heartbeats have arrived
    * @param heardUntilNanos the time up to which the server has read the heartbeats
+   * @param defersKill whether missing heartbeats are tolerated until a verdict has been reported
+   * @param resumed whether work that was judged to hang has continued. It is asked to finish,
+   *     because only its end lifts the verdict.
    */
   record Observation(
       long nowNanos,
@@ -34,7 +37,9 @@ final class GrantTimeline {
       boolean releaseRequested,
       Optional<Duration> finishLimit,
       long heartbeats,
-      long heardUntilNanos) {}
+      long heardUntilNanos,
+      boolean defersKill,
+      boolean resumed) {}
 
   /** What to do next. */
   sealed interface Step {}
@@ -46,7 +51,7 @@ final class GrantTimeline {
   /** Kills the holder. The reason continues the sentence "it ...". */
   record Kill(String reason) implements Step {}
 
-  private final Optional<Duration> maxSilence;
+  private final Optional<Duration> heartbeat;
   private long lastNanos;
   private long heartbeats;
   private long silenceNanos;
@@ -54,9 +59,9 @@ final class GrantTimeline {
   private boolean finishSent;
   private boolean stopSent;
 
-  GrantTimeline(long nowNanos, Optional<Duration> maxSilence) {
+  GrantTimeline(long nowNanos, Optional<Duration> heartbeat) {
     this.lastNanos = nowNanos;
-    this.maxSilence = maxSilence;
+    this.heartbeat = heartbeat;
   }
 
   Step next(Observation seen) {
@@ -66,8 +71,8 @@ final class GrantTimeline {
     silenceNanos = seen.heartbeats() == heartbeats ? silenceNanos : 0;
     heartbeats = seen.heartbeats();
     lastNanos = seen.nowNanos();
-    if (maxSilence.isPresent() && Duration.ofNanos(silenceNanos).compareTo(maxSilence.get()) > 0) {
-      return new Kill("sent no heartbeat for " + Quantities.text(maxSilence.get()));
+    if (isHeartbeatOverdue() && !seen.defersKill()) {
+      return new Kill("sent no heartbeat for " + Quantities.text(heartbeat.orElseThrow()));
     }
     if (!seen.releaseRequested()) {
       finishingSinceNanos = NOT_FINISHING; // A handover can be aborted.
@@ -86,10 +91,14 @@ final class GrantTimeline {
     if (seen.expiring()) {
       return new Kill("did not release before the grant's deadline");
     }
-    if (seen.releaseRequested() && !finishSent && !stopSent) {
+    if ((seen.releaseRequested() || seen.resumed()) && !finishSent && !stopSent) {
       finishSent = true;
       return new Send("finish");
     }
     return new Continue();
+  }
+
+  boolean isHeartbeatOverdue() {
+    return heartbeat.isPresent() && Duration.ofNanos(silenceNanos).compareTo(heartbeat.get()) > 0;
   }
 }

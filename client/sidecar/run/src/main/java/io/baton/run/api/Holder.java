@@ -48,6 +48,7 @@ final class Holder {
   private final Map<String, ProcessInfo> known = new HashMap<>();
   private long observedAtNanos = System.nanoTime() - OBSERVE_NANOS;
   private boolean hasHiddenProcess;
+  private volatile boolean condemned;
   private final boolean marked;
   private final Orphans orphans;
 
@@ -58,6 +59,19 @@ final class Holder {
     known.put(process.identity(), process);
     this.marked = mark();
     this.orphans = new Orphans(process, this.ancestors, this::isDescendant);
+  }
+
+  ProcessInfo process() {
+    return process;
+  }
+
+  /** Records that one slot's work hangs, so that a kill is no failure of the other slots' work. */
+  void condemn() {
+    condemned = true;
+  }
+
+  boolean isCondemned() {
+    return condemned;
   }
 
   Orphans orphans() {

@@ -2,6 +2,7 @@ package io.baton.run.api;
 
 import io.baton.agent.Agent;
 import io.baton.agent.GroupHandle;
+import io.baton.agent.Lease;
 import io.baton.agent.ShardListener;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
 import io.baton.agent.internal.runtime.GroupTimes;
@@ -12,6 +13,7 @@ import io.baton.run.api.http.SocketServer;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardDeadline;
 import io.baton.run.os.ThisProcess;
+import io.baton.run.stuck.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,6 +55,17 @@ public final class LocalApi implements AutoCloseable {
 
     /** Reports whether the program wants the role, at the start and then several times a second. */
     void onRoleDemand(boolean wanted);
+
+    /** Returns how long work may give no sign of progress, or zero for no limit. */
+    Duration maxSilence();
+
+    /** Reports a verdict on the work under a grant, in place of that grant's earlier one. */
+    void onVerdict(String grantId, Verdict verdict);
+
+    void onVerdictEnded(String grantId);
+
+    /** Reports that the work of one of the member's several slots hangs. */
+    void onSlotStalled(Lease lease, String reason);
 
     /** Reports that the API cannot work any more. */
     void onDefect(String reason);
@@ -101,11 +114,15 @@ public final class LocalApi implements AutoCloseable {
     socket = chosen == null ? SocketFile.below(defaultDirectories()) : SocketFile.at(chosen);
     terms = new GroupTerms(member.stopGrace());
     deadline = new GuardDeadline(guard);
-    keeper =
-        new GrantKeeper(
-            member.group(), guard, deadline, terms, this::heardUntilNanos, listener::log);
     demand = new RoleDemand(settings.roleOptional());
     slots = new MemberSlots(terms);
+    keeper =
+        new GrantKeeper(
+            member.group(),
+            guard,
+            deadline,
+            terms,
+            new GrantWatcher.Context(slots, this::heardUntilNanos, listener));
     roles = new RoleGrants(slots, keeper, listener);
     threads = new GrantThreads(maxConnections * 2 / 3, listener::log);
     timers.setRemoveOnCancelPolicy(true);

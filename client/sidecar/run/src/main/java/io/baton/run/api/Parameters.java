@@ -60,7 +60,7 @@ final class Parameters {
     return value;
   }
 
-  private <T> Optional<T> parse(String name, Function<String, T> parser) throws Refusal {
+  <T> Optional<T> parse(String name, Function<String, T> parser) throws Refusal {
     if (text(name).orElse("").length() > MAX_QUANTITY_CHARS) {
       throw invalid(name, "is too long");
     }

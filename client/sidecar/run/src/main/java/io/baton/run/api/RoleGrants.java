@@ -143,7 +143,9 @@ final class RoleGrants implements ShardListener, OptionalRoleWork {
     if (ending instanceof Ending.Released released && released.failed()) {
       return Optional.of("the work of " + request.holder() + " failed: " + released.message());
     }
-    return ending instanceof Ending.Abandoned abandoned && !abandoned.killedAtDeadline()
+    return ending instanceof Ending.Abandoned abandoned
+            && !abandoned.killedAtDeadline()
+            && !request.holder().isCondemned()
         ? Optional.of(abandoned.reason())
         : Optional.empty();
   }

@@ -73,6 +73,9 @@ final class Router {
     } else if (isAboutGrant(path, "/heartbeat")) {
       var unused = require(holder, peer);
       grants.heartbeat(exchange, grantId(path));
+    } else if (isAboutGrant(path, "/stack")) {
+      var unused = require(holder, peer);
+      grants.stack(exchange, grantId(path));
     } else if (isAboutGrant(path, "/drain")) {
       var unused = require(holder, peer);
       grants.drain(exchange, grantId(path));
@@ -85,7 +88,7 @@ final class Router {
     } else {
       throw ApiError.NOT_FOUND.because(
           "the paths below /v1/ are active, locks/NAME, jobs/NAME, grants/ID/heartbeat,"
-              + " grants/ID/drain, grants/ID/release, status, watch and readiness");
+              + " grants/ID/stack, grants/ID/drain, grants/ID/release, status, watch and readiness");
     }
   }
 

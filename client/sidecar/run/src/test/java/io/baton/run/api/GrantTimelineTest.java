@@ -20,6 +20,26 @@ final class GrantTimelineTest {
   private Optional<Duration> finishLimit = Optional.empty();
   private long heartbeats;
   private boolean serverIsBehind;
+  private boolean defersKill;
+  private boolean resumed;
+
+  @Test
+  void aHolderWithoutHeartbeatsIsKilledOnlyAfterItsVerdict() {
+    timeline = new GrantTimeline(0, Optional.of(Duration.ofMillis(100)));
+    defersKill = true;
+    assertThat(after(100)).isEqualTo(new Continue());
+    assertThat(after(100)).isEqualTo(new Continue());
+    assertThat(timeline.isHeartbeatOverdue()).isTrue();
+    defersKill = false;
+    assertThat(after(50)).isInstanceOf(Kill.class);
+  }
+
+  @Test
+  void workThatResumesAfterItsVerdictIsAskedToFinish() {
+    resumed = true;
+    assertThat(after(50)).isEqualTo(new Send("finish"));
+    assertThat(after(50)).isEqualTo(new Continue());
+  }
 
   @Test
   void eachEventIsSentOnce() {
@@ -96,6 +116,8 @@ final class GrantTimelineTest {
             releaseRequested,
             finishLimit,
             heartbeats,
-            serverIsBehind ? 0 : nowNanos));
+            serverIsBehind ? 0 : nowNanos,
+            defersKill,
+            resumed));
   }
 }
