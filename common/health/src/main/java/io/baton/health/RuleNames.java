@@ -7,6 +7,7 @@ package io.baton.health;
  */
 public final class RuleNames {
   public static final String SYNCING = "SYNCING";
+  public static final String HUNG = "HUNG";
   public static final String UNHEALTHY = "UNHEALTHY";
   public static final String DRAINED = "DRAINED";
   public static final String NEVER = "NEVER";

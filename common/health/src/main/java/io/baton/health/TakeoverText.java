@@ -25,7 +25,7 @@ public final class TakeoverText {
       case "" -> "";
       // The rule applies to every member that is not ready yet, also to one without any data.
       case RuleNames.SYNCING -> withDetail("is not ready yet", detail);
-      case RuleNames.UNHEALTHY -> withDetail("is unhealthy", detail);
+      case RuleNames.UNHEALTHY, RuleNames.HUNG -> withDetail("is unhealthy", detail);
       case RuleNames.DRAINED -> "is drained";
       case RuleNames.NEVER -> "has a negative priority";
       case RuleNames.LAGS -> "lags by more than max-lag";

@@ -36,7 +36,8 @@ final class BlockedDrainRule {
           facts.problem(
               ProblemCode.DRAIN_BLOCKED,
               member,
-              text + "its handover was aborted, or its successor failed to start",
+              text
+                  + "the drain is undone, because its successor failed or its handover was aborted",
               new Remedy(
                   "fix the cause, and repeat the drain; to see the cause",
                   facts.command("history"))));

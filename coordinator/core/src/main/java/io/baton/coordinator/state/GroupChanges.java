@@ -218,7 +218,10 @@ public final class GroupChanges {
       changes.updateOperatingState(delay.group(), s -> s.withoutBudgetEntry(delay.number()));
     }
     if (delay.kind() == PendingDelay.Kind.FAILED_START) {
-      changes.markAssignmentChanged(delay.number(), delay.group());
+      new MoveChanges(state, changes).onFailedStartElapsed(delay);
+    }
+    if (delay.kind() == PendingDelay.Kind.PROBATION) {
+      new MoveChanges(state, changes).onProbationElapsed(delay);
     }
     if (delay.kind() == PendingDelay.Kind.SLOT_RECOVERY) {
       new SlotFailureChanges(state, changes).onRecovered(delay.group(), (int) delay.number());

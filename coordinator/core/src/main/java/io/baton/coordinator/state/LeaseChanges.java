@@ -205,6 +205,9 @@ final class LeaseChanges {
       if (failed) {
         moves.onStartFailed(member);
       }
+      if (failed || (!excused && (cause.isFailureOfWork() || member.reportsHang()))) {
+        moves.onWorkFailed(group, slot, lease);
+      }
     }
     if (!excused) {
       rollouts.onLeaseEnded(group, lease, cause);
@@ -286,7 +289,7 @@ final class LeaseChanges {
         revocation == null ? "" : revocation.target(),
         Math.max(unfinished == null ? 0 : unfinished.position(), position),
         cause == ChangeCause.FAILOVER,
-        slot.move() != null || (unfinished != null && isResumed(unfinished)),
+        slot.pendingMove() != null || (unfinished != null && isResumed(unfinished)),
         record(lease, event, position, earlier));
   }
 

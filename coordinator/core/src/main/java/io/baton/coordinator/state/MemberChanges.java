@@ -13,7 +13,6 @@ import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.SessionInfo;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.FailoverCounter;
-import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.replica.ReplicationChanges;
 import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSetting;
@@ -97,8 +96,10 @@ final class MemberChanges {
             false,
             null,
             event.handlesReleaseRequests(),
-            null);
+            null,
+            0);
     changes.put(group, member);
+    new RolloutChanges(state, changes).onMemberJoined(group, member, before);
     replication.onMemberJoined(group);
     lifetimes.onMemberJoined(member);
     if (!member.isForOneCommand() && (first || ReplicationChanges.isRestarting(group))) {
@@ -145,7 +146,7 @@ final class MemberChanges {
     changes.put(
         group, member.asGone(new Member.Gone(state.revision(), changes.atMillis(), event.cause())));
     replication.onMemberGone(group, member);
-    changes.endDelay(TakeoverRules.failedStartKey(member));
+    new MoveChanges(state, changes).onMemberGone(member);
     Member evicted = group.evictOldestFormerMember();
     if (evicted != null) {
       changes.touch(evicted.key());

@@ -13,10 +13,25 @@ import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.spec.Feature;
 import java.util.List;
 
-/** Keeps each slot's {@link PlannedMove}, and the members' failed starts, up to date. */
+/**
+ * Keeps each slot's {@link PlannedMove}, and the members' failed starts and moves, up to date.
+ *
+ * <p>A confirmed start proves little, so from feature level 6 on, a successor is on
+ * <em>probation</em> for some minutes more. The timer belongs to the session and not to the slot,
+ * because a member may get thousands of slots at once.
+ */
 final class MoveChanges {
   /** How long a failed start keeps planned moves away, so that it cannot block drains for good. */
   private static final long FAILED_START_MILLIS = 10 * 60 * 1000;
+
+  /** Covers a supervisor that restarts a failing program several times before it gives up. */
+  private static final long PROBATION_MILLIS = 10 * 60 * 1000;
+
+  /** This is shorter, because a member on which a move has failed waits as long for its share. */
+  private static final long SHARD_PROBATION_MILLIS = 2 * 60 * 1000;
+
+  private static final long MIN_BACKOFF_MILLIS = 30 * 1000;
+  private static final long MAX_BACKOFF_MILLIS = 60 * 60 * 1000;
 
   private final ClusterState state;
   private final RoundChanges changes;
@@ -43,11 +58,18 @@ final class MoveChanges {
 
   void onStartSucceeded(Group group, Lease lease) {
     Slot slot = changes.slot(lease.group(), lease.slot());
-    if (slot.move() != null) {
-      changes.markAssignmentChanged(lease.session(), lease.group());
-      changes.put(group, slot.withMove(null));
-    }
     Member holder = group.member(lease.member());
+    PlannedMove move = slot.move();
+    boolean onProbation = move != null && move.session() != lease.session();
+    if (move != null) {
+      boolean remembered =
+          state.cluster().has(Feature.PROBATION) && (onProbation || slot.hasReturned());
+      changes.markAssignmentChanged(lease.session(), lease.group());
+      changes.put(group, slot.withMove(remembered ? move.confirm() : null));
+    }
+    if (onProbation || (holder != null && holder.failedMoves() > 0)) {
+      beginProbation(group, lease.session());
+    }
     if (holder != null && holder.startFailed()) {
       changes.put(group, holder.withStartSucceeded());
       if (state.pendingDelay(TakeoverRules.failedStartKey(holder)) != null) {
@@ -62,6 +84,79 @@ final class MoveChanges {
       changes.startDelay(
           member.group(), PendingDelay.Kind.FAILED_START, member.session(), FAILED_START_MILLIS);
     }
+  }
+
+  /**
+   * Keeps the obstacle for as long as it keeps the role on an unhealthy holder. Another attempt
+   * would only stop the service again.
+   */
+  void onFailedStartElapsed(PendingDelay delay) {
+    Group group = state.requireGroup(delay.group());
+    TakeoverRules takeover = new TakeoverRules(state, group);
+    if (group.leases().anyMatch(takeover::mayShareItsFailure)) {
+      changes.startDelay(delay.group(), delay.kind(), delay.number(), delay.millis());
+    }
+    changes.markAssignmentChanged(delay.number(), delay.group());
+  }
+
+  /**
+   * Counts a failure against the successor in a planned move. Slots that fail together count once.
+   *
+   * @param slot the slot before the lease ended
+   */
+  void onWorkFailed(Group group, Slot slot, Lease lease) {
+    PlannedMove move = slot.move();
+    Member holder = group.holder(lease);
+    if (!state.cluster().has(Feature.PROBATION)
+        || holder == null
+        || move == null
+        || move.session() == lease.session()) {
+      return;
+    }
+    beginProbation(group, holder.session());
+    if (state.pendingDelay(TakeoverRules.moveBackoffKey(holder)) == null) {
+      long millis = MIN_BACKOFF_MILLIS << Math.min(holder.failedMoves(), Integer.SIZE);
+      changes.put(group, holder.withFailedMoves(holder.failedMoves() + 1));
+      changes.startDelay(
+          holder.group(),
+          PendingDelay.Kind.MOVE_BACKOFF,
+          holder.session(),
+          Math.min(millis, MAX_BACKOFF_MILLIS));
+    }
+  }
+
+  private void beginProbation(Group group, long session) {
+    if (state.cluster().has(Feature.PROBATION)) {
+      changes.startDelay(
+          group.info().name(),
+          PendingDelay.Kind.PROBATION,
+          session,
+          group.info().spec().mode().isSharded() ? SHARD_PROBATION_MILLIS : PROBATION_MILLIS);
+    }
+  }
+
+  /** Forgets the former holders of the slots that the session serves, and its failed moves. */
+  void onProbationElapsed(PendingDelay delay) {
+    Group group = state.requireGroup(delay.group());
+    for (Lease lease :
+        group.leases().filter(each -> each.session() == delay.number() && each.works()).toList()) {
+      Slot slot = changes.slot(lease.group(), lease.slot());
+      if (slot.move() != null && !slot.hasReturned()) {
+        changes.put(group, slot.withMove(null));
+      }
+      Member holder = group.holder(lease);
+      if (holder != null && holder.failedMoves() > 0) {
+        changes.put(group, holder.withFailedMoves(0));
+        changes.endDelay(TakeoverRules.moveBackoffKey(holder));
+      }
+    }
+  }
+
+  void onMemberGone(Member member) {
+    changes.endDelay(TakeoverRules.failedStartKey(member));
+    changes.endDelay(TakeoverRules.moveBackoffKey(member));
+    changes.endDelay(
+        PendingDelay.keyOf(member.group(), PendingDelay.Kind.PROBATION, member.session()));
   }
 
   /**
@@ -81,9 +176,11 @@ final class MoveChanges {
         && lease.started()
         && expectsSuccessor(group, slot, cause)) {
       changes.put(
-          group, slot.withMove(new PlannedMove(holder.id(), holder.session(), cause, List.of())));
+          group,
+          slot.withMove(new PlannedMove(holder.id(), holder.session(), cause, List.of(), false)));
     } else if (cause == ChangeCause.REVOKED
         || cause == ChangeCause.FAILOVER
+        || (slot.pendingMove() == null && mayLeaveFree(cause))
         || (!stopReported && wouldCrossZones(group, slot))) {
       changes.put(group, slot.withMove(null));
     }
@@ -97,6 +194,10 @@ final class MoveChanges {
           !slot.target().isEmpty() || new GroupRules(state, group).expectsSuccessor(slot);
       default -> false;
     };
+  }
+
+  private static boolean mayLeaveFree(ChangeCause cause) {
+    return cause == ChangeCause.DRAINED || cause == ChangeCause.SPEC_CHANGED;
   }
 
   /** A silent successor may mean a lost site, which only an operator may fail over from. */

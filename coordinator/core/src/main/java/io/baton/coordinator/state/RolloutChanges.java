@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Records the outcome of each rollout ID's trial. Any grant to an untried ID is its trial. */
 final class RolloutChanges {
@@ -23,6 +24,16 @@ final class RolloutChanges {
   RolloutChanges(ClusterState state, RoundChanges changes) {
     this.state = state;
     this.changes = changes;
+  }
+
+  /** Forgets the verdict on an earlier deployment of the member's ID, which makes it untried. */
+  void onMemberJoined(Group group, Member member, @Nullable Member before) {
+    RolloutRules rules = new RolloutRules(state, group);
+    if (rules.isRedeployed(member, before)) {
+      List<Rollout> others = new ArrayList<>(group.info().operating().rollouts());
+      others.removeIf(each -> each.id().equals(rules.idOf(member)));
+      changes.updateOperatingState(member.group(), operating -> operating.withRollouts(others));
+    }
   }
 
   void trialBegan(LeaseEvent.TrialBegan event) {

@@ -81,7 +81,8 @@ public final class RoundChanges {
         event.toHistoryEvent(state).buildAt(next.revision(), atMillis, actor);
     put(next);
     if (state.cluster().has(Feature.GROUP_HISTORY)
-        && HistoryRetention.isRetained(historyEvent, state.group(historyEvent.group()))) {
+        && (HistoryRetention.isRetained(historyEvent, state.group(historyEvent.group()))
+            || (next.has(Feature.HUNG_MEMBERS) && HistoryRetention.reportsHang(historyEvent)))) {
       HistoryRetention retention = state.historyRetentions().get(historyEvent.group());
       if (next.has(Feature.HISTORY_LANES)) {
         historyEvent = historyEvent.inLane(HistoryRetention.laneOf(historyEvent, retention));
@@ -175,7 +176,10 @@ public final class RoundChanges {
 
   private void endDrain(@Nullable Slot before) {
     drainOrderNeedsRecheck |=
-        before != null && (before.drainedFrom() != null || DrainOrder.hasFailed(state, before));
+        before != null
+            && (before.drainedFrom() != null
+                || DrainOrder.hasFailed(state, before)
+                || DrainOrder.triesHost(state, before));
   }
 
   void put(Group group, Member member) {

@@ -87,7 +87,8 @@ public final class GroupViewReader implements CoordinatorApi.GroupSink {
         false,
         member.gone(),
         false,
-        null);
+        null,
+        0);
   }
 
   public final List<GroupViewUpdate> updates = new ArrayList<>();

@@ -16,6 +16,7 @@ import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
@@ -94,6 +95,30 @@ final class HistoryTest {
     assertThat(cluster.state().cluster().compactedRevision())
         .isGreaterThan(orders.oldest().revision());
     assertThat(cluster.last().lasting()).isEmpty();
+  }
+
+  @Test
+  void theEvidenceOfHungWorkIsRetainedAlthoughNothingIsRevoked() {
+    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.FIFTH, "0.5.0"));
+    cluster.create("orders");
+    cluster.member("orders", "a", "a-1", "");
+    assertThat(report(MemberReadiness.UNHEALTHY, "stuck: Worker.run")).isEmpty();
+
+    cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SIXTH, "0.6.0"));
+    assertThat(report(MemberReadiness.READY, "stalled: Socket.read")).isEmpty();
+    assertThat(report(MemberReadiness.UNHEALTHY, "check-failed: db")).isEmpty();
+    assertThat(report(MemberReadiness.UNHEALTHY, "stalled: Socket.read"))
+        .containsExactly("stalled: Socket.read");
+    assertThat(report(MemberReadiness.READY, "stuck: Job.run")).containsExactly("stuck: Job.run");
+  }
+
+  /** Reports a readiness, and returns the details that the retained history gains. */
+  private List<String> report(MemberReadiness readiness, String detail) {
+    Member member = cluster.member("orders", "a");
+    cluster.accept(
+        new AgentCommand.SetReadiness(
+            member.session(), "orders", member.joinRevision(), readiness, detail));
+    return cluster.last().lasting().stream().map(event -> event.details().get("detail")).toList();
   }
 
   @Test

@@ -92,7 +92,7 @@ import org.jspecify.annotations.Nullable;
  *       GroupSetting}.
  *   <li>{@code join}: host, zone, weight, rollout, peer (the member's peer address) and stopped (an
  *       epoch).
- *   <li>{@code ready}: detail.
+ *   <li>{@code ready}: detail, in which {@code :_} stands for a colon and a space.
  *   <li>{@code failover}: holder-is-dead=1.
  *   <li>Any command: by and why, which set the actor and the reason.
  * </ul>
@@ -373,7 +373,7 @@ public final class Scenario {
               group,
               joinRevision(session, group),
               MemberReadiness.valueOf(words.word(3)),
-              words.option("detail", ""));
+              words.option("detail", "").replace(":_", ": "));
       case "started" ->
           new AgentCommand.Started(
               session,

@@ -354,6 +354,7 @@ public final class EntityCodec {
             .setReadinessDetail(member.readinessDetail())
             .setReadinessMillis(member.readinessMillis())
             .setStartFailed(member.startFailed())
+            .setFailedMoves(member.failedMoves())
             .setHandlesReleaseRequests(member.handlesReleaseRequests());
     Obstacle obstacle = member.obstacle();
     if (obstacle != null) {
@@ -388,7 +389,8 @@ public final class EntityCodec {
         image.getStartFailed(),
         image.hasGone() ? decode(image.getGone()) : null,
         image.getHandlesReleaseRequests(),
-        image.hasObstacle() ? TakeoverCodec.decode(image.getObstacle()) : null);
+        image.hasObstacle() ? TakeoverCodec.decode(image.getObstacle()) : null,
+        image.getFailedMoves());
   }
 
   private static Member.Gone decode(MemberImage.Gone gone) throws CorruptDataException {

@@ -31,6 +31,7 @@ final class TakeoverCodec {
         .setSession(move.session())
         .setCause(SharedTypeCodec.CAUSE.encode(move.cause()))
         .addAllTried(move.tried())
+        .setConfirmed(move.confirmed())
         .build();
   }
 
@@ -50,7 +51,8 @@ final class TakeoverCodec {
         move.getFrom(),
         move.getSession(),
         SharedTypeCodec.CAUSE.decode(move.getCause()),
-        move.getTriedList());
+        move.getTriedList(),
+        move.getConfirmed());
   }
 
   static List<Rollout> decode(List<GroupImage.Rollout> stored) throws CorruptDataException {

@@ -124,7 +124,8 @@ final class GroupWatchWireTest extends WireTest {
         false,
         null,
         false,
-        null);
+        null,
+        0);
   }
 
   @Test

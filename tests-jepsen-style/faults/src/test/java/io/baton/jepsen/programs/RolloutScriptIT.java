@@ -16,13 +16,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the deployment script of docs/guides/rollouts.md with a broken and a good release. */
+/** Runs the deployment script of docs/guides/rollouts.md with good and broken releases. */
 @Tag(Tier.GATE)
 @Tag(Area.PROGRAMS)
 @WithTestbed
@@ -36,6 +38,7 @@ final class RolloutScriptIT {
       """;
 
   private final Map<String, SupervisorProcess> members = new HashMap<>();
+  private final Set<String> brokenReleases = new HashSet<>(Set.of("broken"));
 
   private record Deployment(String output, List<String> restarted) {}
 
@@ -63,6 +66,15 @@ final class RolloutScriptIT {
     assertThat(Files.readAllLines(testbed.directory().resolve("starts")))
         .containsExactly("web-1 old", "web-2 broken", "web-1 old", "web-2 good");
     assertThat(web.actives()).containsExactly("web-2");
+
+    // The old release has passed before, but no longer works, as after a schema migration.
+    brokenReleases.add("old");
+    Deployment rollback = deploy(testbed, "old");
+    assertThat(rollback.output())
+        .contains("web-1 belongs to a failed rollout")
+        .endsWith("exit 1\n");
+    assertThat(rollback.restarted()).containsExactly("web-1");
+    web.awaitActive("web-2");
   }
 
   private Deployment deploy(Testbed testbed, String release) throws Exception {
@@ -99,13 +111,13 @@ final class RolloutScriptIT {
                 member,
                 release,
                 testbed.directory().resolve("starts"),
-                release.equals("broken") ? "sleep 1; exit 3" : "exec sleep 600");
+                brokenReleases.contains(release) ? "sleep 1; exit 3" : "exec sleep 600");
     members.put(
         member,
         testbed
             .member("web", member)
             .variable("BATON_ROLLOUT", release)
-            .variable("BATON_ROLLOUT_TRIAL", release.equals("broken") ? "30s" : "2s")
+            .variable("BATON_ROLLOUT_TRIAL", brokenReleases.contains(release) ? "30s" : "2s")
             .start(List.of("sh", "-c", work)));
   }
 }

@@ -69,6 +69,8 @@ public final class EnoughStayActive extends Invariant {
         if (lease != null
             && LeaseMoveClassifier.startsMove(event)
             && !cluster.observer().moves().rejectsSuccessor(event)
+            && !(event.cause() == ChangeCause.UNHEALTHY
+                && cluster.observer().moves().hasLastResort(event))
             && isOptionalMove(event.cause(), isUnwanted(spec, event.member()))) {
           checkMove(event, group, spec, lease, cluster);
         }

@@ -94,7 +94,7 @@ public final class OnlyOperatorsCrossZones extends Invariant {
     boolean regained =
         event.cause() == ChangeCause.HANDOVER_ABORTED
             && member.equals(event.details().get("previous"));
-    if (drainedZones.contains(to) && !regained) {
+    if (drainedZones.contains(to) && !regained && !cluster.observer().moves().isLastResort(event)) {
       recordViolation(slot + " was granted to " + member + " in the drained zone " + to);
     }
     GroupSpec spec = manualGroups.get(event.group());

@@ -37,6 +37,7 @@ public final class PlannedMovesKeepServing extends Invariant {
   private final SimulatedCluster cluster;
   private final Roster roster;
   private final Map<SimSlot, Move> open = new HashMap<>();
+  private final Map<SimSlot, Move> onProbation = new HashMap<>();
   private final Set<SimSlot> held = new HashSet<>();
   private final Map<Long, ChangeCause> revocations = new HashMap<>();
   private final Set<Long> startedEpochs = new HashSet<>();
@@ -78,6 +79,20 @@ public final class PlannedMovesKeepServing extends Invariant {
     return move != null && move.from.equals(grant.member()) && isPresent(grant.group(), move);
   }
 
+  /**
+   * Returns whether the former holder is still there to take the slot back after a late failure.
+   */
+  boolean hasLastResort(HistoryEvent event) {
+    Move move = onProbation.get(slotOf(event));
+    return move != null && isPresent(event.group(), move);
+  }
+
+  /** Returns whether the grant is such a return, which overrides only a drain. */
+  boolean isLastResort(HistoryEvent grant) {
+    Move move = onProbation.get(slotOf(grant));
+    return move != null && move.from.equals(grant.member()) && hasLastResort(grant);
+  }
+
   /** Checks a history event, given the state after its round. Call it after the queries above. */
   public void onEvent(HistoryEvent event, ClusterState state) {
     switch (event.type()) {
@@ -85,7 +100,10 @@ public final class PlannedMovesKeepServing extends Invariant {
       case LEASE_STARTED, LEASE_CONFIRMED -> {
         startedEpochs.add(event.epoch());
         if (!event.details().containsKey("unconfirmed") && !brokenEpochs.contains(event.epoch())) {
-          open.remove(slotOf(event));
+          Move completed = open.remove(slotOf(event));
+          if (completed != null && state.cluster().featureLevel() >= FeatureLevel.SIXTH) {
+            onProbation.put(slotOf(event), completed);
+          }
         }
       }
       case LEASE_REVOKED -> revocations.put(event.epoch(), Objects.requireNonNull(event.cause()));
@@ -102,6 +120,7 @@ public final class PlannedMovesKeepServing extends Invariant {
 
   public void onRestored() {
     open.clear();
+    onProbation.clear();
     held.clear();
   }
 

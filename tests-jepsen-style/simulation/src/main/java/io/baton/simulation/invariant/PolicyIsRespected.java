@@ -103,6 +103,7 @@ public final class PolicyIsRespected extends Invariant {
         event.cause() == ChangeCause.HANDOVER_ABORTED && to.equals(event.details().get("previous"));
     if (!regained
         && !cluster.observer().moves().isReturn(event)
+        && !cluster.observer().moves().isLastResort(event)
         && (drained.contains(slot.group() + "/" + to) || drainedHosts.contains(host))) {
       recordViolation(slot + " was granted to " + to + ", which is drained");
     }

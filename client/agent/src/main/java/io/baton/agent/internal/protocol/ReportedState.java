@@ -4,6 +4,7 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.extension.ReportDelivery;
 import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
+import io.baton.files.internal.WorkVerdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -166,9 +167,13 @@ final class ReportedState {
     return obstacle;
   }
 
-  /** A join carries no obstacle, so a member that has one becomes READY only with its report. */
+  /**
+   * A join carries neither an obstacle nor a hang's code. A member that has one is SYNCING until
+   * its report, so that it gets no grant in between.
+   */
   Readiness readinessForJoin() {
-    return obstacle.isPresent() && reportedReadiness == Readiness.READY
+    boolean hangs = reportedReadiness == Readiness.UNHEALTHY && WorkVerdict.isHang(reason());
+    return hangs || (obstacle.isPresent() && reportedReadiness == Readiness.READY)
         ? Readiness.SYNCING
         : reportedReadiness;
   }

@@ -64,7 +64,10 @@ public final class FollowUpDecisions {
     if (!withdrawals.isEmpty()) {
       return withdrawals;
     }
-    List<Event> events = MoveReturns.stopFailedSuccessors(rules);
+    List<Event> events = ReleaseDecisions.revokeHung(rules);
+    if (events.isEmpty()) {
+      events = MoveReturns.stopFailedSuccessors(rules);
+    }
     if (events.isEmpty()) {
       events = rules.spec().mode().isSharded() ? ShardRebalancer.next(rules) : grantOrMove(rules);
     }

@@ -227,6 +227,8 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
           FAILED_START,
           SLOT_BACKOFF,
           SLOT_RECOVERY,
+          PROBATION,
+          MOVE_BACKOFF,
           POSITIONS ->
           List.of(passed);
       case CATCH_UP -> List.of(catchUpEnded(delay));

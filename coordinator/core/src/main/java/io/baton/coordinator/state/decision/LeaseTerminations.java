@@ -64,7 +64,7 @@ public final class LeaseTerminations {
     return revokeContinuingRelease(lease, release, trigger, release.detail());
   }
 
-  private static LeaseEvent.LeaseRevoked revokeContinuingRelease(
+  static LeaseEvent.LeaseRevoked revokeContinuingRelease(
       Lease lease, GracefulRelease release, ChangeCause trigger, String detail) {
     return revoke(lease, release.cause(), release.target(), detail, trigger);
   }

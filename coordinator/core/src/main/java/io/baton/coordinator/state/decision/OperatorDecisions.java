@@ -194,7 +194,10 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     }
     FailoverRule hardExclusion = rules.members().hardExclusionRule(target);
     FailoverRule exclusion = rules.members().exclusionRule(target);
-    boolean mayBecomeCandidate = hardExclusion == null || hardExclusion == FailoverRule.SYNCING;
+    boolean mayBecomeCandidate =
+        hardExclusion == null
+            || hardExclusion == FailoverRule.SYNCING
+            || hardExclusion == FailoverRule.HUNG;
     if (exclusion != null && !(waits && mayBecomeCandidate)) {
       return precondition("to", command.to() + " is not a candidate: " + exclusion.text());
     }

@@ -19,6 +19,8 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.StopRecord;
+import io.baton.coordinator.state.policy.GroupRules;
+import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.spec.OnDemoteDeadline;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,15 +95,17 @@ final class ReleaseDecisions {
   /**
    * Grants the slot back to its former holder after an abort. The former holder need not be a
    * candidate: it may be drained, or fail its checks because it has just stopped. It is passed over
-   * only if it reports that it is not ready to start.
+   * only if it reports that it is not ready to start, or that its work hangs.
    */
   private Optional<Event> regain(Lease lease) {
     if (state.requireGroup(lease.group()).replication() != null) {
       // SuccessionRules returns the lease once the holder has reported a fresh position.
       return Optional.empty();
     }
-    Member holder = state.requireGroup(lease.group()).holder(lease);
+    Group group = state.requireGroup(lease.group());
+    Member holder = group.holder(lease);
     if (holder == null
+        || new TakeoverRules(state, group).hangs(holder)
         || holder.readiness() == MemberReadiness.SYNCING
         || StateRestorer.blockingRule(state, lease.group()) != null) {
       return Optional.empty();
@@ -119,6 +123,21 @@ final class ReleaseDecisions {
             chosen,
             0,
             lease));
+  }
+
+  /** Returns the events that end the wait for holders whose work hangs, and so cannot finish. */
+  static List<Event> revokeHung(GroupRules rules) {
+    List<Event> events = new ArrayList<>();
+    for (Lease lease : rules.releasingLeases()) {
+      Member holder = rules.group().holder(lease);
+      GracefulRelease release = lease.pendingRelease();
+      if (holder != null && release != null && rules.members().takeover().hangs(holder)) {
+        events.add(
+            LeaseTerminations.revokeContinuingRelease(
+                lease, release, ChangeCause.UNHEALTHY, holder.readinessDetail()));
+      }
+    }
+    return events;
   }
 
   Decision overdue(LeaderCommand.ReleaseOverdue command) {

@@ -15,6 +15,7 @@ public enum FailoverRule {
   DRAINED(Kind.EXCLUDES, "an operator drained it, its host or its zone"),
   NEVER(Kind.EXCLUDES, "its priority is negative"),
   HOLDS_A_LEASE(Kind.EXCLUDES, "it already holds a lease in this group"),
+  HUNG(Kind.EXCLUDES, "its work is stuck or has stalled, so it is not even a last resort"),
   NOT_IN_LIST(
       Kind.EXCLUDES,
       "the previous holder may still be running, and this member is not on its peer list"),

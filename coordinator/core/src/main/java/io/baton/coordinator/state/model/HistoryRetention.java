@@ -2,6 +2,7 @@ package io.baton.coordinator.state.model;
 
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.spec.StateLimits;
+import io.baton.files.internal.WorkVerdict;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -80,6 +81,20 @@ public record HistoryRetention(String group, List<Page> pages, long day, List<Lo
       case LEASE_RELEASE_ABORTED -> !event.details().containsKey("queued");
       default -> !NOT_RETAINED.contains(event.type());
     };
+  }
+
+  /**
+   * Returns whether an event has the evidence of hung work. No revocation repeats it if there is no
+   * successor. A note on unusual silence does not count.
+   */
+  public static boolean reportsHang(HistoryEvent event) {
+    if (event.type() != HistoryEvent.Type.READINESS_CHANGED) {
+      return false;
+    }
+    String detail = event.details().getOrDefault("detail", "");
+    return MemberReadiness.UNHEALTHY.name().equals(event.details().get("readiness"))
+        ? WorkVerdict.isHang(detail)
+        : WorkVerdict.STUCK.isCodeOf(detail);
   }
 
   /** Returns the slot's current or last holder, or an empty string if there is none. */

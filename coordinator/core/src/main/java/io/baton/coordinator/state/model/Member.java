@@ -1,6 +1,7 @@
 package io.baton.coordinator.state.model;
 
 import io.baton.files.internal.MetadataKeys;
+import io.baton.files.internal.WorkVerdict;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param handlesReleaseRequests whether the member's agent handles release requests; false below
  *     feature level 3
  * @param obstacle what the member itself reports against its taking over, or null
+ * @param failedMoves how many planned moves to this process have failed since it last passed its
+ *     probation; 0 below feature level 6
  */
 public record Member(
     String group,
@@ -38,7 +41,8 @@ public record Member(
     boolean startFailed,
     @Nullable Gone gone,
     boolean handlesReleaseRequests,
-    @Nullable Obstacle obstacle)
+    @Nullable Obstacle obstacle,
+    int failedMoves)
     implements Entity {
   public Member {
     metadata = java.util.Collections.unmodifiableMap(new TreeMap<>(metadata));
@@ -89,11 +93,20 @@ public record Member(
   }
 
   public Member enableReleaseRequests() {
-    return withReported(true, obstacle);
+    return with(true, obstacle, failedMoves);
   }
 
   public Member withObstacle(@Nullable Obstacle next) {
-    return withReported(handlesReleaseRequests, next);
+    return with(handlesReleaseRequests, next, failedMoves);
+  }
+
+  public Member withFailedMoves(int next) {
+    return with(handlesReleaseRequests, obstacle, next);
+  }
+
+  /** Returns whether the member reports that the work under its role is stuck or has stalled. */
+  public boolean reportsHang() {
+    return readiness == MemberReadiness.UNHEALTHY && WorkVerdict.isHang(readinessDetail);
   }
 
   /** Returns whether the member's program would use the role. */
@@ -101,7 +114,8 @@ public record Member(
     return obstacle == null || obstacle.kind() != Obstacle.Kind.ROLE_NOT_REQUESTED;
   }
 
-  private Member withReported(boolean nextHandlesRequests, @Nullable Obstacle nextObstacle) {
+  private Member with(
+      boolean nextHandlesRequests, @Nullable Obstacle nextObstacle, int nextFailedMoves) {
     return new Member(
         group,
         id,
@@ -119,7 +133,8 @@ public record Member(
         startFailed,
         gone,
         nextHandlesRequests,
-        nextObstacle);
+        nextObstacle,
+        nextFailedMoves);
   }
 
   /** Returns whether the member has held and given up a lease since it joined. */
@@ -151,7 +166,8 @@ public record Member(
         nextFailed,
         nextGone,
         handlesReleaseRequests,
-        obstacle);
+        obstacle,
+        failedMoves);
   }
 
   /** Returns whether the member restarts its program by itself, and so must know of a pause. */

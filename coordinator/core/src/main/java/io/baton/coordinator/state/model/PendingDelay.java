@@ -73,7 +73,11 @@ public record PendingDelay(
     /** A slot that keeps failing is granted again. */
     SLOT_BACKOFF,
     /** A slot has worked for long enough, so its failures are forgotten. */
-    SLOT_RECOVERY
+    SLOT_RECOVERY,
+    /** A session has really worked, so the former holders of its slots are no longer needed. */
+    PROBATION,
+    /** Failback and rebalancing try a session again, after a planned move to it has failed. */
+    MOVE_BACKOFF
   }
 
   /** Creates a delay that has just begun. */

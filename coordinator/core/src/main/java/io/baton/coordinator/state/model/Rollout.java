@@ -9,7 +9,7 @@ public record Rollout(String id, State state) {
     PENDING,
     /** The trial has ended without a confirmed start. */
     FAILED,
-    /** A member with this ID has confirmed a start. This state is final. */
+    /** A member with this ID has confirmed a start. No later failure changes this. */
     PASSED
   }
 }

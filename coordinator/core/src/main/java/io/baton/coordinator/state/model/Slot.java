@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *     if none was
  * @param home the zone of the current or last holder, or null if the slot has never been held or
  *     the group's cross-zone failover is automatic
- * @param move the planned move that is waiting for a working holder, or null if there is none
+ * @param move the planned move whose successor has not really worked yet, or null
  * @param failures the recent failures of this slot in a sharded group, or null if there are none
  */
 public record Slot(
@@ -145,11 +145,12 @@ public record Slot(
     if (lease != null && lease.leavingCause() == ChangeCause.DRAINED) {
       return lease.member();
     }
+    PlannedMove pending = pendingMove();
     if (lease != null
         && lease.unconfirmed()
-        && move != null
-        && move.cause() == ChangeCause.DRAINED) {
-      return move.from();
+        && pending != null
+        && pending.cause() == ChangeCause.DRAINED) {
+      return pending.from();
     }
     boolean ongoing = lease == null || !lease.started();
     return ongoing && handover != null && handover.cause() == ChangeCause.DRAINED
@@ -166,6 +167,16 @@ public record Slot(
     return record != null && record.cause() == ChangeCause.DRAINED && record.failedAttempts() > 0
         ? record.from()
         : null;
+  }
+
+  /** Returns the planned move that is waiting for a confirmed start, or null if there is none. */
+  public @Nullable PlannedMove pendingMove() {
+    return move == null || move.confirmed() ? null : move;
+  }
+
+  /** Returns whether the former holder has the slot back, and keeps it until an operator acts. */
+  public boolean hasReturned() {
+    return move != null && lease != null && lease.session() == move.session() && lease.isPinned();
   }
 
   /** Returns whether an operator requested the current handover. */

@@ -3,14 +3,18 @@ package io.baton.coordinator.state.policy;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.lifetime.Drains;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.DrainRecord;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.PlannedMove;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.Feature;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -34,6 +38,10 @@ import org.jspecify.annotations.Nullable;
  * deadline. From feature level 4 on, a move whose successor has failed to start keeps its turn
  * until a member is active, or the operator repeats the drain. The fault may affect every group,
  * and must not take them all down.
+ *
+ * <p>From feature level 6 on, a successor that has started keeps the turn until its confirmation
+ * only if no move of this drain has succeeded on its host. A role that has returned keeps the turn
+ * until the operator repeats the drain.
  *
  * <p>The order is derived from the state, which owns the instance and reports every change to it.
  * Only the groups that have changed are read again, and only while something is drained.
@@ -70,8 +78,13 @@ public final class DrainOrder {
 
   /** Returns the scopes from which a drain is currently moving a lease of the group. */
   static SortedSet<DrainScope> scopesWithMovingLeases(ClusterState state, Group group) {
+    return scopesWithMovingLeases(state, group, group.slots().values());
+  }
+
+  private static SortedSet<DrainScope> scopesWithMovingLeases(
+      ClusterState state, Group group, Collection<Slot> slots) {
     SortedSet<DrainScope> scopes = new TreeSet<>();
-    for (Slot slot : group.slots().values()) {
+    for (Slot slot : slots) {
       String from = slot.drainedFrom();
       if (from != null && (slot.lease() != null || isDelayed(state, slot))) {
         scopes.add(scopeOf(state, group, from));
@@ -91,7 +104,31 @@ public final class DrainOrder {
 
   /** Returns the scope whose current drain took the slot and has failed to start it, or null. */
   public static @Nullable DrainScope haltedScope(ClusterState state, Group group, Slot slot) {
-    String from = hasFailed(state, slot) ? slot.failedDrainFrom() : null;
+    PlannedMove pending = slot.pendingMove();
+    boolean unfinished = pending != null && !pending.tried().isEmpty();
+    if ((unfinished || slot.hasReturned()) && triesHost(state, slot)) {
+      return scopeOfMove(state, group, slot);
+    }
+    return currentScope(state, group, hasFailed(state, slot) ? slot.failedDrainFrom() : null);
+  }
+
+  /** Returns whether a drain has moved the slot, and its outcome can affect the other groups. */
+  public static boolean triesHost(ClusterState state, Slot slot) {
+    PlannedMove move = slot.move();
+    return move != null
+        && move.cause() == ChangeCause.DRAINED
+        && state.cluster().has(Feature.DRAINS_TRY_HOSTS);
+  }
+
+  /** Returns the scope whose current drain has moved the slot, or null. */
+  static @Nullable DrainScope scopeOfMove(ClusterState state, Group group, Slot slot) {
+    PlannedMove move = slot.move();
+    return move != null && triesHost(state, slot) ? currentScope(state, group, move.from()) : null;
+  }
+
+  /** Returns the member's scope, if it has given up a lease since the drain was last requested. */
+  private static @Nullable DrainScope currentScope(
+      ClusterState state, Group group, @Nullable String from) {
     Member member = from == null ? null : presentOrFormer(group, from);
     if (member == null) {
       return null;
@@ -151,6 +188,12 @@ public final class DrainOrder {
         : null;
   }
 
+  /** Returns whether moves of the scope's drain have failed on the host, and none has succeeded. */
+  boolean hasOnlyFailed(DrainScope scope, String host) {
+    DrainQueue queue = queues().get(scope);
+    return queue != null && queue.hasOnlyFailed(host);
+  }
+
   private @Nullable String otherMovingGroup(String group, DrainScope scope) {
     DrainQueue queue = queues().get(scope);
     return queue == null ? null : queue.blocker(group, scope.maxMovingGroups(state));
@@ -172,10 +215,43 @@ public final class DrainOrder {
     queues.values().forEach(queue -> queue.remove(name));
     Group group = state.group(name);
     if (group != null) {
-      scopesWithMovingLeases(state, group).forEach(scope -> queue(scope).addMoving(name));
+      List<Slot> others = new ArrayList<>();
+      for (Slot slot : group.slots().values()) {
+        if (!addOutcome(group, slot)) {
+          others.add(slot);
+        }
+      }
+      scopesWithMovingLeases(state, group, others).forEach(scope -> queue(scope).addMoving(name));
       drainedScopesWithLeases(name).forEach(scope -> queue(scope).addWaiting(name));
     }
     queues.values().removeIf(DrainQueue::isEmpty);
+  }
+
+  /** Records what the slot's move shows about hosts, and returns whether it is only settling. */
+  private boolean addOutcome(Group group, Slot slot) {
+    DrainScope scope = scopeOfMove(state, group, slot);
+    PlannedMove move = slot.move();
+    if (scope == null || move == null) {
+      return false;
+    }
+    Lease lease = slot.lease();
+    boolean settling = false;
+    for (String id : move.tried()) {
+      Member member = presentOrFormer(group, id);
+      if (member == null || id.equals(move.from())) {
+        continue;
+      }
+      DrainQueue.Attempt attempt = DrainQueue.Attempt.FAILED;
+      if (lease != null && lease.member().equals(id)) {
+        if (!lease.started() || lease.isLeaving()) {
+          continue;
+        }
+        settling = lease.unconfirmed();
+        attempt = settling ? DrainQueue.Attempt.SETTLING : DrainQueue.Attempt.SUCCEEDED;
+      }
+      queue(scope).addAttempt(slot.group(), member.site().host(), attempt);
+    }
+    return settling;
   }
 
   private DrainQueue queue(DrainScope scope) {

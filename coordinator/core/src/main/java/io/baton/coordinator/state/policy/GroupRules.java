@@ -226,7 +226,8 @@ public final class GroupRules {
 
   /** Returns whether the holder's failing checks may still be the effect of an aborted handover. */
   boolean isRecovering(Lease lease) {
-    return hasPendingDelay(PendingDelay.Kind.RECOVERY, lease.slot());
+    return hasPendingDelay(PendingDelay.Kind.RECOVERY, lease.slot())
+        && !members.takeover().hangs(group.holder(lease));
   }
 
   /** Returns the leases whose holders are finishing their work, which can take hours. */

@@ -239,7 +239,9 @@ public final class LeaseMoves {
    */
   private @Nullable Event moveUnhealthy(Slot slot, Lease lease, Member holder) {
     boolean replaceable =
-        rules.spec().mode().hasSlotPerMember() ? areEnoughOthersActive() : hasSuccessor(slot);
+        rules.spec().mode().hasSlotPerMember()
+            ? areEnoughOthersActive()
+            : hasSuccessor(slot, rules.members().takeover().worthFailingOver(lease));
     if (!replaceable || rules.isRecovering(lease)) {
       return null;
     }

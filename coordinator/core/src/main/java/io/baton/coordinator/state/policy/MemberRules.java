@@ -203,6 +203,9 @@ public final class MemberRules {
     if (!spec.mode().isSharded() && holdsLease(member)) {
       return FailoverRule.HOLDS_A_LEASE;
     }
+    if (takeover.hangs(member)) {
+      return FailoverRule.HUNG;
+    }
     return isAllowedByAgreement(member) ? null : FailoverRule.NOT_IN_LIST;
   }
 
@@ -315,6 +318,12 @@ public final class MemberRules {
 
   boolean holdsLease(Member member) {
     return !state.requireSession(member.session()).slotsIn(group.info().name()).isEmpty();
+  }
+
+  /** Returns the hosts on which the drain that is moving this slot has only had failures. */
+  Predicate<Member> onFailedHost(Slot slot) {
+    DrainScope scope = DrainOrder.scopeOfMove(state, group, slot);
+    return member -> scope != null && state.drainOrder().hasOnlyFailed(scope, member.site().host());
   }
 
   /** Orders members from the least to the most recent position. */

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a {@link PlannedMove} has failed, so that its slot returns to the former holder. The
- * return is part of the move, so neither a drain nor a pause or manual failover prevents it.
+ * former holder outranks every member that has been tried since, or has an obstacle.
+ *
+ * <p>Until a start is confirmed, the return is part of the move, so neither a drain nor a pause or
+ * manual failover prevents it. After that, it is a failover that overrides only the drain.
  */
 public final class MoveReturns {
   private MoveReturns() {}
@@ -36,20 +39,29 @@ public final class MoveReturns {
     return hasSuccessor ? null : former;
   }
 
-  /**
-   * Returns the events that stop successors that have shown, before confirming, that they do not
-   * work.
-   */
+  /** Returns the events that stop successors that have shown that they do not work. */
   public static List<Event> stopFailedSuccessors(GroupRules rules) {
     List<Event> events = new ArrayList<>();
+    long failing = 0;
     for (Slot slot : rules.group().slots().values()) {
       Lease lease = slot.lease();
-      if (lease == null || !lease.unconfirmed() || lease.isLeaving()) {
+      if (lease == null || slot.move() == null || lease.isLeaving()) {
         continue;
       }
       Member holder = rules.group().holder(lease);
+      if (slot.pendingMove() == null) {
+        // One holder at a time, because each failover affects the flap budget and the candidates.
+        if ((failing == 0 || failing == lease.session())
+            && holder != null
+            && failsOverToFormer(rules, slot, lease, holder)) {
+          failing = lease.session();
+          events.add(
+              LeaseTerminations.revoke(lease, ChangeCause.UNHEALTHY, "", holder.readinessDetail()));
+        }
+        continue;
+      }
       Member former = formerHolder(rules, slot);
-      if (holder == null || former == null) {
+      if (!lease.unconfirmed() || holder == null || former == null) {
         continue;
       }
       if (holder.readiness() == MemberReadiness.UNHEALTHY) {
@@ -62,6 +74,27 @@ public final class MoveReturns {
     return events;
   }
 
+  /** Returns whether an unhealthy successor's slot has nowhere to go but back. */
+  private static boolean failsOverToFormer(
+      GroupRules rules, Slot slot, Lease lease, Member holder) {
+    if (holder.readiness() != MemberReadiness.UNHEALTHY || rules.isSurplus(slot.index())) {
+      return false;
+    }
+    Member former = returningHolder(rules.forSlot(slot), slot);
+    return former != null
+        && !rules.members().takeover().hasObstacle(former)
+        && rules.mayMoveUnhealthy(lease)
+        && (rules.spec().mode().isSharded() || rules.countMovingSlots() == 0);
+  }
+
+  /** Returns the members that rank last for the slot, because it has been tried on them. */
+  static List<String> tried(GroupRules rules, Slot slot) {
+    PlannedMove move = slot.move();
+    return move == null || (move.confirmed() && formerHolder(rules, slot) == null)
+        ? List.of()
+        : move.tried();
+  }
+
   /** Returns the process that the slot's move has stopped, if it could serve again now. */
   static @Nullable Member formerHolder(GroupRules rules, Slot slot) {
     PlannedMove move = slot.move();
@@ -70,7 +103,15 @@ public final class MoveReturns {
             && former != null
             && former.session() == move.session()
             && rules.members().canResume(former)
+            && (!move.confirmed() || isOnlyDrained(rules, former))
         ? former
         : null;
+  }
+
+  /** A former holder that is not drained takes part in a failover like any other member. */
+  private static boolean isOnlyDrained(GroupRules rules, Member former) {
+    return rules.members().isDrained(former)
+        && rules.preference().priority(former) >= 0
+        && rules.members().isInAllowedZone(former);
   }
 }

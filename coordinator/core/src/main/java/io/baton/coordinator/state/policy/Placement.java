@@ -6,7 +6,6 @@ import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Obstacle;
-import io.baton.coordinator.state.model.PlannedMove;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.replica.SuccessionRules;
 import io.baton.coordinator.state.spec.Feature;
@@ -190,10 +189,11 @@ public final class Placement {
     if (succession != null) {
       all = excludeUnlessAll(all, m -> succession.leaseTakenFrom(m) != null);
     } else {
-      PlannedMove move = free.move();
+      List<String> tried = MoveReturns.tried(rules, free);
       all = excludeUnlessAll(all, m -> !m.wantsRole());
       all = excludeUnlessAll(all, takeover()::hasObstacle);
-      all = excludeUnlessAll(all, m -> move != null && move.tried().contains(m.id()));
+      all = excludeUnlessAll(all, m -> tried.contains(m.id()));
+      all = excludeUnlessAll(all, rules.members().onFailedHost(free));
     }
     List<Member> remaining =
         handover == null || hasBestCopyAfterCrash(all, handover)
@@ -403,6 +403,7 @@ public final class Placement {
     Comparator<Member> byPreference = this::comparePreference;
     return members()
         .filter(m -> rules.members().canTakeOver(m) && !m.startFailed())
+        .filter(m -> !takeover().isBackingOff(m))
         .min(byPreference.thenComparing(Criterion.orderOf(criteria(slot, null))))
         .orElse(null);
   }

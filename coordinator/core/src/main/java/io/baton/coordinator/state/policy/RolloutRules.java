@@ -94,6 +94,43 @@ public final class RolloutRules {
     return recordedState(member) != null || canGetTrial(member) ? Rollout.State.PENDING : null;
   }
 
+  /**
+   * Returns the state for operators. It is null for an ID that has passed, if another has served in
+   * its place since, because nothing then shows that it still works.
+   */
+  public Rollout.@Nullable State verdictOn(Member member) {
+    return hasOutdatedPass(member) ? null : stateOf(member);
+  }
+
+  private boolean hasOutdatedPass(Member member) {
+    return state.cluster().has(Feature.ROLLOUTS_PER_DEPLOYMENT)
+        && recordedState(member) == Rollout.State.PASSED
+        && !servedLast(member)
+        && holders(lease -> true).noneMatch(holder -> haveSameId(member, holder));
+  }
+
+  /**
+   * Returns whether a member that has just joined begins a new deployment of a recorded ID. A
+   * restart with the same ID does not, or it would take the role back in the middle of a rollout.
+   * Nor does a new name revive a failed ID, because orchestrators keep replacing broken members.
+   *
+   * @param before the previous process with this member ID, or null if none is known
+   */
+  public boolean isRedeployed(Member member, @Nullable Member before) {
+    Rollout.State recorded = recordedState(member);
+    if (recorded == null
+        || !state.cluster().has(Feature.ROLLOUTS_PER_DEPLOYMENT)
+        || haveSameId(member, before)) {
+      return false;
+    }
+    boolean first =
+        group.membersWithRolloutId().stream().filter(other -> haveSameId(member, other)).count()
+            == 1;
+    return recorded == Rollout.State.PASSED
+        ? hasOutdatedPass(member) && (first || before != null)
+        : first && before != null && !isOnTrial(member);
+  }
+
   private boolean canGetTrial(Member member) {
     GroupRules rules = new GroupRules(state, group);
     boolean roleIsUsed =

@@ -36,6 +36,7 @@ public final class ShardRebalancer {
   private final List<Member> members = new ArrayList<>();
   private final Map<String, Integer> memberIndexes = new HashMap<>();
   private final SlotReleases releases;
+  private final ShardTargets targets;
 
   private final List<Slot> pool = new ArrayList<>();
   private int[] plan = {};
@@ -46,6 +47,7 @@ public final class ShardRebalancer {
 
   private ShardRebalancer(GroupRules rules, SlotReleases releases) {
     this.rules = rules;
+    this.targets = new ShardTargets(rules);
     for (Member member : eligibleMembers()) {
       memberIndexes.put(member.id(), members.size());
       members.add(member);
@@ -67,7 +69,8 @@ public final class ShardRebalancer {
     List<Member> proven =
         candidates.stream().filter(m -> m.obstacle() == null && !rollouts.isUnproven(m)).toList();
     if (!proven.isEmpty()) {
-      return proven;
+      List<Member> deserving = proven.stream().filter(targets::deservesShare).toList();
+      return deserving.isEmpty() ? proven : deserving;
     }
     return !candidates.isEmpty() || rules.members().hasPotentialCandidate()
         ? candidates
@@ -236,10 +239,11 @@ public final class ShardRebalancer {
           && mayMove
           && isOwn(slot)
           && !lease.member().equals(owner.id())
-          && isWorthMoving(lease)) {
+          && isWorthMoving(lease, owner)) {
         Event release = releases.release(lease, owner.id());
         if (release != null) {
           events.add(release);
+          targets.onMoveTo(owner);
           moves--;
         }
       }
@@ -255,7 +259,7 @@ public final class ShardRebalancer {
     if (slot.lease() != null || !isOwn(slot)) {
       return null;
     }
-    PlannedMove move = slot.move();
+    PlannedMove move = slot.pendingMove();
     boolean bypassesPlan =
         rules.blockingRuleFor(slot) != null
             || (move != null && move.cause() == ChangeCause.ROLLOUT)
@@ -265,9 +269,10 @@ public final class ShardRebalancer {
   }
 
   /** Returns whether some member is expected to serve the slot, even if its next owner fails. */
-  private boolean isWorthMoving(Lease lease) {
+  private boolean isWorthMoving(Lease lease, Member owner) {
     return releases.isUrgent(lease)
-        || members.stream().anyMatch(rules.members().takeover().worthStopping(lease));
+        || (targets.acceptsMove(owner)
+            && members.stream().anyMatch(rules.members().takeover().worthStopping(lease)));
   }
 
   private boolean shouldRecordWithheld(Slot slot) {

@@ -92,7 +92,8 @@ final class SlotReleases {
     return !lease.isPinned()
             && !isOnTrial(lease)
             && mayBeMoved(holder)
-            && (leaves || (!hasNegativePriority(holder) && isSettled(lease)))
+            && (leaves
+                || (!hasNegativePriority(holder) && holder.failedMoves() == 0 && isSettled(lease)))
         ? ChangeCause.REBALANCED
         : null;
   }

@@ -40,6 +40,40 @@ public final class TakeoverRules {
     return PendingDelay.keyOf(member.group(), PendingDelay.Kind.FAILED_START, member.session());
   }
 
+  /** Returns the key of the delay during which no automatic move tries the member again. */
+  public static Entity.Key moveBackoffKey(Member member) {
+    return PendingDelay.keyOf(member.group(), PendingDelay.Kind.MOVE_BACKOFF, member.session());
+  }
+
+  boolean isBackingOff(Member member) {
+    return member.failedMoves() > 0 && state.pendingDelay(moveBackoffKey(member)) != null;
+  }
+
+  /** Returns whether the member's work hangs. Below feature level 6, it is merely unhealthy. */
+  public boolean hangs(@Nullable Member member) {
+    return member != null && member.reportsHang() && state.cluster().has(Feature.HUNG_MEMBERS);
+  }
+
+  /**
+   * Returns whether the holder fails a check although it has already given up the role once. If the
+   * other members have failed to start, the check probably fails everywhere.
+   */
+  public boolean mayShareItsFailure(Lease lease) {
+    Member holder = group.holder(lease);
+    return state.cluster().has(Feature.SHARED_CHECK_FAILURES)
+        && !group.info().spec().mode().isSharded()
+        && group.replication() == null
+        && holder != null
+        && holder.readiness() == MemberReadiness.UNHEALTHY
+        && holder.hasYieldedSinceJoin()
+        && !hangs(holder);
+  }
+
+  /** Returns the members for which a failover may stop the unhealthy holder of this lease. */
+  Predicate<Member> worthFailingOver(Lease lease) {
+    return mayShareItsFailure(lease) ? member -> !hasFailedToStart(member) : member -> true;
+  }
+
   /** Returns the member's obstacle, or null. It is always null below feature level 5. */
   public @Nullable Obstacle obstacle(Member member) {
     if (rollouts.hasFailed(member)) {
@@ -73,7 +107,7 @@ public final class TakeoverRules {
   /** Returns whether anything depends on the confirmation of this lease's start. */
   public boolean needsConfirmation(Lease lease) {
     Member holder = group.holder(lease);
-    return Objects.requireNonNull(group.slots().get(lease.slot())).move() != null
+    return Objects.requireNonNull(group.slots().get(lease.slot())).pendingMove() != null
         || (holder != null && rollouts.isUnproven(holder))
         || followsFailedWork(lease, holder);
   }
@@ -96,7 +130,7 @@ public final class TakeoverRules {
 
   /** Returns whether the session holds the slot as the successor in an unfinished planned move. */
   public boolean isProvisional(int slot, long session) {
-    PlannedMove move = Objects.requireNonNull(group.slots().get(slot)).move();
+    PlannedMove move = Objects.requireNonNull(group.slots().get(slot)).pendingMove();
     return move != null && move.session() != session;
   }
 }

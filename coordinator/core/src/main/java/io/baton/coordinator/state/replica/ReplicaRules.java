@@ -8,6 +8,7 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.policy.MemberRules;
+import io.baton.coordinator.state.policy.TakeoverRules;
 import io.baton.coordinator.state.spec.Feature;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -170,6 +171,7 @@ public abstract sealed class ReplicaRules permits SafeCopies, Level3ReplicaRules
         former.readiness() == MemberReadiness.READY
             || (former.readiness() == MemberReadiness.UNHEALTHY && !former.startFailed());
     return ready
+        && !new TakeoverRules(state, group).hangs(former)
         && allowedByAgreement.test(former)
         && hasFreshPosition(former)
         && !ignoresMinInSync(former)

@@ -126,9 +126,25 @@ public enum Feature {
           + " restarting primary is not routed to."),
   PLACEMENT_BY_AGE(5, "Replacing all members one by one costs at most two handovers."),
   INTENDED_STATES(5, "Unused groups, `hold-if-fenced` and `disconnect-grace` are only notes."),
+
   CONFIRMED_RESTARTS(
       6,
-      "A start after a failure of the work must be confirmed, so a crash loop is reported as down.");
+      "A start after a failure of the work must be confirmed, so a crash loop is reported as down."),
+  HUNG_MEMBERS(
+      6,
+      "A member whose work hangs is no last resort, and no handover waits for it. The retained"
+          + " history has the evidence."),
+  PROBATION(
+      6,
+      "The former holder stays the [last resort](../concepts/handovers.md#a-successor-must-work)"
+          + " after a planned move. Failed moves are retried at growing intervals, and a sharded"
+          + " group tries a member with one slot."),
+  DRAINS_TRY_HOSTS(
+      6,
+      "A drain waits only for the first move to each host to settle, and halts if a role returns."),
+  SHARED_CHECK_FAILURES(6, "The role stays where it is if a check fails on every member."),
+  ROLLOUTS_PER_DEPLOYMENT(
+      6, "A rollout ID gets a new trial if it returns after another has served.");
 
   private final int level;
   private final String description;

@@ -6,6 +6,7 @@ import io.baton.coordinator.state.SealedRecords;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.testing.Tier;
 import java.util.EnumSet;
 import java.util.List;
@@ -39,6 +40,16 @@ final class EveryReachableStateTest {
     RandomWalk walk = new RandomWalk();
     walk.populate(start, false, invariants);
     seeds.forEach(seed -> invariants.check(walk.step(seed)));
+  }
+
+  @Property(tries = 60, seed = "6")
+  void everyInvariantHoldsAmongHandoversAtTheLatestLevel(@ForAll long start) {
+    Invariants invariants = new Invariants();
+    RandomWalk walk = new RandomWalk();
+    walk.populate(start, false, FeatureLevel.LATEST, invariants);
+    for (int i = 0; i < 150; i++) {
+      invariants.check(walk.step(1_000 * start + i));
+    }
   }
 
   @Property(tries = 40, seed = "4")

@@ -21,6 +21,7 @@ final class Invariants implements Invariant {
           new RevocationIsNeverWithdrawn(),
           new ReleasesAreWellFormed(),
           new ReleasesAreNotCutShort(),
+          new NothingWaitsForHungWork(),
           new LeaseChangesAreReported());
 
   @Override

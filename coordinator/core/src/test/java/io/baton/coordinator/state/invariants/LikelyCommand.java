@@ -261,11 +261,19 @@ final class LikelyCommand {
     long joined = dice.maybeOffByOne(member.joinRevision());
     return dice.pick(
         new AgentCommand.SetReadiness(
-            member.session(), member.group(), joined, dice.pick(MemberReadiness.values()), "disk"),
+            member.session(),
+            member.group(),
+            joined,
+            dice.pick(MemberReadiness.values()),
+            readinessDetail()),
         new AgentCommand.Leave(member.session(), member.group(), joined),
         new AgentCommand.Returns(member.session(), member.group(), joined),
         expiry(member.session(), member.group()),
         disconnect(member.session(), member.group()));
+  }
+
+  private String readinessDetail() {
+    return state.cluster().has(Feature.HUNG_MEMBERS) && dice.oneIn(2) ? "stuck: run" : "disk";
   }
 
   private Command disconnect(long sessionId, String groupName) {
@@ -296,6 +304,11 @@ final class LikelyCommand {
     long session = dice.maybeOffByOne(lease.session());
     Lease.Revocation revocation = lease.revocation();
     Group group = state.group(lease.group());
+    if (state.cluster().has(Feature.PROBATION) && dice.oneIn(2)) {
+      return lease.isLeaving()
+          ? new AgentCommand.Stopped(session, lease.group(), lease.slot(), epoch)
+          : new AgentCommand.Started(session, lease.group(), lease.slot(), epoch, dice.oneIn(2));
+    }
     if (!lease.started() && dice.oneIn(3)) {
       return new AgentCommand.Started(lease.session(), lease.group(), lease.slot(), lease.epoch());
     }

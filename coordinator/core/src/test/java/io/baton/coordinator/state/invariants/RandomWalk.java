@@ -42,10 +42,13 @@ public final class RandomWalk {
    * Without replication, a negative seed selects level 5. The walk then favours handovers.
    */
   void populate(long seed, boolean replicated, Invariant check) {
+    int released = replicated && seed % 2 == 0 ? FeatureLevel.FOURTH : FeatureLevel.THIRD;
+    populate(seed, replicated, seed < 0 && !replicated ? FeatureLevel.FIFTH : released, check);
+  }
+
+  void populate(long seed, boolean replicated, int level, Invariant check) {
     releaseWeight = 25;
     List<Command> first = new ArrayList<>();
-    int released = replicated && seed % 2 == 0 ? FeatureLevel.FOURTH : FeatureLevel.THIRD;
-    int level = seed < 0 && !replicated ? FeatureLevel.FIFTH : released;
     first.add(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
     LikelyCommand.MEMBERS.forEach(id -> first.add(TestCommands.openSession(id)));
     check.check(step(first));

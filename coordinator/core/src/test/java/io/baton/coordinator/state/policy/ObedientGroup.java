@@ -4,6 +4,7 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Scenario;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Rollout;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +30,11 @@ final class ObedientGroup {
   final List<String> grants = new ArrayList<>();
 
   ObedientGroup(String spec) {
-    play("raise level=5");
+    this(FeatureLevel.FIFTH, spec);
+  }
+
+  ObedientGroup(int level, String spec) {
+    play("raise level=" + level);
     play("create g set.GATHER=0 " + spec);
   }
 
@@ -141,7 +146,7 @@ final class ObedientGroup {
   }
 
   Rollout.State rolloutOf(String id) {
-    return new RolloutRules(scenario.state(), group()).stateOf(group().member(id));
+    return new RolloutRules(scenario.state(), group()).verdictOn(group().member(id));
   }
 
   long sessionOf(String id) {

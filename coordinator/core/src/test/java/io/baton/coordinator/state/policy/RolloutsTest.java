@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.model.Rollout;
 import io.baton.coordinator.state.policy.ObedientGroup.Start;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +72,35 @@ final class RolloutsTest {
     group.join("x", Start.WORKS, "rollout=2 host=h");
     assertThat(group.grants).containsExactly("a");
     assertThat(group.rolloutOf("x")).isNull();
+  }
+
+  @Test
+  void anIdHasNoVerdictOnceAnotherHasServedInItsPlace() {
+    ObedientGroup group =
+        new ObedientGroup(FeatureLevel.SIXTH, "")
+            .join("a", Start.WORKS, "rollout=1")
+            .join("x", Start.THROWS, "rollout=2");
+    assertThat(group.rolloutOf("a")).isEqualTo(Rollout.State.PASSED);
+
+    group.join("y", Start.WORKS, "rollout=3").join("b", Start.WORKS, "rollout=1");
+
+    assertThat(group.working()).containsExactly("y");
+    assertThat(group.rolloutOf("b")).isNull();
+    group.run("switchover g to=b");
+    assertThat(group.rolloutOf("a")).isEqualTo(Rollout.State.PASSED);
+  }
+
+  @Test
+  void aRollbackUnderNewMemberNamesGetsATrialHoweverManyIdsHaveServedSince() {
+    ObedientGroup group =
+        new ObedientGroup(FeatureLevel.SIXTH, "").join("m0", Start.WORKS, "rollout=0");
+    for (int i = 1; i < 20; i++) {
+      group.join("m" + i, Start.WORKS, "rollout=" + i).leave("m" + (i - 1));
+    }
+
+    group.join("x", Start.THROWS, "rollout=18").join("y", Start.THROWS, "rollout=0");
+
+    assertThat(group.grants).endsWith("m19", "x", "m19", "y", "m19");
   }
 
   @Test

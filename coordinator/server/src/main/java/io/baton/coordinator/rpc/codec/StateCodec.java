@@ -72,7 +72,7 @@ public final class StateCodec {
     encode(info.operating(), wire);
     heldBack(group).forEach(wire::addHeldBack);
     group.slots().values().stream()
-        .map(Slot::move)
+        .map(Slot::pendingMove)
         .filter(Objects::nonNull)
         .map(PlannedMove::from)
         .distinct()
@@ -228,7 +228,7 @@ public final class StateCodec {
       wire.setGoneCause(WireEnums.cause(gone.cause())).setGoneAtMillis(gone.atMillis());
     } else {
       TakeoverRules takeover = new TakeoverRules(view.state(), group);
-      wire.setRollout(WireEnums.rollout(takeover.rollouts().stateOf(member)));
+      wire.setRollout(WireEnums.rollout(takeover.rollouts().verdictOn(member)));
       Obstacle obstacle = takeover.obstacle(member);
       if (obstacle != null) {
         wire.setObstacle(WireEnums.obstacle(obstacle.kind())).setObstacleDetail(obstacle.detail());

@@ -85,6 +85,14 @@ class StartConfirmationTest {
   }
 
   @Test
+  void aMemberThatHangsIsUnhealthyOnlyTogetherWithItsCode() {
+    script.core.setReadiness(script.now(), GROUP, Readiness.UNHEALTHY, "stuck: Worker.run");
+    script.joined();
+    assertThat(script.lastJoin().readiness()).isEqualTo(Readiness.SYNCING);
+    assertThat(script.lastReport().readiness()).isEqualTo(Readiness.UNHEALTHY);
+  }
+
+  @Test
   void anObstacleIsRepeatedOnceTheClusterCanRecordIt() {
     script.core.setObstacle(script.now(), GROUP, UNUSED);
     script.joined();

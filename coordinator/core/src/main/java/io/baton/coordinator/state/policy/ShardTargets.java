@@ -1,0 +1,56 @@
+package io.baton.coordinator.state.policy;
+
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.spec.Feature;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Limits the working slots that a sharded group stops for a member that has yet to show that it
+ * works. Such a member gets one slot. It gets more once it has confirmed that start or, if a move
+ * to it has failed, once it has passed its probation. Create an instance for each decision.
+ */
+final class ShardTargets {
+  private final GroupRules rules;
+  private final Set<String> working = new HashSet<>();
+  private final Set<String> holding = new HashSet<>();
+  private final Set<String> awaiting = new HashSet<>();
+
+  ShardTargets(GroupRules rules) {
+    this.rules = rules;
+    for (Slot slot : rules.group().slots().values()) {
+      Lease lease = slot.lease();
+      if (lease != null && rules.group().holder(lease) != null) {
+        holding.add(lease.member());
+        if (lease.works()) {
+          working.add(lease.member());
+        }
+      }
+      if (lease != null && lease.needsNewHolder()) {
+        awaiting.add(slot.target());
+      }
+    }
+  }
+
+  /** Returns whether the plan should give the member a share. Otherwise it keeps what it has. */
+  boolean deservesShare(Member member) {
+    return member.failedMoves() == 0 || mayBeTried(member);
+  }
+
+  /** Returns whether a planned move may stop another slot for the member. */
+  boolean acceptsMove(Member member) {
+    return !rules.members().clusterHas(Feature.PROBATION)
+        || (member.failedMoves() == 0 && working.contains(member.id()))
+        || (mayBeTried(member) && !awaiting.contains(member.id()));
+  }
+
+  void onMoveTo(Member member) {
+    awaiting.add(member.id());
+  }
+
+  private boolean mayBeTried(Member member) {
+    return !holding.contains(member.id()) && !rules.members().takeover().isBackingOff(member);
+  }
+}
