@@ -3,16 +3,25 @@ package io.baton.agent.internal.health;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.base.RuntimeServices;
 import io.baton.agent.internal.protocol.CheckDefinition;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Health checks that run only while the member is active, because they probe something that only
  * the active member runs. Failures are ignored until all checks have passed once. A member that is
  * passive or stopping is healthy. Thread-safe.
+ *
+ * <p>A check that fails on every member, such as a mistyped one, would let no start succeed. So
+ * after an activation that ended with failing checks, the next one waits only for a limited time,
+ * and then succeeds as unhealthy. The one after that waits in full again: its failure is what tells
+ * the coordinators that moving the role to this member does not help.
  */
 final class ActiveOnlyChecks implements HealthChecks {
   private static final CompletionStage<?> DONE = CompletableFuture.completedStage(null);
@@ -20,11 +29,19 @@ final class ActiveOnlyChecks implements HealthChecks {
   private final HealthSettings settings;
   private final RuntimeServices runtime;
   private final Runnable onResult;
+  private final Supplier<Optional<Duration>> waitLimit;
   private List<CheckDefinition> specChecks = List.of();
   private volatile @Nullable Activation activation;
   private boolean closed;
+  private volatile boolean limitsNextWait;
 
-  ActiveOnlyChecks(HealthSettings settings, RuntimeServices runtime, Runnable onResult) {
+  /** {@code waitLimit} returns empty if the start has to fail unless its checks pass. */
+  ActiveOnlyChecks(
+      HealthSettings settings,
+      RuntimeServices runtime,
+      Runnable onResult,
+      Supplier<Optional<Duration>> waitLimit) {
+    this.waitLimit = waitLimit;
     this.settings = settings;
     this.runtime = runtime;
     this.onResult = onResult;
@@ -34,6 +51,17 @@ final class ActiveOnlyChecks implements HealthChecks {
   private final class Activation {
     private final CompletableFuture<Void> passed = new CompletableFuture<>();
     private final RunningChecks health = new RunningChecks(settings, runtime, this::handleResult);
+    private volatile boolean overdue;
+    private volatile boolean startedUnhealthy;
+
+    void limitWait(Duration limit) {
+      Runnable expire =
+          () -> {
+            overdue = true;
+            handleResult();
+          };
+      var unused = runtime.io().schedule(expire, limit.toNanos(), TimeUnit.NANOSECONDS);
+    }
 
     void begin() {
       health.start();
@@ -45,6 +73,11 @@ final class ActiveOnlyChecks implements HealthChecks {
       boolean first = health.verdict().isHealthy() && !passed.isDone() && passed.complete(null);
       if (first || passed.isDone()) {
         onResult.run();
+      } else if (overdue && health.verdict().isUnhealthy()) {
+        // The failure is reported first, so that the member is never active and ready.
+        startedUnhealthy = true;
+        onResult.run();
+        boolean unused = passed.complete(null);
       }
     }
   }
@@ -78,6 +111,9 @@ final class ActiveOnlyChecks implements HealthChecks {
       previous.health.close();
     }
     next.begin();
+    if (limitsNextWait) {
+      waitLimit.get().ifPresent(next::limitWait);
+    }
     return next.passed;
   }
 
@@ -115,6 +151,7 @@ final class ActiveOnlyChecks implements HealthChecks {
       activation = null;
     }
     if (previous != null) {
+      limitsNextWait = previous.health.verdict().isUnhealthy() && !previous.startedUnhealthy;
       previous.health.close();
       boolean unused = previous.passed.complete(null);
       runtime.io().execute(onResult);
@@ -124,7 +161,9 @@ final class ActiveOnlyChecks implements HealthChecks {
   @Override
   public Verdict verdict() {
     Activation current = activation;
-    return current == null || !current.passed.isDone() ? Verdict.HEALTHY : current.health.verdict();
+    return current == null || !(current.passed.isDone() || current.startedUnhealthy)
+        ? Verdict.HEALTHY
+        : current.health.verdict();
   }
 
   @Override

@@ -4,7 +4,9 @@ import io.baton.agent.Resync;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.base.RuntimeServices;
 import io.baton.agent.internal.protocol.CheckDefinition;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -21,6 +23,12 @@ public final class MemberHealth implements AutoCloseable {
      * generation} has succeeded.
      */
     void resynced(long generation);
+
+    /**
+     * Returns how long a start may wait for checks that failed in the previous activation, before
+     * it succeeds without them. Returns empty if it must not.
+     */
+    Optional<Duration> checkWaitLimit();
   }
 
   private final HealthChecks health;
@@ -36,7 +44,7 @@ public final class MemberHealth implements AutoCloseable {
     Runnable onResult = () -> listener.changed(this::applyChecks);
     health =
         settings.whileActive()
-            ? new ActiveOnlyChecks(settings, runtime, onResult)
+            ? new ActiveOnlyChecks(settings, runtime, onResult, listener::checkWaitLimit)
             : new RunningChecks(settings, runtime, onResult);
     Resync task = settings.resync();
     resync =

@@ -18,6 +18,7 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.protocol.takeover.Candidacy;
 import io.baton.agent.internal.replication.ReplicaDriver;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -355,6 +356,14 @@ final class GroupEngine implements LockEngine {
     @Override
     public void changed(UnaryOperator<ReadinessEvaluator> change) {
       updateReadiness(change);
+    }
+
+    /** The limit ends before the promote deadline. A planned move must fail instead. */
+    @Override
+    public Optional<Duration> checkWaitLimit() {
+      return assignment()
+          .filter(each -> !each.standing().provisional())
+          .map(each -> Duration.ofMillis(each.timing().promoteMillis() * 3 / 4));
     }
 
     /**

@@ -1,0 +1,71 @@
+package io.baton.jepsen.programs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.jepsen.testbed.TestGroup;
+import io.baton.jepsen.testbed.Testbed;
+import io.baton.jepsen.testbed.WithTestbed;
+import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Readiness;
+import io.baton.testing.Area;
+import io.baton.testing.Tier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Applies a check that can never pass to a running group of plain {@code baton run} members. */
+@Tag(Tier.GATE)
+@Tag(Area.PROGRAMS)
+@WithTestbed
+final class FailingEverywhereIT {
+  private static final String GROUP_FILE =
+      """
+      group: web
+      ttl: 30s
+      promote-deadline: 8s
+      cool-down: 0s
+      checks:
+        data: {disk: "%s", min-free: 1MB, interval: 200ms}
+      """;
+
+  @Test
+  void theServiceEndsUpRunningAndIsReportedAsUnhealthy(Testbed testbed) throws Exception {
+    testbed.startCluster(1);
+    testbed.shell().run("baton group create web --ttl 30s --timeout 2m");
+    TestGroup web = new TestGroup(testbed.operator(), "web");
+    List<String> command = List.of("sleep", "600");
+    testbed.member("web", "a").start(command);
+    web.awaitActive("a");
+    testbed.member("web", "b").start(command);
+    web.awaitActiveAmong(List.of("a", "b"));
+
+    Path file = testbed.directory().resolve("web.yaml");
+    Files.writeString(file, GROUP_FILE.formatted(testbed.directory().resolve("mistyped")));
+    testbed.shell().run("baton apply -f " + file + " --timeout 2m");
+
+    await().atMost(Duration.ofMinutes(2)).until(() -> staysBesideACandidate(web));
+    assertThat(web.member(web.actives().get(0)).orElseThrow().getReadinessDetail())
+        .contains("mistyped");
+  }
+
+  /** Returns whether an unhealthy holder keeps its lease, although the other member is ready. */
+  private static boolean staysBesideACandidate(TestGroup web) {
+    var before = web.group();
+    List<Member> members = List.of(web.member("a").orElseThrow(), web.member("b").orElseThrow());
+    return before.getLeasesList().stream()
+            .anyMatch(lease -> lease.getStarted() && lease.getRevokedAtRevision() == 0)
+        && members.stream()
+            .anyMatch(m -> m.getEpoch() != 0 && m.getReadiness() == Readiness.READINESS_UNHEALTHY)
+        && members.stream()
+            .anyMatch(m -> m.getStartFailed() && m.getReadiness() == Readiness.READINESS_READY)
+        && web.group().getLeasesList().stream()
+            .anyMatch(
+                lease ->
+                    lease.getEpoch() == before.getLeases(0).getEpoch()
+                        && lease.getRevokedAtRevision() == 0);
+  }
+}
