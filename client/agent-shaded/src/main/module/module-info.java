@@ -10,6 +10,7 @@ module io.baton.agent {
   requires java.logging;
   requires java.net.http;
   requires jdk.unsupported;
+  requires static java.management;
   requires static java.naming;
   requires static java.sql;
   requires static jdk.jfr;

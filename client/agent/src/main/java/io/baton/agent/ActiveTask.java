@@ -15,4 +15,9 @@ public interface ActiveTask {
    *     candidate for 1 s to 30 s, or for 1 s after a {@link NotActiveException}
    */
   void run(Lease lease) throws Exception;
+
+  /** Returns the task, which gets no requests until it says that it is open. */
+  static ActiveTask opening(OpeningTask task) {
+    return task;
+  }
 }

@@ -8,6 +8,7 @@ import io.baton.agent.internal.runtime.AgentSettings;
 import io.baton.agent.internal.runtime.GroupDefinition;
 import io.baton.agent.internal.runtime.GroupSettings;
 import io.baton.agent.internal.runtime.RunningAgent;
+import io.baton.agent.internal.runtime.SharedRuntime;
 import io.baton.agent.internal.settings.DurationVariable;
 import io.baton.agent.internal.settings.ExternalSwitch;
 import io.baton.agent.internal.settings.GroupDefaults;
@@ -215,9 +216,10 @@ public final class AgentBuilder {
    * });
    * }</pre>
    *
-   * <p>The agent interrupts the thread as soon as the lease ends or its release is requested. No
-   * other member gets the slot until the task has returned or the lease has expired. Slots start
-   * and stop independently, so a slow one delays no other.
+   * <p>The agent interrupts the thread when the lease ends. In a planned handover, that is once the
+   * slot's {@code runIfActive} calls have returned. If they need something that the task opens, use
+   * an {@link OpeningTask}. No other member gets the slot until the task has returned or the lease
+   * has expired. Slots start and stop independently, so a slow one delays no other.
    *
    * <p>If the task throws, or returns although it was not asked to stop, its slot fails and is
    * tried again, first on other members. The member keeps its other slots.
@@ -450,7 +452,7 @@ public final class AgentBuilder {
    * the operator's command fails.
    *
    * @param time at most one hour. The default is the environment variable {@code
-   *     BATON_SETTLE_TIME}, or else 5 s
+   *     BATON_SETTLE_TIME}, or else 5 s. With the test kit, it is 0
    */
   public AgentBuilder settleTime(Duration time) {
     settleTime = Objects.requireNonNull(time, "time");
@@ -759,13 +761,13 @@ public final class AgentBuilder {
         forOneCommand
             ? RolloutSettings.NONE
             : RolloutSettings.resolve(rolloutId, rolloutTrial, System.getenv());
-    return new GroupDefaults(
-        defaultMember,
-        reportedHost,
-        zone,
-        peerAddress,
-        rollout,
-        DurationVariable.SETTLE_TIME.resolve(settleTime, System.getenv()));
+    return new GroupDefaults(defaultMember, reportedHost, zone, peerAddress, rollout, settleTime());
+  }
+
+  private Duration settleTime() {
+    return settleTime == null && runtime != null && SharedRuntime.isForTests(runtime)
+        ? Duration.ZERO
+        : DurationVariable.SETTLE_TIME.resolve(settleTime, System.getenv());
   }
 
   private List<GroupSettings> groupSettings(GroupDefaults defaults) {

@@ -252,23 +252,42 @@ public final class TestCluster implements AutoCloseable {
    *     cluster's runtime}
    */
   public void freeze(String member) {
-    Machine machine = machines.get(member);
-    if (machine == null) {
-      throw new IllegalArgumentException(
-          "cannot freeze "
-              + member
-              + ": its agent was not built with agent() or runtimeOf() of this cluster");
-    }
-    machine.clock().freeze();
+    machineOf(member, "freeze").clock().freeze();
     partition(member);
   }
 
   /**
-   * Ends a partition or a freeze. A frozen clock immediately jumps forward by the time that it
-   * missed.
+   * Makes the member act as if its work had hung for a long time, until {@link #heal} is called. In
+   * each group with a {@linkplain TestGroup#maxSilence max-silence}, it becomes UNHEALTHY and
+   * {@link Agent#isBroken broken}, and loses its role to a standby. In other groups it keeps its
+   * role, as it would in production. The service's threads keep running, and are stopped as usual.
+   *
+   * @throws IllegalArgumentException if the member does not use {@linkplain #runtimeOf this
+   *     cluster's runtime}
+   */
+  public void stall(String member) {
+    machineOf(member, "stall").agents().setStalled(true);
+    renew();
+    settle();
+  }
+
+  private Machine machineOf(String member, String fault) {
+    Machine machine = machines.get(member);
+    if (machine == null) {
+      throw new IllegalArgumentException(
+          "cannot %s %s: its agent was not built with agent() or runtimeOf() of this cluster"
+              .formatted(fault, member));
+    }
+    return machine;
+  }
+
+  /**
+   * Ends a partition, a freeze or a stall. A frozen clock immediately jumps forward by the time
+   * that it missed.
    */
   public void heal(String member) {
     Optional.ofNullable(machines.get(member)).ifPresent(machine -> machine.clock().resume());
+    Optional.ofNullable(machines.get(member)).ifPresent(each -> each.agents().setStalled(false));
     coordinator.updateNetwork(network -> network.heal(member));
     Optional.ofNullable(machines.get(member))
         .ifPresent(each -> each.agents().setPartitioned(false));
@@ -300,7 +319,7 @@ public final class TestCluster implements AutoCloseable {
    * Advances the lease clocks of the coordinator and all members by the given time, in addition to
    * the real time that passes. Members that are not partitioned renew along the way, and keep their
    * leases and locks. The time also counts against the deadline of any running callback. Job
-   * schedules and health checks keep following real time.
+   * schedules, health checks and {@code max-silence} keep following real time.
    *
    * <p>This method waits for no timer, unless an agent uses the real clock or has to reconnect. A
    * running callback gets up to half a second of real time, once, so that a quick one does not miss

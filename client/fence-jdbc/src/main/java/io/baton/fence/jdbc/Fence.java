@@ -177,7 +177,10 @@ public final class Fence {
       throws SQLException, E {
     FenceToken token = token(epoch);
     try {
-      return Transaction.<T, E>borrow(database, connection -> runFenced(connection, token, work));
+      T result =
+          Transaction.<T, E>borrow(database, connection -> runFenced(connection, token, work));
+      ProgressSigns.give();
+      return result;
     } catch (SQLException | RuntimeException e) {
       throwIfSuperseded(e, epoch);
       throw e;
@@ -234,6 +237,7 @@ public final class Fence {
       boolean restartable =
           dialect.isRestartable(connection, claimDue) && (!claimDue || canRestart(connection));
       admission.enter(new ClaimStepRunner(connection, table.dialect(connection), restartable));
+      ProgressSigns.give();
     } catch (SQLException e) {
       if (SqlErrors.isSerializationFailure(e)) {
         throwIfSuperseded(e, epoch);

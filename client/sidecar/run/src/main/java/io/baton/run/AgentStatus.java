@@ -49,6 +49,7 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
   /** Sets the agent. This must be called before anything is reported. */
   synchronized void attach(Agent started) {
     agent = started;
+    Takeover.of(started, group).leaveWatchingToSupervisor();
     takeover = new TakeoverReporter(Takeover.of(started, group));
     started.observe((name, active) -> onActiveMembersChanged());
     // The agent's default reason speaks of the Java API.

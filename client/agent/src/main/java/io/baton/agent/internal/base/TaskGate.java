@@ -123,6 +123,10 @@ public final class TaskGate {
     return task.interrupted;
   }
 
+  public synchronized boolean isEmpty() {
+    return tasks.isEmpty();
+  }
+
   /** Returns whether a task is running on the calling thread. */
   public synchronized boolean isInTask() {
     return tasks.stream().anyMatch(task -> task.worker == Thread.currentThread());
@@ -191,6 +195,14 @@ public final class TaskGate {
     } catch (InterruptedException | OutOfMemoryError e) { // the exception needs memory
       return false;
     }
+  }
+
+  /** Returns whether the grant has several tasks, which are all nested on one thread. */
+  public synchronized boolean hasOnlyNestedTasks(Grant grant) {
+    Task last = lastTask(grant, Long.MAX_VALUE);
+    return last != null
+        && lastTask(grant, last.number) != null
+        && tasks.stream().allMatch(task -> task.grant != grant || task.worker == last.worker);
   }
 
   /** Returns whether a task runs under the grant. */

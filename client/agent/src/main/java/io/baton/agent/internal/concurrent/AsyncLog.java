@@ -35,6 +35,10 @@ public final class AsyncLog implements AutoCloseable {
     write(Level.INFO, line, null);
   }
 
+  public void info(String line, Throwable cause) {
+    write(Level.INFO, line, cause);
+  }
+
   public void warn(String line) {
     write(Level.WARN, line, null);
   }

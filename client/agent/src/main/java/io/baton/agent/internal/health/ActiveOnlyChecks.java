@@ -159,6 +159,12 @@ final class ActiveOnlyChecks implements HealthChecks {
   }
 
   @Override
+  public String awaitedCheck() {
+    Activation current = activation;
+    return current == null || current.passed.isDone() ? "" : current.health.verdict().reason();
+  }
+
+  @Override
   public Verdict verdict() {
     Activation current = activation;
     return current == null || !(current.passed.isDone() || current.startedUnhealthy)

@@ -46,6 +46,11 @@ interface HealthChecks extends AutoCloseable {
    */
   default void onResumed(BooleanSupplier idle) {}
 
+  /** Returns which check keeps an activation from completing, or an empty string if none does. */
+  default String awaitedCheck() {
+    return "";
+  }
+
   /** Returns the current combined verdict of all checks. Never blocks. */
   Verdict verdict();
 

@@ -71,6 +71,11 @@ public final class MemberHealth implements AutoCloseable {
     return health.onActivated(leaseEnded);
   }
 
+  /** Delegates to {@link HealthChecks#awaitedCheck}. */
+  public String awaitedCheck() {
+    return health.awaitedCheck();
+  }
+
   /** Delegates to {@link HealthChecks#onDeactivated}. */
   public void onDeactivated(BooleanSupplier idle) {
     health.onDeactivated(idle);

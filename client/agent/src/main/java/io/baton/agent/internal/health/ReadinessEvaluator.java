@@ -27,7 +27,7 @@ public record ReadinessEvaluator(
     return new ReadinessEvaluator(next, reason, checks, resyncing, replica);
   }
 
-  ReadinessEvaluator checks(Verdict next) {
+  public ReadinessEvaluator checks(Verdict next) {
     return new ReadinessEvaluator(serviceReadiness, serviceReason, next, resyncing, replica);
   }
 

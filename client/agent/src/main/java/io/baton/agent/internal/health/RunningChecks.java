@@ -2,7 +2,6 @@ package io.baton.agent.internal.health;
 
 import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
-import io.baton.agent.health.HeartbeatCheck;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.base.RuntimeServices;
 import io.baton.agent.internal.protocol.CheckDefinition;
@@ -27,7 +26,7 @@ final class RunningChecks implements HealthChecks {
 
   private static final Duration MIN_INTERVAL = Duration.ofMillis(20);
 
-  private final Map<String, HeartbeatCheck> stallChecks = new LinkedHashMap<>();
+  private final Map<String, LoopCheck> stallChecks = new LinkedHashMap<>();
   private final List<CheckLoop> ownLoops = new ArrayList<>();
   private final RuntimeServices runtime;
   private final boolean commandsAllowed;
@@ -55,7 +54,7 @@ final class RunningChecks implements HealthChecks {
         .loopMaxAges()
         .forEach(
             (loop, maxAge) -> {
-              HeartbeatCheck stallCheck = new HeartbeatCheck(maxAge, System::nanoTime);
+              LoopCheck stallCheck = new LoopCheck(maxAge);
               stallChecks.put(loop, stallCheck);
               ownLoops.add(
                   loop(
@@ -162,7 +161,7 @@ final class RunningChecks implements HealthChecks {
 
   @Override
   public void recordHeartbeat(String loop) {
-    HeartbeatCheck stallCheck = stallChecks.get(loop);
+    LoopCheck stallCheck = stallChecks.get(loop);
     if (stallCheck == null) {
       throw ProgressRules.unknownLoop(loop);
     }

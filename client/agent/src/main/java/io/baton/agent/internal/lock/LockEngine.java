@@ -6,6 +6,7 @@ import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.protocol.InboundMessage;
+import io.baton.agent.internal.stuck.GroupWork;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -45,6 +46,9 @@ public interface LockEngine {
 
   /** Returns whether an ongoing outage counts against a lock request's response timeout. */
   boolean locksFailFast();
+
+  /** Returns the group's watched work. */
+  GroupWork work();
 
   AgentClock clock();
 

@@ -6,6 +6,7 @@ import io.baton.agent.internal.base.TaskGate;
 import io.baton.agent.internal.protocol.lock.LockClaim;
 import io.baton.agent.internal.protocol.lock.LockClaims;
 import io.baton.agent.internal.protocol.lock.SupervisedWork;
+import io.baton.agent.internal.stuck.WatchedWork;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LockLostException;
 import io.baton.agent.lock.LockRequest;
@@ -197,11 +198,13 @@ final class LockGrant implements HeldLock {
   @Override
   @Deprecated(since = "0.4.0")
   public boolean isHeld() {
+    boolean unused = WatchedWork.signal();
     return claim.isValidAt(engine.clock().nanos());
   }
 
   @Override
   public Duration remaining() {
+    boolean unused = WatchedWork.signal();
     return Duration.ofNanos(claim.remainingNanos(engine.clock().nanos()));
   }
 
@@ -223,7 +226,7 @@ final class LockGrant implements HeldLock {
       if (!engine.driveAndGet((core, now) -> core.supervise(now, group, supervised), false)) {
         throw new LockLostException(name(), epoch());
       }
-      T result = work.call();
+      T result = callWatched(work);
       if (task.isInterrupted()) {
         throw new LockLostException(name(), epoch()); // The work may have swallowed the interrupt.
       }
@@ -233,6 +236,13 @@ final class LockGrant implements HeldLock {
     } finally {
       boolean unused = gate.exit(task);
       endSupervision(supervised, unreported);
+    }
+  }
+
+  private <T> T callWatched(Callable<T> work) throws Exception {
+    WatchedWork watched = engine.work().newLockWork().begin();
+    try (watched) {
+      return work.call();
     }
   }
 

@@ -7,6 +7,7 @@ import io.baton.agent.internal.port.ProbeProblem.Probe;
 import io.baton.agent.internal.protocol.takeover.Candidacy;
 import io.baton.agent.internal.protocol.takeover.Obstacle;
 import io.baton.agent.internal.protocol.takeover.Standing;
+import io.baton.files.internal.WorkVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -78,6 +79,8 @@ public record RoleSnapshot(
     addIf(all, broken, Kind.NEEDS_RESTART, "the agent cannot recover from an error");
     addIf(
         all, stuck, Kind.NEEDS_RESTART, "a callback has not returned although it was interrupted");
+    boolean hangs = readiness == Readiness.UNHEALTHY && WorkVerdict.isHang(reason);
+    addIf(all, hangs, Kind.NEEDS_RESTART, reason);
     addIf(all, contact.clusterReplaced(), Kind.NEEDS_RESTART, "the cluster has been replaced");
     // Without coordinators, services fail for reasons that no replacement cures, and all at once.
     if (contact.connected()) {

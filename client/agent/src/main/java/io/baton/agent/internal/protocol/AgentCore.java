@@ -314,6 +314,12 @@ public final class AgentCore {
     evaluate();
   }
 
+  /** Completes the start of a lease whose task has said that it is open. */
+  public void onOpened(AgentInstant at, LeaseLifecycle lease) {
+    beginInput(at, lease.group()).supervisor().onOpened(lease, at.nanos());
+    evaluate();
+  }
+
   /**
    * Requests one of a group's locks.
    *

@@ -79,12 +79,30 @@ public interface CoreEffects {
   }
 
   /**
-   * Returns whether the slot's own task is running, or about to. Its return must be passed to
-   * {@link AgentCore#onTasksReturned}.
+   * Returns whether the slot's stop must wait for a task for which no other slot should wait. Its
+   * return must be passed to {@link AgentCore#onTasksReturned}.
    */
   default boolean isSlotTaskRunning(LeaseLifecycle lease) {
     return false;
   }
+
+  /** Returns whether the lease has started only once {@link AgentCore#onOpened} says so. */
+  default boolean opensLater(LeaseLifecycle lease) {
+    return false;
+  }
+
+  /** Returns the evidence if earlier work hangs so that this lease cannot start, or else null. */
+  default @Nullable String hangingPredecessor(LeaseLifecycle lease) {
+    return null;
+  }
+
+  /** Says what a start is waiting for at its promote deadline. */
+  default String describeSlowStart(LeaseLifecycle lease) {
+    return "onActive did not return in time";
+  }
+
+  /** Called with each assignment. The limit is 0 if the group has none. */
+  default void maxSilenceAssigned(String group, long millis) {}
 
   /** Returns when the latest {@code onActive} in the lease's group last turned to another slot. */
   default long lastStartProgress(LeaseLifecycle lease) {

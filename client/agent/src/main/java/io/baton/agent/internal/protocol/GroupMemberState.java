@@ -33,9 +33,6 @@ import org.jspecify.annotations.Nullable;
  * decides which messages to send.
  */
 final class GroupMemberState {
-  /** A task has no call that tells its start, so a planned move waits this long for a failure. */
-  private static final long SLOT_TASK_CONFIRMATION = NanoTimes.SECOND;
-
   private final MemberConfig config;
   private final CoreContext context;
   private final JoinAttempts joinAttempts;
@@ -77,9 +74,6 @@ final class GroupMemberState {
     this.supervisor =
         new LeaseSupervisor(context, memberships, callbacks, reportedState, confirmation);
     this.claims = new LockClaims(config.group());
-    if (config.slotTasks()) {
-      confirmation.confirmAfter(SLOT_TASK_CONFIRMATION);
-    }
   }
 
   boolean isDrained() {
@@ -167,6 +161,7 @@ final class GroupMemberState {
     if (replica.onAssignment(assignment)) {
       membership.reportAgain();
     }
+    context.effects().maxSilenceAssigned(config.group(), assignment.timing().maxSilenceMillis());
     context.effects().replicationAssigned(config.group(), assignment.replication());
     if (!assignment.requestedJobs().isEmpty()) {
       context.effects().jobsRequested(config.group(), assignment.requestedJobs());

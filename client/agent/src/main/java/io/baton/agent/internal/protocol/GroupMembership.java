@@ -576,6 +576,13 @@ public final class GroupMembership {
     return cause == Cause.LOST ? Math.min(lease.expiryTime(), now) : lease.expiryTime();
   }
 
+  /** The report is delayed, because the tasks of many slots open at about the same time. */
+  void onOpened(LeaseLifecycle lease, long now) {
+    lease.opening(false);
+    reportDue = true;
+    delayReport(now);
+  }
+
   void onStopped(LeaseLifecycle lease) {
     lease.markStopped();
     onPhaseChanged(lease);

@@ -70,6 +70,7 @@ public final class LeaseLifecycle {
   private boolean interruptDue;
   private boolean withdrawn;
   private boolean begun;
+  private boolean opening;
   private Attempt attempt = Attempt.FIRST;
   private boolean wasActive;
   private long promoteBy;
@@ -219,6 +220,15 @@ public final class LeaseLifecycle {
   /** Returns whether the lease is still stopping for a release request that has been withdrawn. */
   public boolean isDemoting() {
     return withdrawn && renewed;
+  }
+
+  /** Returns whether the lease is ACTIVE, but its task has yet to say that it is open. */
+  public boolean isOpening() {
+    return opening && phase == Phase.ACTIVE;
+  }
+
+  void opening(boolean value) {
+    opening = value;
   }
 
   GracePeriod grace() {

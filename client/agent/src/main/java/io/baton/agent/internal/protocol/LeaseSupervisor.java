@@ -98,6 +98,14 @@ final class LeaseSupervisor {
     }
   }
 
+  void onOpened(LeaseLifecycle lease, long now) {
+    GroupMembership membership = memberships.holderOf(lease);
+    if (membership != null && lease.isOpening()) {
+      confirmation.onLeaseStarted(lease.epoch(), now);
+      membership.onOpened(lease, now);
+    }
+  }
+
   void onCallbackReturned(
       int slot, long epoch, CallbackType callback, @Nullable String error, long now) {
     for (LeaseLifecycle lease : callbacks.finishCall(slot, epoch, callback)) {
@@ -123,6 +131,9 @@ final class LeaseSupervisor {
       if (error != null) {
         lease.markForced("onPassive failed: " + error);
       }
+      if (context.effects().isSlotTaskRunning(lease)) {
+        return; // a second call completes the stop, once the task has returned
+      }
       if (lease.isReleaseRequested() && lease.cause() == Cause.RESIGNED) {
         reportedState.recordResignation(
             now); // back off from now, or the lease could come right back
@@ -136,7 +147,11 @@ final class LeaseSupervisor {
     } else if (lease.phase() == Phase.STARTING) {
       if (error == null) {
         reportedState.clearFailure();
-        confirmation.onLeaseStarted(lease.epoch(), now);
+        if (context.effects().opensLater(lease)) {
+          lease.opening(true);
+        } else {
+          confirmation.onLeaseStarted(lease.epoch(), now);
+        }
         holder.onStarted(lease, now);
       } else {
         onActivationFailed(holder, lease, error, now);
@@ -189,6 +204,8 @@ final class LeaseSupervisor {
         if (escalation.run(lease.work(), now, context.effects(), context.haltWhenStuck())) {
           onInterrupted(lease);
         }
+      } else if (lease.phase() == Phase.WAITING && refuseIfHanging(membership, lease, now)) {
+        context.effects().log(lease + ": refused, because earlier work hangs");
       } else if (isPromotion(lease) && now >= lease.promoteBy()) {
         lease.setPromoteBy(callbacks.promoteDeadline(lease, membership.promoteNanos()));
         if (now >= lease.promoteBy()) {
@@ -196,6 +213,16 @@ final class LeaseSupervisor {
         }
       }
     }
+  }
+
+  /** Fails a start at once that could only wait for its deadline, or hang as well. */
+  private boolean refuseIfHanging(GroupMembership membership, LeaseLifecycle lease, long now) {
+    String evidence = context.effects().hangingPredecessor(lease);
+    if (evidence != null) {
+      failed(lease, "could not be started: " + evidence, now);
+      membership.end(lease, Cause.PROMOTION_FAILED, evidence, now);
+    }
+    return evidence != null;
   }
 
   private void onInterrupted(LeaseLifecycle lease) {
@@ -215,12 +242,13 @@ final class LeaseSupervisor {
       membership.end(lease, Cause.RESIGNED, "the member is still stopping another lease", now);
       return;
     }
-    if (lease.hasBegun()) {
-      lease.markForced("onActive was interrupted at promote-deadline");
+    String reason = context.effects().describeSlowStart(lease);
+    if (lease.hasBegun() && !lease.isOpening()) {
+      lease.markForced("the start was interrupted at promote-deadline");
       context.effects().interrupt(lease);
     }
-    failed(lease, "could not be started: onActive did not return in time", now);
-    membership.end(lease, Cause.PROMOTION_TIMEOUT, "", now);
+    failed(lease, "could not be started: " + reason, now);
+    membership.end(lease, Cause.PROMOTION_TIMEOUT, reason, now);
   }
 
   /**
@@ -230,6 +258,7 @@ final class LeaseSupervisor {
   boolean isPromotion(LeaseLifecycle lease) {
     return lease.phase() == Phase.WAITING
         || lease.phase() == Phase.STARTING
+        || lease.isOpening()
         || callbacks.isStarting(lease);
   }
 }

@@ -131,14 +131,17 @@ final class ReleaseDriver {
   /**
    * Returns when to interrupt a callback that blocks this lease. Callbacks run one at a time, so a
    * lease that is no longer renewed may be waiting for the slow {@code onPassive} of one that is.
-   * That call is interrupted while half of the waiting lease's time is still left.
+   * That call is interrupted while half of the waiting lease's time is still left. A slot that
+   * waits for its own task is not blocked.
    */
   private long unblockAt(LeaseLifecycle lease) {
     OverrunEscalation escalation = lease.escalation();
     if (escalation == null || !callbacks.isReleasing() || callbacks.wasInterrupted()) {
       return NanoTimes.NEVER;
     }
-    return callbacks.isRunning(lease) ? NanoTimes.NEVER : escalation.halfway();
+    return callbacks.isRunning(lease) || effects.isSlotTaskRunning(lease)
+        ? NanoTimes.NEVER
+        : escalation.halfway();
   }
 
   /** Returns when the next step for the lease is due. */

@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,17 @@ final class ActiveLeases {
   private static final long RECHECK_MILLIS = 5;
 
   private final Set<HeldLease> leases = new LinkedHashSet<>();
+  private final Predicate<HeldLease> admitsRequests;
   private boolean closed;
+
+  ActiveLeases(Predicate<HeldLease> admitsRequests) {
+    this.admitsRequests = admitsRequests;
+  }
+
+  /** Wakes the waiting threads, because a lease has begun to admit requests. */
+  synchronized void onOpened() {
+    notifyAll();
+  }
 
   synchronized void add(HeldLease lease) {
     leases.add(lease);
@@ -37,47 +48,43 @@ final class ActiveLeases {
 
   /** Returns a lease under which the service may currently work. */
   synchronized Optional<HeldLease> held() {
-    return leases.stream().filter(HeldLease::isHeld).findFirst();
+    return leases.stream().filter(HeldLease::isHeldNow).filter(admitsRequests).findFirst();
   }
 
   /** Waits for a held lease. Returns empty if the timeout expires or the agent is closed. */
   synchronized Optional<HeldLease> await(long timeoutNanos) throws InterruptedException {
-    return Optional.ofNullable(awaitAfter(0, timeoutNanos));
+    return Optional.ofNullable(await(admitsRequests, timeoutNanos));
   }
 
   /**
    * Waits indefinitely for a held lease with a later epoch. Returns null if the agent is closed.
    */
   synchronized @Nullable HeldLease awaitAfter(long epoch) throws InterruptedException {
-    return awaitAfter(epoch, Long.MAX_VALUE);
+    return await(lease -> lease.epoch() > epoch, Long.MAX_VALUE);
   }
 
-  private synchronized @Nullable HeldLease awaitAfter(long epoch, long timeoutNanos)
+  private synchronized @Nullable HeldLease await(Predicate<HeldLease> wanted, long timeoutNanos)
       throws InterruptedException {
     long start = System.nanoTime();
-    HeldLease found = heldAfter(epoch);
+    HeldLease found = firstHeld(wanted);
     while (found == null && !closed) {
       long left = timeoutNanos - (System.nanoTime() - start);
       if (left <= 0) {
         return null;
       }
       long millis = TimeUnit.NANOSECONDS.toMillis(left) + 1;
-      wait(anyAfter(epoch) ? Math.min(millis, RECHECK_MILLIS) : millis);
-      found = heldAfter(epoch);
+      wait(leases.stream().anyMatch(wanted) ? Math.min(millis, RECHECK_MILLIS) : millis);
+      found = firstHeld(wanted);
     }
     return closed ? null : found;
   }
 
-  private @Nullable HeldLease heldAfter(long epoch) {
+  private @Nullable HeldLease firstHeld(Predicate<HeldLease> wanted) {
     for (HeldLease lease : leases) {
-      if (lease.epoch() > epoch && lease.isHeld()) {
+      if (wanted.test(lease) && lease.isHeldNow()) {
         return lease;
       }
     }
     return null;
-  }
-
-  private boolean anyAfter(long epoch) {
-    return leases.stream().anyMatch(lease -> lease.epoch() > epoch);
   }
 }

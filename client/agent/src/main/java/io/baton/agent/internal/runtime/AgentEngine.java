@@ -185,14 +185,17 @@ final class AgentEngine {
     drive(
         (c, now) -> {
           c.start(now);
-          configured.forEach(group -> declareMode(group, now));
+          configured.forEach(group -> declareWork(group, now));
         });
     configured.forEach(GroupEngine::start);
   }
 
-  private void declareMode(GroupEngine group, AgentInstant now) {
+  private void declareWork(GroupEngine group, AgentInstant now) {
     if (group.runtime().settings().role().appliesToListener()) {
       core.requireSingleActive(now, group.name());
+    }
+    if (group.runtime().settings().slotTask() != null) {
+      group.requireSettling(core, now);
     }
   }
 
@@ -208,7 +211,7 @@ final class AgentEngine {
                 groups.add(group);
                 housekeeping.execute(() -> meters.add(group));
                 c.join(now, config);
-                declareMode(group, now);
+                declareWork(group, now);
               }
               return reason;
             });

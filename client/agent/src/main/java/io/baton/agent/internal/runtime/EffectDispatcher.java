@@ -25,6 +25,7 @@ import io.baton.agent.internal.transport.GrpcTransport;
 import io.baton.agent.internal.transport.SessionStream;
 import io.baton.agent.internal.transport.SessionTransport;
 import io.baton.metrics.DurationRecorder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -190,7 +191,9 @@ final class EffectDispatcher implements CoreEffects {
     return error -> {
       long elapsedNanos = clock.nanos() - due;
       String forced =
-          callback == CallbackType.ON_PASSIVE ? group.runtime().forcedStopReason() : null;
+          callback == CallbackType.ON_PASSIVE
+              ? group.runtime().listener().forcedStopReason()
+              : null;
       group.submitCallbackResult(
           (core, now) -> {
             if (forced == null) {
@@ -223,12 +226,32 @@ final class EffectDispatcher implements CoreEffects {
 
   @Override
   public boolean isSlotTaskRunning(LeaseLifecycle lifecycle) {
-    return groupRuntime(lifecycle).lease(lifecycle).slotTask() == HeldLease.SlotTask.RUNNING;
+    return groupRuntime(lifecycle).awaitsOwnTasks(lifecycle);
+  }
+
+  @Override
+  public boolean opensLater(LeaseLifecycle lifecycle) {
+    return groupRuntime(lifecycle).opensLater();
+  }
+
+  @Override
+  public @Nullable String hangingPredecessor(LeaseLifecycle lifecycle) {
+    return groups.get(lifecycle.group()).hangs().obstacleTo(lifecycle.slot());
+  }
+
+  @Override
+  public String describeSlowStart(LeaseLifecycle lifecycle) {
+    return groups.get(lifecycle.group()).describeSlowStart(lifecycle);
+  }
+
+  @Override
+  public void maxSilenceAssigned(String group, long millis) {
+    groups.get(group).work().maxSilence(Duration.ofMillis(millis));
   }
 
   @Override
   public long lastStartProgress(LeaseLifecycle lifecycle) {
-    return groupRuntime(lifecycle).lastStartProgress();
+    return groupRuntime(lifecycle).listener().lastStartProgress();
   }
 
   @Override

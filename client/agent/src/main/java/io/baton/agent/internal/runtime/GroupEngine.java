@@ -1,8 +1,11 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.agent.ActiveTask;
 import io.baton.agent.AgentProblem;
+import io.baton.agent.OpeningTask;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.base.TaskGate;
 import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.concurrent.InternalErrors;
 import io.baton.agent.internal.health.MemberHealth;
@@ -19,6 +22,8 @@ import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.protocol.takeover.Candidacy;
 import io.baton.agent.internal.replication.ReplicaDriver;
 import java.time.Duration;
+import io.baton.agent.internal.stuck.GroupWork;
+import io.baton.agent.internal.stuck.WatchedWork;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,6 +47,8 @@ final class GroupEngine implements LockEngine {
   private final String name;
   private final GroupRuntime runtime;
   private final MemberHealth health;
+  private final HangReporter hangs;
+  private final GroupWork work;
   private final @Nullable ReplicaDriver replica;
   private final AgentCounters.GroupCounters counters = new AgentCounters.GroupCounters();
   private final GroupDeparture departure = new GroupDeparture();
@@ -64,6 +71,8 @@ final class GroupEngine implements LockEngine {
                 this::updateReplica);
     this.health =
         new MemberHealth(settings.group(), settings.health(), shared, new HealthListener());
+    this.hangs = new HangReporter(this, shared.log());
+    this.work = new GroupWork(shared.workWatcher(), hangs);
     this.runtime =
         new GroupRuntime(
             settings,
@@ -72,6 +81,7 @@ final class GroupEngine implements LockEngine {
             engine::interrupt,
             engine::defer,
             health,
+            work,
             this::onTasksReturned,
             replica);
     if (settings.slotTask() != null) {
@@ -93,6 +103,7 @@ final class GroupEngine implements LockEngine {
   void stop() {
     runtime().updateView(0, List.of());
     health.close();
+    work.close();
     if (replica != null) {
       replica.close();
     }
@@ -138,10 +149,40 @@ final class GroupEngine implements LockEngine {
   void updateReadiness(UnaryOperator<ReadinessEvaluator> change) {
     drive(
         (core, now) -> {
-          runtime.readinessEvaluator(change.apply(runtime.readinessEvaluator()));
-          ReadinessEvaluator.Result effective = readiness();
-          core.setReadiness(now, name, effective.readiness(), effective.detail());
+          ReadinessEvaluator before = runtime.readinessEvaluator();
+          ReadinessEvaluator next = change.apply(before);
+          // Checks that end with the lease must not clear the work that has failed them.
+          boolean keepsFailure = before.checks().isUnhealthy() && runtime.isWindingDown();
+          runtime.readinessEvaluator(keepsFailure ? next.checks(before.checks()) : next);
+          publishReadiness(core, now);
         });
+  }
+
+  /** Passes the current readiness to the core. Called under the lock. */
+  void publishReadiness(AgentCore core, AgentInstant now) {
+    ReadinessEvaluator.Result effective = readiness();
+    core.setReadiness(now, name, effective.readiness(), effective.detail());
+  }
+
+  /** Makes starts count only after the settle time, because a task does not confirm its start. */
+  void requireSettling(AgentCore core, AgentInstant now) {
+    core.confirmAfter(now, name, runtime.settings().settleTime().toNanos());
+  }
+
+  /** Runs a task that has entered the gate, on the calling thread. */
+  void runTask(ActiveTask task, HeldLease lease, TaskGate.Task entered) throws Exception {
+    if (task instanceof OpeningTask opening) {
+      opening.run(lease, () -> open(lease, entered));
+    } else {
+      task.run(lease);
+    }
+  }
+
+  private void open(HeldLease lease, TaskGate.Task task) {
+    boolean unused = WatchedWork.signal();
+    lease.onOpened(task);
+    runtime.active().onOpened();
+    submitCallbackResult((core, now) -> core.onOpened(now, lease.lifecycle()));
   }
 
   void resignIfWithdrawn() {
@@ -203,6 +244,10 @@ final class GroupEngine implements LockEngine {
     if (lifecycle.phase() == LeaseLifecycle.Phase.STARTING && engine.withdrawal() != null) {
       engine.defer(this::resignIfWithdrawn);
     }
+    if (lifecycle.phase() == LeaseLifecycle.Phase.STOPPED
+        && runtime.readinessEvaluator().checks().isUnhealthy()) {
+      engine.defer(() -> updateReadiness(health::applyChecks));
+    }
   }
 
   /** The core has already updated its own readiness. */
@@ -241,9 +286,33 @@ final class GroupEngine implements LockEngine {
   /** Returns the readiness to report. Called under the lock. */
   ReadinessEvaluator.Result readiness() {
     String withdrawal = engine.withdrawal();
-    return withdrawal == null
-        ? runtime.readinessEvaluator().evaluate()
-        : new ReadinessEvaluator.Result(Readiness.SYNCING, withdrawal);
+    return hangs.apply(
+        withdrawal == null
+            ? runtime.readinessEvaluator().evaluate()
+            : new ReadinessEvaluator.Result(Readiness.SYNCING, withdrawal));
+  }
+
+  /** Says what a start that has timed out is waiting for, in the terms of the service. */
+  String describeSlowStart(LeaseLifecycle lifecycle) {
+    String check = health.awaitedCheck();
+    if (!check.isEmpty()) {
+      return check;
+    } else if (lifecycle.isOpening()) {
+      return "the task did not open within promote-deadline";
+    } else if (work.isClosed()) { // a supervisor, whose users have no callbacks
+      return "the start did not finish within promote-deadline";
+    }
+    String frames = runtime.listener().startFrames();
+    return "onActive did not return in time" + (frames.isEmpty() ? "" : ", at " + frames);
+  }
+
+  @Override
+  public GroupWork work() {
+    return work;
+  }
+
+  HangReporter hangs() {
+    return hangs;
   }
 
   MemberHealth health() {

@@ -1,12 +1,11 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.ActiveMember;
+import io.baton.agent.ActiveTask;
 import io.baton.agent.AgentProblem;
-import io.baton.agent.AsyncShardListener;
 import io.baton.agent.Cause;
-import io.baton.agent.ForcedStopException;
-import io.baton.agent.Lease;
 import io.baton.agent.LeaseTask;
+import io.baton.agent.OpeningTask;
 import io.baton.agent.ProblemCode;
 import io.baton.agent.Readiness;
 import io.baton.agent.health.Verdict;
@@ -23,18 +22,17 @@ import io.baton.agent.internal.protocol.MemberProgress;
 import io.baton.agent.internal.protocol.takeover.Candidacy;
 import io.baton.agent.internal.replication.ReplicaDriver;
 import io.baton.agent.internal.replication.ReplicaRoleListener;
+import io.baton.agent.internal.stuck.GroupWork;
+import io.baton.agent.internal.stuck.WatchedWork;
 import io.baton.files.internal.MetadataKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,26 +40,23 @@ import org.jspecify.annotations.Nullable;
  * and the view of the active members. Modified under the agent's lock.
  */
 final class GroupRuntime {
-  private static final CompletionStage<?> DONE = CompletableFuture.completedStage(null);
 
   private final GroupSettings settings;
-  private final AsyncShardListener listener;
+  private final ListenerCalls listener;
+  private final GroupWork work;
   private final AgentClock clock;
-  private final CallbackDispatcher calls;
   private final Consumer<Runnable> interrupts;
   private final Consumer<Runnable> deferred;
   private final MemberHealth health;
   private final Runnable tasksReturned;
-  private final ActiveLeases active = new ActiveLeases();
+  private final ActiveLeases active = new ActiveLeases(this::admitsRequests);
   private final TaskGate gate = new TaskGate();
   private final CrashLoop crashLoop;
   private final Map<LeaseLifecycle, HeldLease> leases = new HashMap<>();
   private final Map<Integer, HeldLease> heldLeases = new ConcurrentSkipListMap<>();
-  private final Map<HeldLease, Boolean> notifiedLeases = new ConcurrentHashMap<>();
   private Consumer<HeldLease> onAdmitted = lease -> {};
-  private volatile @Nullable StartingLeases lastStarted;
+  private volatile @Nullable ActiveTask task;
   private volatile @Nullable AgentProblem claimRejection;
-  private volatile boolean stuck;
   private String failure = "";
   private @Nullable Throwable cause;
   private volatile ActiveMembersView membersView = ActiveMembersView.UNKNOWN;
@@ -84,16 +79,23 @@ final class GroupRuntime {
       Consumer<Runnable> interrupts,
       Consumer<Runnable> deferred,
       MemberHealth health,
+      GroupWork work,
       Runnable tasksReturned,
       @Nullable ReplicaDriver replica) {
     this.listener =
-        replica == null
-            ? settings.listener()
-            : new ReplicaRoleListener(settings.listener(), replica);
+        new ListenerCalls(
+            replica == null
+                ? settings.listener()
+                : new ReplicaRoleListener(settings.listener(), replica),
+            calls,
+            gate,
+            health,
+            clock);
+    this.task = settings.slotTask();
     this.settings = settings;
     this.clock = clock;
     this.crashLoop = new CrashLoop(clock::nanos);
-    this.calls = calls;
+    this.work = work;
     this.interrupts = interrupts;
     this.deferred = deferred;
     this.health = health;
@@ -143,7 +145,7 @@ final class GroupRuntime {
     return new RoleSnapshot(
         settings.group(),
         settings.member(),
-        lease.map(HeldLease::epoch).orElse(0L),
+        lease.map(held -> held.lifecycle().epoch()).orElse(0L),
         lease.map(held -> held.remaining().toMillis()).orElse(0L),
         isStopping(),
         contact,
@@ -170,7 +172,7 @@ final class GroupRuntime {
   }
 
   HeldLease lease(LeaseLifecycle lifecycle) {
-    return leases.computeIfAbsent(lifecycle, t -> new HeldLease(t, clock));
+    return leases.computeIfAbsent(lifecycle, t -> new HeldLease(t, clock, work));
   }
 
   ActiveMembersView membersView() {
@@ -199,7 +201,7 @@ final class GroupRuntime {
 
   /** Returns the slot's lease if it is currently valid and not being released. Thread-safe. */
   Optional<HeldLease> heldLeases(int slot) {
-    return Optional.ofNullable(heldLeases.get(slot)).filter(HeldLease::isValid);
+    return Optional.ofNullable(leaseOf(slot)).filter(HeldLease::isValidNow);
   }
 
   /**
@@ -207,7 +209,22 @@ final class GroupRuntime {
    * released. Thread-safe.
    */
   @Nullable HeldLease leaseOf(int slot) {
-    return heldLeases.get(slot);
+    HeldLease lease = heldLeases.get(slot);
+    return lease != null && admitsRequests(lease) ? lease : null;
+  }
+
+  private boolean admitsRequests(HeldLease lease) {
+    return !opensLater() || lease.isOpen();
+  }
+
+  /** Returns whether the group's task says when it is open. Thread-safe. */
+  boolean opensLater() {
+    return task instanceof OpeningTask;
+  }
+
+  /** Sets the task that {@code runWhileActive} runs, or null once that has returned. */
+  void loopTask(@Nullable ActiveTask next) {
+    task = settings.slotTask() == null ? next : settings.slotTask();
   }
 
   /**
@@ -215,7 +232,10 @@ final class GroupRuntime {
    * Thread-safe.
    */
   List<HeldLease> heldLeases() {
-    return heldLeases.values().stream().filter(HeldLease::isValid).toList();
+    return heldLeases.values().stream()
+        .filter(HeldLease::isValidNow)
+        .filter(this::admitsRequests)
+        .toList();
   }
 
   MemberProgress updatePosition(long newPosition) {
@@ -238,13 +258,13 @@ final class GroupRuntime {
 
   // ------------------------------------------------------------------ callbacks
 
-  /**
-   * Schedules {@code onActive}. If this method throws, the listener is not called. Otherwise the
-   * call is guaranteed to run.
-   */
+  ListenerCalls listener() {
+    return listener;
+  }
+
+  /** See {@link ListenerCalls#start}. */
   void runOnActive(List<LeaseLifecycle> lifecycles, Consumer<@Nullable String> onResult) {
-    List<HeldLease> starting = leases(lifecycles);
-    calls.submit(new CallbackRun(() -> onActive(starting), this::isStopDue, onResult));
+    listener.start(leases(lifecycles), this::isStopDue, onResult);
   }
 
   /** Returns whether a lease has to be stopped, which must wait for the current call. */
@@ -252,23 +272,21 @@ final class GroupRuntime {
     return leases.keySet().stream().anyMatch(each -> each.phase() == LeaseLifecycle.Phase.STOPPING);
   }
 
-  /**
-   * Schedules {@code onPassive}. If this method throws, the listener is not called. Otherwise the
-   * call is guaranteed to run. All memory for the call is allocated here, because running out of
-   * memory inside the call would be mistaken for the listener's return.
-   */
+  /** See {@link ListenerCalls#stop}. */
   void runOnPassive(
       List<LeaseLifecycle> lifecycles, Cause cause, Consumer<@Nullable String> onResult) {
-    List<HeldLease> ended = leases(lifecycles);
-    List<Lease> toNotify =
-        ended.stream().filter(notifiedLeases::containsKey).map(Lease.class::cast).toList();
-    calls.submit(new CallbackRun(() -> onPassive(ended, toNotify, cause), () -> true, onResult));
+    listener.stop(leases(lifecycles), cause, onResult);
   }
 
-  /** See {@link StartingLeases#progressAt}. */
-  long lastStartProgress() {
-    StartingLeases last = lastStarted;
-    return last == null ? Long.MIN_VALUE : last.progressAt();
+  /**
+   * Returns whether the slot's stop waits for its tasks, without holding up other slots. Once the
+   * lease has expired, the listener is told anyway.
+   */
+  boolean awaitsOwnTasks(LeaseLifecycle lifecycle) {
+    HeldLease lease = leases.get(lifecycle);
+    return lease != null
+        && lease.awaitsOwnTasks()
+        && !(lease.hasOverrun() && listener.awaitsStop(lease));
   }
 
   /** Sets what to do, possibly more than once, when an active lease admits work. */
@@ -281,46 +299,7 @@ final class GroupRuntime {
   }
 
   CallbackDispatcher calls() {
-    return calls;
-  }
-
-  /**
-   * Calls the listener. Leases that ended before a thread became available are not started, and get
-   * no {@code onPassive}. A lease that has not ended is never skipped, because it would count as
-   * started. If such a lease is not held, the whole call fails instead.
-   */
-  private CompletionStage<?> onActive(List<HeldLease> starting) throws Exception {
-    List<HeldLease> live = starting.stream().filter(lease -> !lease.hasEnded()).toList();
-    live.forEach(HeldLease::assertHeld);
-    if (live.isEmpty()) {
-      starting.get(0).assertHeld();
-    }
-    StartingLeases observed = new StartingLeases(live, clock);
-    lastStarted = observed;
-    live.forEach(lease -> notifiedLeases.put(lease, true));
-    CompletionStage<?> started = listener.onAssigned(observed);
-    return started.thenCompose(
-        unused -> health.onActivated(() -> live.stream().allMatch(HeldLease::hasEnded)));
-  }
-
-  /**
-   * Calls the listener after the tasks have returned. A stuck task must not keep the listener's
-   * work running beside the successor's, but the stop is complete only when that task has returned
-   * too.
-   */
-  private CompletionStage<?> onPassive(List<HeldLease> ended, List<Lease> toNotify, Cause cause)
-      throws Exception {
-    for (int i = 0; i < ended.size(); i++) { // an iterator would allocate
-      gate.awaitExitUnlessStuck(ended.get(i));
-      notifiedLeases.remove(ended.get(i));
-    }
-    try {
-      return toNotify.isEmpty() ? DONE : listener.onRevoked(toNotify, cause);
-    } finally {
-      for (int i = 0; i < ended.size(); i++) {
-        gate.awaitExit(ended.get(i));
-      }
-    }
+    return listener.dispatcher();
   }
 
   /**
@@ -331,12 +310,15 @@ final class GroupRuntime {
     if (lease == null) {
       return false;
     }
+    WatchedWork watched = lease.newWork(WatchedWork.Kind.CALL).begin();
     lease.taskBegins();
-    try {
+    try (watched) {
       return runInGate(lease, task);
     } finally {
       if (lease.taskEnded()) {
         tasksReturned.run();
+      } else if (lease.isEnding() && drainsFirst()) {
+        interruptOnceDrained(lease);
       }
     }
   }
@@ -358,13 +340,7 @@ final class GroupRuntime {
   void recordFailure(String reason) {
     failure = reason;
     crashLoop.onFailure();
-    cause = lastThrown();
-  }
-
-  /** Returns the exception of the latest call, or null if there is none. */
-  @Nullable Throwable lastThrown() {
-    CallbackRun last = calls.currentCall();
-    return last == null ? null : last.thrown();
+    cause = listener.lastThrown();
   }
 
   /** Returns why the group's latest claim was rejected, or null if it was not. Thread-safe. */
@@ -386,23 +362,23 @@ final class GroupRuntime {
    * Thread-safe.
    */
   boolean runsOnThisThread() {
-    CallbackRun call = calls.currentCall();
+    CallbackRun call = calls().currentCall();
     return gate.isInTask() || (call != null && call.isOnThisThread());
   }
 
   /** Returns whether one of the group's callbacks or tasks is blocked in {@code System.exit}. */
   boolean isExiting() {
-    CallbackRun call = calls.currentCall();
+    CallbackRun call = calls().currentCall();
     return gate.isExiting() || (call != null && call.isExiting());
   }
 
   /**
-   * Returns whether no callback is running, and no started lease still awaits its {@code
+   * Returns whether no task or callback is running, and no started lease still awaits its {@code
    * onPassive}.
    */
   boolean isIdle() {
-    CallbackRun call = calls.currentCall();
-    return notifiedLeases.isEmpty() && (call == null || call.isCompleted());
+    CallbackRun call = calls().currentCall();
+    return !listener.awaitsAnyStop() && gate.isEmpty() && (call == null || call.isCompleted());
   }
 
   /**
@@ -410,16 +386,26 @@ final class GroupRuntime {
    * still outstanding.
    */
   boolean isStopping() {
-    return heldLeases.isEmpty() && !notifiedLeases.isEmpty();
+    return heldLeases.isEmpty() && listener.awaitsAnyStop();
   }
 
-  /** Returns whether a callback is still running after it was interrupted. */
+  /** Returns whether the member admits no work, and has earlier work that has not ended. */
+  boolean isWindingDown() {
+    return heldLeases.isEmpty() && unstopped().anyMatch(lease -> lease.lifecycle().hasBegun());
+  }
+
+  /** Returns whether work is still running after its interrupt, and is more than one slot's. */
   boolean isStuck() {
-    return stuck && !isIdle();
+    return unstopped().anyMatch(lease -> lease.hasOverrun() && !lease.isIsolated());
+  }
+
+  private Stream<HeldLease> unstopped() {
+    return leases.values().stream()
+        .filter(lease -> lease.lifecycle().phase() != LeaseLifecycle.Phase.STOPPED);
   }
 
   void stuck(HeldLease lease) {
-    stuck = true;
+    lease.onOverrun();
     deferred.accept(() -> gate.markStuck(lease));
   }
 
@@ -434,19 +420,8 @@ final class GroupRuntime {
         });
   }
 
-  /**
-   * Returns the reason if the latest call threw a {@link ForcedStopException}, and null otherwise.
-   */
-  @Nullable String forcedStopReason() {
-    Throwable thrown = lastThrown();
-    if (thrown instanceof CompletionException) {
-      thrown = thrown.getCause();
-    }
-    return thrown instanceof ForcedStopException ? String.valueOf(thrown.getMessage()) : null;
-  }
-
   void interrupt() {
-    CallbackRun call = calls.currentCall();
+    CallbackRun call = calls().currentCall();
     if (call != null) {
       interrupts.accept(call::interrupt);
     }
@@ -487,9 +462,28 @@ final class GroupRuntime {
   private void stopAdmittingWork(HeldLease lease) {
     heldLeases.remove(lease.slot(), lease);
     active.remove(lease);
-    interrupts.accept(() -> gate.interruptEndless(lease));
+    if (drainsFirst() && !lease.hasEnded()) {
+      interrupts.accept(() -> interruptOnceDrained(lease));
+    } else {
+      interrupts.accept(() -> gate.interruptEndless(lease));
+    }
     if (heldLeases.isEmpty()) {
       deferred.accept(() -> health.onDeactivated(heldLeases::isEmpty));
+    }
+  }
+
+  /** Returns whether the task holds what requests need, and so must outlast them. */
+  private boolean drainsFirst() {
+    return settings.slotTask() != null || opensLater();
+  }
+
+  /**
+   * The lease ends after its last call, which interrupts the task. A call that the task itself has
+   * made may be waiting for that interrupt.
+   */
+  private void interruptOnceDrained(HeldLease lease) {
+    if (gate.hasOnlyNestedTasks(lease)) {
+      gate.interruptEndless(lease);
     }
   }
 
@@ -506,10 +500,7 @@ final class GroupRuntime {
         }
       }
       case STOPPING -> stopAdmittingWork(lease(lifecycle));
-      case STOPPED -> {
-        leases.remove(lifecycle);
-        stuck = false;
-      }
+      case STOPPED -> leases.remove(lifecycle);
     }
   }
 }

@@ -2,19 +2,32 @@ package io.baton.agent.internal.runtime;
 
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
+import io.baton.agent.internal.base.TaskGate;
 import io.baton.agent.internal.clock.AgentClock;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
+import io.baton.agent.internal.stuck.GroupWork;
+import io.baton.agent.internal.stuck.WatchedLease;
+import io.baton.agent.internal.stuck.WatchedWork;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /** The service's view of a lease: implements {@link Lease} on top of a {@link LeaseLifecycle}. */
-final class HeldLease implements Lease {
+final class HeldLease extends WatchedLease {
   private final LeaseLifecycle lifecycle;
   private final AgentClock clock;
   private final AtomicInteger tasksInFlight = new AtomicInteger();
 
-  /** Guarded by the agent's lock. */
-  private SlotTask slotTask = SlotTask.NONE;
+  /** Written under the agent's lock. */
+  private volatile SlotTask slotTask = SlotTask.NONE;
+
+  /** The task that has said that it is open, or null. */
+  private volatile TaskGate.@Nullable Task openedBy;
+
+  private volatile boolean isolated;
+
+  /** When the lease's work was found to run on after its expiry and its interrupt. */
+  private volatile long overranAtNanos = Long.MAX_VALUE;
 
   /** The state of the thread that {@link SlotTasks} runs for this lease. */
   enum SlotTask {
@@ -23,7 +36,8 @@ final class HeldLease implements Lease {
     RETURNED
   }
 
-  HeldLease(LeaseLifecycle lifecycle, AgentClock clock) {
+  HeldLease(LeaseLifecycle lifecycle, AgentClock clock, GroupWork work) {
+    super(work);
     this.lifecycle = lifecycle;
     this.clock = clock;
   }
@@ -40,6 +54,7 @@ final class HeldLease implements Lease {
 
   @Override
   public long epoch() {
+    boolean unused = WatchedWork.signal(); // the caller is about to make a fenced write
     return lifecycle.epoch();
   }
 
@@ -64,19 +79,32 @@ final class HeldLease implements Lease {
    * Returns whether the lease has ended permanently. A lease that is merely not held may still be
    * confirmed. Meaningful only after the lease was started.
    */
-  boolean hasEnded() {
+  @Override
+  public boolean hasEnded() {
     return lifecycle.hasEnded();
   }
 
   @Override
   public boolean isHeld() {
+    onCheck();
+    return isHeldNow();
+  }
+
+  /** Like {@link #isHeld}, for the agent itself, whose checks say nothing about the work. */
+  boolean isHeldNow() {
     return lifecycle.isHeldAt(clock.nanos());
+  }
+
+  /** Like {@link #isValid}, for the agent itself. */
+  boolean isValidNow() {
+    return lifecycle.isValidAt(clock.nanos());
   }
 
   @Override
   @Deprecated(since = "0.4.0")
   public boolean isActive() {
-    return lifecycle.isValidAt(clock.nanos());
+    onCheck();
+    return isValidNow();
   }
 
   @Override
@@ -86,6 +114,12 @@ final class HeldLease implements Lease {
 
   @Override
   public boolean isReleaseRequested() {
+    onCheck();
+    return isEnding();
+  }
+
+  /** Like {@link #isReleaseRequested}, for the agent itself. */
+  boolean isEnding() {
     return lifecycle.isReleaseRequested() || lifecycle.hasEnded();
   }
 
@@ -109,7 +143,7 @@ final class HeldLease implements Lease {
 
   /** Uncounts a task, and returns whether a release may have been waiting for this task alone. */
   boolean taskEnded() {
-    return tasksInFlight.decrementAndGet() == 0 && lifecycle.isReleaseRequested();
+    return tasksInFlight.decrementAndGet() == 0 && (lifecycle.isReleaseRequested() || isolated);
   }
 
   LeaseLifecycle lifecycle() {
@@ -128,8 +162,50 @@ final class HeldLease implements Lease {
     return tasksInFlight.get() > 0;
   }
 
+  /** Returns whether the slot stops alone, and has a task that has yet to return. */
+  boolean awaitsOwnTasks() {
+    return slotTask == SlotTask.RUNNING || (isolated && hasTasksInFlight());
+  }
+
+  /**
+   * Records that the slot's work hangs, so that no other slot may wait for it. Returns false if
+   * that is known.
+   */
+  boolean isolate() {
+    boolean first = !isolated;
+    isolated = true;
+    return first;
+  }
+
+  boolean isIsolated() {
+    return isolated;
+  }
+
+  void onOverrun() {
+    overranAtNanos = clock.nanos();
+  }
+
+  boolean hasOverrun() {
+    return overranAtNanos != Long.MAX_VALUE;
+  }
+
+  @Override
+  public boolean isOverdue() {
+    return hasOverrun() && clock.nanos() - overranAtNanos >= lifecycle.demoteNanos();
+  }
+
+  void onOpened(TaskGate.Task task) {
+    openedBy = task;
+  }
+
+  /** A task that has been interrupted is closing, and opens again if the release is withdrawn. */
+  boolean isOpen() {
+    TaskGate.Task task = openedBy;
+    return task != null && !task.isInterrupted();
+  }
+
   @Override
   public String toString() {
-    return "lease of group " + group() + ", slot " + slot() + ", epoch " + epoch();
+    return "lease of group " + group() + ", slot " + slot() + ", epoch " + lifecycle.epoch();
   }
 }

@@ -11,6 +11,7 @@ import io.baton.agent.internal.job.GroupJobs;
 import io.baton.agent.internal.lock.ClusterJobStore;
 import io.baton.agent.internal.lock.GroupLocks;
 import io.baton.agent.internal.protocol.GroupMembership;
+import io.baton.agent.internal.stuck.WatchedWork;
 import io.baton.agent.job.Jobs;
 import io.baton.agent.lock.Locks;
 import io.baton.agent.watch.GroupUpdate;
@@ -67,8 +68,12 @@ final class RunningGroup implements GroupHandle {
     return peekLease();
   }
 
-  /** Gives up a lease that the declared mode forbids, before the caller can work under it. */
+  /**
+   * Gives up a lease that the declared mode forbids, before the caller can work under it. Asking
+   * for the role is also a sign of progress.
+   */
   private void useRole() {
+    boolean unused = WatchedWork.signal();
     if (runtime.settings().role().singleActive() && !roleIsUsed) {
       group.drive((c, now) -> c.requireSingleActive(now, name));
       roleIsUsed = true;
@@ -82,6 +87,7 @@ final class RunningGroup implements GroupHandle {
 
   @Override
   public List<Lease> leases() {
+    boolean unused = WatchedWork.signal();
     return mayOwnSlots() ? List.copyOf(runtime.heldLeases()) : List.of();
   }
 
@@ -125,12 +131,7 @@ final class RunningGroup implements GroupHandle {
   @Override
   public void runWhileActive(ActiveTask task) throws InterruptedException {
     useRole();
-    new TaskLoop(
-            runtime,
-            engine.log(),
-            (lease, failed, detail) ->
-                group.drive((c, now) -> c.resign(now, name, lease.epoch(), failed, detail)))
-        .run(name, task);
+    new TaskLoop(group, task, engine.log()).run();
   }
 
   @Override
@@ -166,6 +167,7 @@ final class RunningGroup implements GroupHandle {
   @Override
   public void progress(String loop) {
     group.health().recordHeartbeat(loop);
+    group.work().onProgress();
   }
 
   @Override

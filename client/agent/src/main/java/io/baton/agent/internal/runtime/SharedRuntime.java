@@ -6,6 +6,7 @@ import io.baton.agent.internal.clock.SuspendAwareClock;
 import io.baton.agent.internal.clock.TestClock;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.RuntimeThreads;
+import io.baton.agent.internal.stuck.WorkWatcher;
 import io.baton.agent.internal.transport.CoordinatorChannels;
 import io.baton.agent.internal.transport.LibraryLogs;
 import io.baton.agent.runtime.BackgroundLog;
@@ -35,6 +36,7 @@ public class SharedRuntime extends RuntimeServices {
   }
 
   private final DeadlineWatchdog watchdog;
+  private final WorkWatcher workWatcher;
   private final RuntimeThreads threads;
   private final CloseWaiter closeWaiter;
   private final Set<AgentShutdown> agents = new LinkedHashSet<>();
@@ -123,12 +125,22 @@ public class SharedRuntime extends RuntimeServices {
         threads,
         network == null ? new CoordinatorChannels(threads.io(), threads.blocking()) : network);
     this.watchdog = watchdog;
+    this.workWatcher = new WorkWatcher(log);
     this.threads = threads;
     this.closeWaiter = closeWaiter;
   }
 
   public DeadlineWatchdog watchdog() {
     return watchdog;
+  }
+
+  WorkWatcher workWatcher() {
+    return workWatcher;
+  }
+
+  /** Returns whether the runtime's clock belongs to a test. */
+  public static boolean isForTests(SharedRuntime runtime) {
+    return runtime.clock() instanceof TestClock;
   }
 
   ExecutorService callbacks() {
@@ -193,6 +205,7 @@ public class SharedRuntime extends RuntimeServices {
     leaderWatches().close();
     channels().close();
     watchdog.close();
+    workWatcher.close();
     threads.shutdown();
     log().close();
     clock().close();

@@ -29,6 +29,13 @@ public final class SimulatedAgents {
     runtime.engines().forEach(engine -> engine.subscriptions().setSuspended(partitioned));
   }
 
+  /** Makes the agents act as if their work had been silent for a long time, or ends that. */
+  public void setStalled(boolean stalled) {
+    for (AgentEngine engine : runtime.engines()) {
+      engine.groups().all().forEach(group -> group.hangs().simulateStall(stalled));
+    }
+  }
+
   /** Performs whatever is due without waiting for the watchdog, and sends keepalives. */
   public void renew() {
     runtime.engines().forEach(engine -> engine.drive(AgentCore::renewNow));

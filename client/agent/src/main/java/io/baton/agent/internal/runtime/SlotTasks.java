@@ -5,6 +5,7 @@ import io.baton.agent.NotActiveException;
 import io.baton.agent.internal.base.TaskGate;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.InternalErrors;
+import io.baton.agent.internal.stuck.WatchedWork;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -45,30 +46,40 @@ final class SlotTasks {
     }
   }
 
-  /** The task runs again if the release that has stopped it is withdrawn. */
   private void run(HeldLease lease) {
-    TaskGate gate = group.runtime().gate();
-    Throwable thrown = null;
-    try {
-      while (!lease.hasEnded()) {
-        TaskGate.Task entered = admitsWork(lease) ? gate.enter(lease, true) : null;
-        if (entered != null) {
-          thrown = runOnce(lease);
-          if (!gate.exit(entered) && admitsWork(lease)) {
-            break;
-          }
-          if (thrown != null && TaskLoop.isFailure(thrown)) {
-            log.warn(lease + ": the task failed after it was asked to stop", thrown);
-          }
-        }
-        if (!lease.hasEnded()) {
-          LockSupport.parkNanos(RECHECK_NANOS);
-        }
-      }
+    Throwable thrown;
+    try (WatchedWork watched = lease.newWork(WatchedWork.Kind.TASK)) {
+      watched.begin();
+      thrown = runUntilEnded(lease);
     } catch (Throwable e) {
       thrown = e;
     }
     finish(lease, thrown);
+  }
+
+  /**
+   * Returns the task's last exception, or null. The task runs again if the release that has stopped
+   * it is withdrawn.
+   */
+  private @Nullable Throwable runUntilEnded(HeldLease lease) {
+    TaskGate gate = group.runtime().gate();
+    Throwable thrown = null;
+    while (!lease.hasEnded()) {
+      TaskGate.Task entered = admitsWork(lease) ? gate.enter(lease, true) : null;
+      if (entered != null) {
+        thrown = runOnce(lease, entered);
+        if (!gate.exit(entered) && admitsWork(lease)) {
+          break;
+        }
+        if (thrown != null && TaskLoop.isFailure(thrown)) {
+          log.warn(lease + ": the task failed after it was asked to stop", thrown);
+        }
+      }
+      if (!lease.hasEnded()) {
+        LockSupport.parkNanos(RECHECK_NANOS);
+      }
+    }
+    return thrown;
   }
 
   private boolean admitsWork(HeldLease lease) {
@@ -77,9 +88,9 @@ final class SlotTasks {
         && group.runtime().settings().ownershipCondition().getAsBoolean();
   }
 
-  private @Nullable Throwable runOnce(HeldLease lease) {
+  private @Nullable Throwable runOnce(HeldLease lease, TaskGate.Task entered) {
     try {
-      task.run(lease);
+      group.runTask(task, lease, entered);
       return null;
     } catch (Throwable e) {
       return e;

@@ -2,6 +2,7 @@ package io.baton.agent.internal.runtime;
 
 import io.baton.agent.Lease;
 import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.stuck.WatchedWork;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.RandomAccess;
@@ -27,6 +28,7 @@ final class StartingLeases extends AbstractList<Lease> implements RandomAccess {
     if (index != lastIndex) {
       lastIndex = index;
       progressAt = clock.nanos();
+      boolean unused = WatchedWork.signal();
     }
     return leases.get(index);
   }

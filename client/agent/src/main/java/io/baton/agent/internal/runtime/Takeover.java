@@ -50,6 +50,11 @@ public final class Takeover {
     engine.drive((core, now) -> core.confirmAfter(now, group, nanos));
   }
 
+  /** Stops watching the JVM's threads, which only wait for the processes that do the work. */
+  public void leaveWatchingToSupervisor() {
+    engine.work().close();
+  }
+
   /** Returns how long a start without a confirmation of its own must last to have worked. */
   public Duration settleTime() {
     return engine.runtime().settings().settleTime();

@@ -1,11 +1,11 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.ActiveTask;
-import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.internal.base.TaskGate;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.concurrent.InternalErrors;
+import io.baton.agent.internal.stuck.WatchedWork;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,27 +13,23 @@ import org.jspecify.annotations.Nullable;
  * until the agent is closed.
  */
 final class TaskLoop {
-  /**
-   * Releases the lease of a task that finished before the lease ended. Does nothing if the lease
-   * has ended since.
-   */
-  interface Resignation {
-    void resign(Lease lease, boolean failed, String detail);
-  }
-
+  private final GroupEngine group;
   private final GroupRuntime groupRuntime;
+  private final ActiveTask task;
   private final AsyncLog log;
-  private final Resignation resignation;
 
-  TaskLoop(GroupRuntime groupRuntime, AsyncLog log, Resignation resignation) {
-    this.groupRuntime = groupRuntime;
+  TaskLoop(GroupEngine group, ActiveTask task, AsyncLog log) {
+    this.group = group;
+    this.groupRuntime = group.runtime();
+    this.task = task;
     this.log = log;
-    this.resignation = resignation;
   }
 
-  void run(String group, ActiveTask task) throws InterruptedException {
-    groupRuntime.gate().reserve(group);
+  void run() throws InterruptedException {
+    groupRuntime.gate().reserve(group.name());
     try {
+      groupRuntime.loopTask(task);
+      group.drive(group::requireSettling);
       long doneEpoch = 0;
       while (true) {
         try {
@@ -41,12 +37,16 @@ final class TaskLoop {
           if (lease == null) {
             return;
           }
-          doneEpoch = runUnder(lease, task) ? lease.epoch() : lease.epoch() - 1;
+          WatchedWork watched = lease.newWork(WatchedWork.Kind.TASK).begin();
+          try (watched) {
+            doneEpoch = runUnder(lease) ? lease.epoch() : lease.epoch() - 1;
+          }
         } catch (OutOfMemoryError e) {
           InternalErrors.pause();
         }
       }
     } finally {
+      groupRuntime.loopTask(null);
       groupRuntime.gate().unreserve();
     }
   }
@@ -55,14 +55,14 @@ final class TaskLoop {
    * Runs the task once. Returns false if the task may have to run again under the same lease: a
    * lease that is past its deadline may still be confirmed, and a release request may be withdrawn.
    */
-  private boolean runUnder(HeldLease lease, ActiveTask task) throws InterruptedException {
+  private boolean runUnder(HeldLease lease) throws InterruptedException {
     TaskGate.Task entered = groupRuntime.gate().enter(lease, true);
     if (entered == null) {
       return false;
     }
     Throwable thrown = null;
     try {
-      task.run(lease);
+      group.runTask(task, lease, entered);
     } catch (Throwable e) {
       thrown = e;
     }
@@ -107,7 +107,7 @@ final class TaskLoop {
     while (true) {
       try {
         String detail = thrown == null ? "the task returned" : InternalErrors.describe(thrown);
-        resignation.resign(lease, failed, detail);
+        group.drive((core, now) -> core.resign(now, group.name(), lease.epoch(), failed, detail));
         return detail;
       } catch (OutOfMemoryError e) {
         InternalErrors.pause();

@@ -26,6 +26,10 @@ import org.springframework.aot.hint.annotation.Reflective;
  * it throws or returns early, the slot is tried again, as {@link
  * io.baton.agent.AgentBuilder#runPerSlot} describes. For work that a request triggers, use {@link
  * OwnedSlots}.
+ *
+ * <p>If those requests need something that the method opens, declare it as {@code serve(Lease
+ * lease, Runnable open)}. The slot then gets no requests until the method has run {@code open}. In
+ * either case, a planned handover interrupts the method only after the requests have returned.
  */
 @Documented
 @Reflective

@@ -86,7 +86,7 @@ public final class ReportSplitter {
   private static void addEntries(LeaseLifecycle lease, String detail, Part part) {
     SlotEpoch grant = new SlotEpoch(lease.slot(), lease.epoch());
     Cause cause = lease.lapse();
-    if (lease.phase() == Phase.ACTIVE) {
+    if (lease.phase() == Phase.ACTIVE && !lease.isOpening()) {
       part.started.add(grant);
     }
     if (cause != null) {

@@ -38,6 +38,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     instance has passed a trial in the role.
  * @param rolloutTrial How long an instance must be active without failure for its rollout ID to
  *     pass.
+ * @param settleTime How long a PerSlot method must run before a planned move to this instance has
+ *     succeeded. The default is 5s.
  * @param checksWhileActive Whether health checks count only while this instance is active.
  * @param allowSpecCommands Whether commands in the group's spec may run here as health checks.
  * @param progress Loops that call GroupHandle.progress, each with the longest allowed pause between
@@ -66,6 +68,7 @@ public record ExtendedProperties(
     boolean crashWitness,
     @DefaultValue("") String rollout,
     @DefaultValue("10s") Duration rolloutTrial,
+    @Nullable Duration settleTime,
     boolean checksWhileActive,
     boolean allowSpecCommands,
     @DefaultValue Map<String, Duration> progress,

@@ -74,6 +74,7 @@ public final class AgentFactory {
     if (!extended.rollout().isEmpty()) {
       builder.rollout(extended.rollout(), extended.rolloutTrial());
     }
+    Optional.ofNullable(extended.settleTime()).ifPresent(builder::settleTime);
     Optional.ofNullable(extended.margin()).ifPresent(builder::margin);
     // The agent computes these defaults itself, so they cannot be declared as constant defaults of
     // the properties.

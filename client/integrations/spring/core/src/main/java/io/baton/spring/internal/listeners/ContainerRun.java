@@ -1,6 +1,7 @@
 package io.baton.spring.internal.listeners;
 
 import io.baton.agent.Lease;
+import io.baton.agent.health.Work;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -123,7 +124,10 @@ final class ContainerRun {
    * off}.
    */
   void awaitStoppedOrCutOff() {
-    awaitStoppedOr(this::isCutOff);
+    Work.Scope idle = Work.idle(); // each delivery is watched on its own thread
+    try (idle) {
+      awaitStoppedOr(this::isCutOff);
+    }
   }
 
   /**

@@ -3,6 +3,7 @@ package io.baton.spring.internal.listeners;
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.runtime.BackgroundLog;
+import io.baton.agent.health.Work;
 import io.baton.fence.FencedException;
 import io.baton.spring.internal.LeaseGuard;
 import io.baton.spring.internal.listeners.DeliveryRefusedException.Signal;
@@ -93,12 +94,19 @@ final class DeliveryGate {
     }
     boolean covered;
     try {
-      guard.runUnder(lease, any -> invocation.proceed());
+      guard.runUnder(lease, any -> proceedWatched(lease, invocation));
     } finally {
       covered = run.exit(activeDuringRelease);
     }
     run.markProcessed();
     return covered;
+  }
+
+  private static void proceedWatched(Lease lease, Invocation invocation) throws Exception {
+    Work.Scope watched = Work.under(lease);
+    try (watched) {
+      invocation.proceed();
+    }
   }
 
   /** Returns whether a failure is due to the instance's role rather than to the message. */

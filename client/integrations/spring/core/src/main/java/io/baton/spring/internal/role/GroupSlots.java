@@ -1,7 +1,8 @@
 package io.baton.spring.internal.role;
 
-import io.baton.agent.ActiveTask;
 import io.baton.agent.Lease;
+import io.baton.agent.OpeningTask;
+import io.baton.agent.health.Work;
 import io.baton.spring.internal.FencingToken;
 import io.baton.spring.internal.GrantScope;
 import io.baton.spring.internal.TransactionFencing;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Serves one slot of a sharded group: claims the slot's fence, which shuts out its previous holder,
  * and calls the group's {@code @PerSlot} method. Thread-safe.
  */
-final class GroupSlots implements ActiveTask {
+final class GroupSlots implements OpeningTask {
   private final Supplier<TransactionFencing> fencing;
   private volatile @Nullable RoleMethod method;
 
@@ -29,16 +30,22 @@ final class GroupSlots implements ActiveTask {
   }
 
   @Override
-  public void run(Lease lease) throws Exception {
+  public void run(Lease lease, Runnable open) throws Exception {
     fencing.get().claim(FencingToken.of(lease), /* failFast= */ false);
     RoleMethod perSlot = method;
+    if (perSlot == null || !perSlot.takes(Runnable.class)) {
+      open.run();
+    }
     if (perSlot == null) {
-      new CountDownLatch(1).await(); // until the agent interrupts the thread
+      Work.Scope idle = Work.idle();
+      try (idle) {
+        new CountDownLatch(1).await(); // until the agent interrupts the thread
+      }
       return;
     }
     GrantScope scope = GrantScope.enter(lease);
     try (scope) {
-      perSlot.call(lease);
+      perSlot.call(lease, open);
     } catch (UndeclaredThrowableException e) {
       throw e.getCause() instanceof Exception checked ? checked : e;
     }

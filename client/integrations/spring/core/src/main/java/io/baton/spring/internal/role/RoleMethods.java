@@ -10,6 +10,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,14 +41,17 @@ final class RoleMethods {
   /** An annotated method of a bean. */
   record RoleMethod(
       ConfigurableListableBeanFactory beans, String bean, Method method, String group) {
-    void call(Object argument) {
+    boolean takes(Class<?> parameter) {
+      return List.of(method.getParameterTypes()).contains(parameter);
+    }
+
+    /** Calls the method with as many of the arguments as it takes. */
+    void call(Object... arguments) {
       Object target = beans.getBean(bean);
       Method invocable = AopUtils.selectInvocableMethod(method, target.getClass());
       ReflectionUtils.makeAccessible(invocable);
       ReflectionUtils.invokeMethod(
-          invocable,
-          target,
-          method.getParameterCount() == 0 ? new Object[0] : new Object[] {argument});
+          invocable, target, Arrays.copyOf(arguments, method.getParameterCount()));
     }
 
     private int order() {
@@ -78,7 +82,7 @@ final class RoleMethods {
           && !ScopedProxyUtils.isScopedTarget(bean)
           && AnnotationUtils.isCandidateClass(type, annotation)) {
         for (Method method : MethodIntrospector.selectMethods(type, annotated)) {
-          validate(method, parameter);
+          validate(method, parameter, annotation == PerSlot.class);
           if (canReturnEarly(method, type, beans.getSingleton(bean))) {
             reportEarlyReturn(annotation, method);
           }
@@ -115,7 +119,7 @@ final class RoleMethods {
     }
   }
 
-  private static void validate(Method method, Class<?> parameter) {
+  private static void validate(Method method, Class<?> parameter, boolean mayOpen) {
     if (Modifier.isPrivate(method.getModifiers()) || Modifier.isFinal(method.getModifiers())) {
       throw new ConfigurationException(
           method.toString(),
@@ -123,7 +127,8 @@ final class RoleMethods {
           "Remove that modifier.");
     }
     List<Class<?>> parameters = List.of(method.getParameterTypes());
-    if (!parameters.isEmpty() && !parameters.equals(List.of(parameter))) {
+    boolean opens = mayOpen && parameters.equals(List.of(parameter, Runnable.class));
+    if (!parameters.isEmpty() && !parameters.equals(List.of(parameter)) && !opens) {
       throw new ConfigurationException(
           method.toString(),
           "has parameters that Baton cannot supply",

@@ -1,0 +1,53 @@
+package io.baton.agent.internal.health;
+
+import io.baton.agent.health.Check;
+import io.baton.agent.health.HeartbeatCheck;
+import io.baton.agent.internal.stuck.ThreadStack;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** A {@link HeartbeatCheck} whose failure says where the loop's thread is. Thread-safe. */
+final class LoopCheck implements Check {
+  private final HeartbeatCheck heartbeats;
+  private volatile @Nullable Thread lastThread;
+
+  /** The failure of the current stall, so that its stack is taken once. */
+  private volatile @Nullable IllegalStateException failure;
+
+  LoopCheck(Duration maxAge) {
+    heartbeats = new HeartbeatCheck(maxAge, System::nanoTime);
+  }
+
+  void recordHeartbeat() {
+    heartbeats.recordHeartbeat();
+    if (!Thread.currentThread().equals(lastThread)) {
+      lastThread = Thread.currentThread();
+    }
+  }
+
+  @Override
+  public void run() {
+    try {
+      heartbeats.run();
+      failure = null;
+    } catch (IllegalStateException stall) {
+      IllegalStateException known = failure;
+      if (known == null) {
+        known = locate(stall);
+        failure = known;
+      }
+      throw known;
+    }
+  }
+
+  private IllegalStateException locate(IllegalStateException stall) {
+    Thread thread = lastThread;
+    if (thread == null) {
+      return stall;
+    } else if (!thread.isAlive()) {
+      return new IllegalStateException(stall.getMessage() + "; the loop's thread has ended");
+    }
+    ThreadStack stack = ThreadStack.of(thread);
+    return new IllegalStateException(stall.getMessage() + " at " + stack.firstFrames(), stack);
+  }
+}

@@ -1,0 +1,123 @@
+package io.baton.agent.internal.stuck;
+
+import io.baton.agent.internal.stuck.Finding.Reason;
+import io.baton.agent.internal.stuck.WatchedWork.Kind;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides from successive samples whether one piece of work hangs. A finding keeps its first
+ * evidence, so a thread's stack is taken once, and the cluster gets one report. Used by the
+ * watcher's thread.
+ */
+final class WorkJudge {
+  /** A task that has given fewer signs than this leaves its work to other threads. */
+  private static final int OWN_SIGNS = 5;
+
+  private final WatchedWork work;
+  private final Silence silence;
+  private int ownSigns;
+  private long nextFramesAtSeconds = 1;
+
+  /** The threads that the work waited for at the previous sample, if they formed a cycle. */
+  private List<Long> suspects = List.of();
+
+  private @Nullable WaitCycle cycle;
+  private volatile @Nullable Finding finding;
+  private volatile String lastFrames = "";
+
+  WorkJudge(WatchedWork work, long nowNanos) {
+    this.work = work;
+    this.silence = new Silence(nowNanos);
+  }
+
+  boolean hasFinding() {
+    return finding != null;
+  }
+
+  String lastFrames() {
+    return lastFrames;
+  }
+
+  /**
+   * Takes a sample, and returns the current finding, or null if there is none.
+   *
+   * @param helperSign whether another thread has reported progress for the whole group
+   */
+  @Nullable Finding sample(
+      Thread thread, long nowNanos, Duration maxSilence, boolean helperSign, Inspection threads) {
+    boolean ownSign = work.takeSign();
+    ownSigns = Math.min(OWN_SIGNS, ownSigns + (ownSign ? 1 : 0));
+    Silence.State state = silence.sample(nowNanos, ownSign || isHelped(helperSign), maxSilence);
+    followWaits(ownSign ? List.of() : threads.suspects(thread), threads);
+    Reason reason = reason(state);
+    Finding before = finding;
+    if (reason == null) {
+      finding = null;
+    } else if (before == null || before.reason() != reason) {
+      finding = describe(reason, thread, threads);
+    }
+    if (work.kind() == Kind.CALLBACK && silence.seconds() >= nextFramesAtSeconds) {
+      nextFramesAtSeconds = 2 * silence.seconds();
+      lastFrames = threads.stackOf(thread).map(ThreadStack::firstFrames).orElse(lastFrames);
+    }
+    return finding;
+  }
+
+  /** Other threads must not hide the hang of a task that checks the lease itself. */
+  private boolean isHelped(boolean helperSign) {
+    WatchedLease lease = work.lease();
+    return work.kind() == Kind.TASK
+        && ownSigns < OWN_SIGNS
+        && lease != null
+        && (lease.takeHelperSign() || helperSign);
+  }
+
+  /** The JVM is stopped for a consistent look only once two samples agree. */
+  private void followWaits(List<Long> current, Inspection threads) {
+    if (current.isEmpty() || !current.equals(suspects)) {
+      cycle = null;
+    } else if (cycle == null) {
+      cycle = threads.confirm(current).orElse(null);
+    }
+    suspects = current;
+  }
+
+  private @Nullable Reason reason(Silence.State state) {
+    WatchedLease lease = work.lease();
+    if (cycle != null && cycle.permanent()) {
+      return Reason.DEADLOCK;
+    } else if (lease == null || work.kind() == Kind.HELPER) {
+      return null;
+    } else if (state == Silence.State.EXCEEDED) {
+      return Reason.SILENCE_EXCEEDED;
+    } else if (lease.isOverdue()) {
+      return Reason.NOT_STOPPED;
+    } else if (cycle != null) {
+      return Reason.WAIT_CYCLE;
+    }
+    return state == Silence.State.UNUSUAL ? Reason.UNUSUAL_SILENCE : null;
+  }
+
+  private Finding describe(Reason reason, Thread thread, Inspection threads) {
+    List<ThreadStack> stacks =
+        cycle == null ? threads.stackOf(thread).stream().toList() : cycle.stacks();
+    StringBuilder evidence =
+        new StringBuilder(
+            switch (reason) {
+              case DEADLOCK -> work.lease() == null ? "a lock or job is deadlocked" : "deadlock";
+              case SILENCE_EXCEEDED, UNUSUAL_SILENCE ->
+                  "no progress for " + silence.seconds() + " s";
+              case NOT_STOPPED -> "still running after the end of its lease";
+              case WAIT_CYCLE -> "threads wait for each other";
+            });
+    if (!stacks.isEmpty()) {
+      evidence.append(" at ").append(stacks.get(0).firstFrames());
+    }
+    if (stacks.size() > 1) {
+      evidence.append("; the lock's owner is at ").append(stacks.get(1).firstFrames());
+    }
+    return new Finding(reason, work.kind(), work.lease(), evidence.toString(), stacks);
+  }
+}
