@@ -1,5 +1,6 @@
 package io.baton.agent;
 
+import io.baton.files.internal.WorkVerdict;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -36,6 +37,7 @@ class LayersTest {
                       belongToAnyOf(
                           ActiveMember.class,
                           LeaseFormulas.class,
+WorkVerdict.class,
                           AddressSelector.class,
                           AgentProblem.class,
                           ProblemCode.class,

@@ -119,7 +119,7 @@ public final class SampleOutput {
         .getMembersBuilder(0)
         .setReadiness(Readiness.READINESS_UNHEALTHY)
         .setReadinessDetail(
-            "stuck: deadlock at Ledger.post(Ledger.java:41), Worker.run(Worker.java:18)");
+            "stuck: deadlock at Ledger.post:41 < Worker.run:18");
     return run(11, "status --check", status.build());
   }
 

@@ -1,5 +1,6 @@
 package io.baton.coordinator;
 
+import io.baton.files.internal.WorkVerdict;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -46,7 +47,7 @@ class LayeringTest {
           .onlyDependOnClassesThat(
               resideInAnyPackage(
                       ROOT + ".state..", "java.lang..", "java.util..", "org.jspecify.annotations")
-                  .or(belongToAnyOf(GroupKey.class)));
+                  .or(belongToAnyOf(GroupKey.class, WorkVerdict.class)));
 
   @ArchTest
   static final ArchRule stateStartsNoThread =

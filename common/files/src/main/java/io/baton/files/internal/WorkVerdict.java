@@ -4,7 +4,7 @@ package io.baton.files.internal;
  * What a member has found out by watching its own work. A verdict travels as the code of the
  * readiness detail, which coordinators of every release store. With the readiness UNHEALTHY, it
  * concerns the work under the member's role. The codes are in recorded histories, so they never
- * change.
+ * change. Replicated decisions depend on them, so this class must depend only on the JDK.
  */
 public enum WorkVerdict {
   /** The work is in a deadlock, or has not stopped although its grant has expired. */

@@ -31,7 +31,8 @@ final class JobLogTest {
         };
     appender.start();
     logger.addAppender(appender);
-    try (var unused = MDC.putCloseable("trace", "7")) {
+    var scope = MDC.putCloseable("trace", "7");
+    try (scope) {
       synchronized (appender) { // the appender's own lock, which is reentrant
         new JobLog().requestFailed(Job.named("report"), "no quorum for the test");
         assertThat(written).isNotDone();

@@ -2,8 +2,8 @@ package io.baton.spring.internal.listeners;
 
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
-import io.baton.agent.runtime.BackgroundLog;
 import io.baton.agent.health.Work;
+import io.baton.agent.runtime.BackgroundLog;
 import io.baton.fence.FencedException;
 import io.baton.spring.internal.LeaseGuard;
 import io.baton.spring.internal.listeners.DeliveryRefusedException.Signal;
