@@ -162,7 +162,7 @@ final class TaskStartTest {
     cluster.switchover(GROUP, "b");
 
     await(() -> events.contains("b begins"));
-    assertThat(a.join().problems()).isEmpty();
+    assertThat(events).containsExactly("a begins", "a saves", "b begins");
   }
 
   @Test
