@@ -208,7 +208,7 @@ final class HungWorkTest {
     List<Lease> before = a.group().leases();
 
     hangingSlot = before.get(0).slot();
-    await(() -> !before.get(0).isValid());
+    await(() -> !a.group().owns(hangingSlot));
     awaitWorker(hangingSlot, "b");
     cluster.advanceTime(TTL.multipliedBy(3));
 

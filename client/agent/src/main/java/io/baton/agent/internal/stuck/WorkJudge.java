@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * watcher's thread.
  */
 final class WorkJudge {
-  /** A task that has given fewer signs than this leaves its work to other threads. */
-  private static final int OWN_SIGNS = 5;
+  /** After this many samples with signs of both, a task and other threads are independent. */
+  private static final int JOINT_SIGNS = 3;
 
   private final WatchedWork work;
   private final Silence silence;
-  private int ownSigns;
+  private int jointSigns;
   private long nextFramesAtSeconds = 1;
 
   /** The threads that the work waited for at the previous sample, if they formed a cycle. */
@@ -48,8 +48,9 @@ final class WorkJudge {
   @Nullable Finding sample(
       Thread thread, long nowNanos, Duration maxSilence, boolean helperSign, Inspection threads) {
     boolean ownSign = work.takeSign();
-    ownSigns = Math.min(OWN_SIGNS, ownSigns + (ownSign ? 1 : 0));
-    Silence.State state = silence.sample(nowNanos, ownSign || isHelped(helperSign), maxSilence);
+    boolean helped = isHelped(helperSign);
+    jointSigns += ownSign && helped ? 1 : 0;
+    Silence.State state = silence.sample(nowNanos, ownSign || helped, maxSilence);
     followWaits(ownSign ? List.of() : threads.suspects(thread), threads);
     Reason reason = reason(state);
     Finding before = finding;
@@ -65,11 +66,14 @@ final class WorkJudge {
     return finding;
   }
 
-  /** Other threads must not hide the hang of a task that checks the lease itself. */
+  /**
+   * A task may hand its work to other threads, and wait. But threads that have also checked the
+   * lease while the task did, such as those of requests, must not hide its hang.
+   */
   private boolean isHelped(boolean helperSign) {
     WatchedLease lease = work.lease();
     return work.kind() == Kind.TASK
-        && ownSigns < OWN_SIGNS
+        && jointSigns < JOINT_SIGNS
         && lease != null
         && (lease.takeHelperSign() || helperSign);
   }

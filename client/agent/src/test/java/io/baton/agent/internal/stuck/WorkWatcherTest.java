@@ -241,10 +241,26 @@ final class WorkWatcherTest {
     group.maxSilence(Duration.ofSeconds(3));
     try (WatchedWork task = lease.newWork(Kind.TASK)) {
       task.begin();
-      assertThat(pass(10, lease::assertValid)).isEmpty();
+      Runnable both =
+          () -> {
+            lease.assertValid();
+            checkOnAnotherThread();
+          };
+      assertThat(pass(10, both)).isEmpty();
 
       assertThat(pass(3, this::checkOnAnotherThread)).containsExactly(Reason.SILENCE_EXCEEDED);
       assertThat(pass(1, Work::progress)).isEmpty();
+    }
+  }
+
+  @Test
+  void aTaskMayCheckTheLeaseDuringALongStartAndThenHandOverItsWork() {
+    group.maxSilence(Duration.ofSeconds(3));
+    try (WatchedWork task = lease.newWork(Kind.TASK)) {
+      task.begin();
+      pass(20, lease::assertValid);
+
+      assertThat(pass(5, this::checkOnAnotherThread)).isEmpty();
     }
   }
 
