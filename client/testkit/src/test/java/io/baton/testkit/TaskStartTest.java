@@ -4,6 +4,7 @@ import static io.baton.testkit.Members.GROUP;
 import static io.baton.testkit.Members.await;
 import static io.baton.testkit.Members.runWhileActive;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.agent.ActiveTask;
 import io.baton.agent.Agent;
@@ -191,6 +192,18 @@ final class TaskStartTest {
     assertThat(a.problems().toString())
         .contains("check port: connection refused")
         .doesNotContain("onActive");
+  }
+
+  @Test
+  void aMaxSilenceThatCannotWorkIsRefused() {
+    TestGroup replicated = TestGroup.activePassive().synchronousReplication();
+
+    assertThatThrownBy(() -> cluster.createGroup(GROUP, replicated.maxSilence(Duration.ofHours(1))))
+        .hasMessageContaining("use stall-timeout");
+    assertThatThrownBy(
+            () ->
+                cluster.createGroup(GROUP, TestGroup.allActive().maxSilence(Duration.ofSeconds(1))))
+        .hasMessageContaining("is not between");
   }
 
   @Test

@@ -107,15 +107,17 @@ public final class GroupWork implements AutoCloseable {
     for (WatchedWork work : running) {
       boolean unused = sample(work, nowNanos, helped, threads, findings);
     }
-    for (Map.Entry<Thread, WatchedWork> helper : helpers.entrySet()) {
-      WatchedLease lease = helper.getValue().lease();
-      if (!sample(helper.getValue(), nowNanos, false, threads, findings)
-          && (lease == null || lease.hasEnded() || !helper.getKey().isAlive())) {
-        helpers.remove(helper.getKey());
-      }
-    }
+    helpers
+        .values()
+        .removeIf(work -> !sample(work, nowNanos, false, threads, findings) && isOver(work));
     findings.sort(Comparator.comparing(Finding::reason).thenComparing(Finding::kind));
     listener.onSample(nowNanos, findings);
+  }
+
+  private static boolean isOver(WatchedWork helper) {
+    WatchedLease lease = helper.lease();
+    Thread thread = helper.thread();
+    return lease == null || lease.hasEnded() || thread == null || !thread.isAlive();
   }
 
   /** Adds the work's finding, and returns whether it has one. */

@@ -304,6 +304,7 @@ final class WorkWatcherTest {
         .isBetween(1L, 20L);
   }
 
+  @SuppressWarnings("InlineMeSuggester")
   private static final class TestLease extends WatchedLease {
     volatile boolean ended;
 

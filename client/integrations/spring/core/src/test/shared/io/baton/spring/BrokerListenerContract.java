@@ -3,8 +3,11 @@ package io.baton.spring;
 import static io.baton.spring.Inbox.awaitThat;
 import static io.baton.spring.Instances.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.baton.agent.Agent;
 import io.baton.fence.FencedException;
+import io.baton.testkit.TestGroup;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -114,6 +117,29 @@ abstract class BrokerListenerContract extends BrokerFixture {
     inbox.awaitAll(all);
     assertThat(inbox.messagesOf("b")).isEqualTo(all);
     assertThat(inbox.deadLetters).isEmpty();
+  }
+
+  @Test
+  void anIdleListenerKeepsItsRoleButOneThatHangsOnAMessageLosesIt() {
+    Duration maxSilence = Duration.ofSeconds(3);
+    instances.cluster.createGroup("watched", TestGroup.activePassive().maxSilence(maxSilence));
+    Agent a = start("a", guardedListener(), "baton.group=watched").getBean(Agent.class);
+    instances.cluster.awaitActive("watched", "a");
+    start("b", guardedListener(), "baton.group=watched");
+    await()
+        .during(maxSilence.multipliedBy(2))
+        .atMost(maxSilence.multipliedBy(4))
+        .until(() -> !a.isBroken());
+    inbox.hold("m0", () -> false);
+
+    List<String> all = send(first(), 1);
+    Inbox.awaitThat(a::isBroken);
+    instances.cluster.advanceTime(Instances.LONG_JOB);
+    instances.cluster.awaitActive("watched", "b");
+    inbox.release();
+
+    inbox.awaitAll(all);
+    assertThat(inbox.messagesOf("b")).isEqualTo(all);
   }
 
   @Test

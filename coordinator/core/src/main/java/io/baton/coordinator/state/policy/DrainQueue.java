@@ -65,14 +65,14 @@ final class DrainQueue {
    * Returns the first other group with a turn if at least {@code limit} others have one, or null.
    */
   @Nullable String blocker(String group, int limit) {
-    TreeSet<String> others = takingTurns();
+    NavigableSet<String> others = takingTurns();
     others.remove(group);
     return others.size() < limit ? null : others.first();
   }
 
   /** Returns the waiting groups that have no {@link #blocker}. */
   NavigableSet<String> inTurn(int limit) {
-    TreeSet<String> taking = takingTurns();
+    NavigableSet<String> taking = takingTurns();
     if (taking.size() != limit) {
       return taking.size() < limit ? waiting : Collections.emptyNavigableSet();
     }
@@ -81,7 +81,7 @@ final class DrainQueue {
   }
 
   /** Returns the groups that are moving, or settling on a host on which none has succeeded. */
-  private TreeSet<String> takingTurns() {
+  private NavigableSet<String> takingTurns() {
     TreeSet<String> groups = new TreeSet<>(moving);
     hosts(Attempt.SETTLING)
         .forEach(
