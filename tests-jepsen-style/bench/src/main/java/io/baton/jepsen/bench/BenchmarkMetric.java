@@ -69,7 +69,12 @@ public enum BenchmarkMetric {
       "holder's connections dropped silently, TTL 5 s", "s", PreferredDirection.LESS),
   MACHINE_LOST("failover: holder's machine lost, minimum TTL", "s", PreferredDirection.LESS),
   MACHINE_LOST_SLOW(
-      "failover: the same while syncs take 1 s, TTL 5 s", "s", PreferredDirection.LESS);
+      "failover: the same while syncs take 1 s, TTL 5 s", "s", PreferredDirection.LESS),
+  HOLDER_DEADLOCKED("holder deadlocks, TTL 5 s, observed for 90 s", "s", PreferredDirection.LESS),
+  HOLDER_HUNG(
+      "holder hangs in a read, TTL 5 s, observed for 90 s; Baton has max-silence: 30s",
+      "s",
+      PreferredDirection.LESS);
 
   /** Whether lower or higher values are better. */
   enum PreferredDirection {

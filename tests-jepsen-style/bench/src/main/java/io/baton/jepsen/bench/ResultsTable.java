@@ -43,10 +43,12 @@ record ResultsTable(BenchmarkResults results, List<String> systems) {
     return systems.stream().filter(name -> name.startsWith("Baton ")).toList();
   }
 
-  /** Formats Baton's result as a multiple of another result, if that result is positive. */
+  /** Formats Baton's result as a multiple of another result, if that is positive and finite. */
   private String ratio(BenchmarkMetric metric, double other) {
     double ratio = results.median(metric, "Baton") / other;
-    return other > 0 && Double.isFinite(ratio) ? "%.2f".formatted(ratio) : "–";
+    return other > 0 && Double.isFinite(other) && Double.isFinite(ratio)
+        ? "%.2f".formatted(ratio)
+        : "–";
   }
 
   private String measurement(BenchmarkMetric metric, String system) {
@@ -60,8 +62,11 @@ record ResultsTable(BenchmarkResults results, List<String> systems) {
         : "%s (%s–%s)".formatted(median, text(all.get(0)), text(all.get(all.size() - 1)));
   }
 
-  /** Formats a value with at least three significant digits. */
+  /** Formats a value with at least three significant digits. An infinite time is "never". */
   static String text(double measurement) {
+    if (measurement == Double.POSITIVE_INFINITY) {
+      return "never";
+    }
     return measurement >= 100 ? "%,.0f".formatted(measurement) : "%.3g".formatted(measurement);
   }
 }

@@ -4,6 +4,8 @@ import io.baton.jepsen.bench.systems.BatonNodes;
 import io.baton.jepsen.bench.systems.EtcdNodes;
 import io.baton.jepsen.bench.systems.ZooKeeperNodes;
 import io.baton.jepsen.bench.uptime.ElectionService;
+import io.baton.jepsen.bench.uptime.Hang;
+import io.baton.jepsen.bench.uptime.HangTrial;
 import io.baton.jepsen.bench.uptime.Outage;
 import io.baton.jepsen.bench.uptime.OutageTrial;
 import io.baton.jepsen.cluster.ClusterPlan;
@@ -45,9 +47,11 @@ public final class UptimeMain implements Callable<Integer> {
   private static final String MACHINE_LOST = "machine-lost";
   private static final String MACHINE_LOST_SLOW = "machine-lost-slow";
   private static final List<String> FAULTS =
-      Stream.concat(
+      Stream.of(
               Stream.of(Outage.values()).map(UptimeMain::name),
+              Stream.of(Hang.values()).map(UptimeMain::name),
               Stream.of(MACHINE_LOST, MACHINE_LOST_SLOW))
+          .flatMap(names -> names)
           .toList();
 
   private final BenchmarkResults results = new BenchmarkResults();
@@ -78,8 +82,8 @@ public final class UptimeMain implements Callable<Integer> {
     System.exit(new CommandLine(new UptimeMain()).execute(arguments));
   }
 
-  private static String name(Outage outage) {
-    return outage.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  private static String name(Enum<?> fault) {
+    return fault.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   @Override
@@ -107,6 +111,7 @@ public final class UptimeMain implements Callable<Integer> {
     try {
       measureOutages(factories.values());
       closeSpareClusters();
+      measureHangs();
       measureFailovers();
     } finally {
       clusters.forEach(ElectionService::close);
@@ -136,6 +141,7 @@ public final class UptimeMain implements Callable<Integer> {
       }
     }
     sideBySide(
+        clusters,
         cluster -> {
           Queue<Outage> pending = Objects.requireNonNull(work.get(cluster));
           for (Outage next = pending.poll(); next != null; next = pending.poll()) {
@@ -160,6 +166,29 @@ public final class UptimeMain implements Callable<Integer> {
     }
   }
 
+  /** A hang affects only its own election, so all trials run at once. */
+  private void measureHangs() throws Exception {
+    List<Hang> hangs =
+        Stream.of(Hang.values())
+            .filter(hang -> faults.contains(name(hang)))
+            .flatMap(hang -> Collections.nCopies(trials, hang).stream())
+            .toList();
+    sideBySide(
+        clusters,
+        cluster ->
+            sideBySide(
+                hangs,
+                hang ->
+                    attempt(
+                        cluster,
+                        name(hang),
+                        system ->
+                            record(
+                                system,
+                                hang.metric(),
+                                HangTrial.secondsWithoutWork(system, hang)))));
+  }
+
   private void measureFailovers() throws Exception {
     for (int i = 0; i < trials && faults.contains(MACHINE_LOST); i++) {
       for (ElectionService cluster : clusters) {
@@ -175,6 +204,7 @@ public final class UptimeMain implements Callable<Integer> {
       }
     }
     sideBySide(
+        clusters,
         cluster -> {
           for (int i = 0; i < trials && faults.contains(MACHINE_LOST_SLOW); i++) {
             attempt(
@@ -190,20 +220,21 @@ public final class UptimeMain implements Callable<Integer> {
         });
   }
 
-  private interface Measurement {
-    void run(ElectionService cluster) throws InterruptedException;
+  private interface Measurement<T> {
+    void run(T subject) throws InterruptedException, ExecutionException;
   }
 
-  private void sideBySide(Measurement measurement) throws InterruptedException, ExecutionException {
+  private static <T> void sideBySide(List<T> subjects, Measurement<T> measurement)
+      throws InterruptedException, ExecutionException {
     ExecutorService threads = Executors.newCachedThreadPool();
     try {
       List<Future<?>> running = new ArrayList<>();
-      for (ElectionService cluster : clusters) {
+      for (T subject : subjects) {
         running.add(
             threads.submit(
                 () -> {
-                  measurement.run(cluster);
-                  return cluster;
+                  measurement.run(subject);
+                  return subject;
                 }));
       }
       for (Future<?> each : running) {
@@ -215,8 +246,8 @@ public final class UptimeMain implements Callable<Integer> {
   }
 
   /** A trial that fails does not keep the others from running. */
-  private void attempt(ElectionService cluster, String fault, Measurement trial)
-      throws InterruptedException {
+  private void attempt(ElectionService cluster, String fault, Measurement<ElectionService> trial)
+      throws InterruptedException, ExecutionException {
     try {
       awaitHealthy(cluster);
       trial.run(cluster);
@@ -228,7 +259,9 @@ public final class UptimeMain implements Callable<Integer> {
   }
 
   private static void awaitHealthy(ElectionService cluster) throws InterruptedException {
-    cluster.start();
+    synchronized (cluster) {
+      cluster.start();
+    }
     Await.value(
         "all nodes of " + cluster.name(),
         Duration.ofMinutes(2),
@@ -244,6 +277,8 @@ public final class UptimeMain implements Callable<Integer> {
   private synchronized void record(
       ElectionService cluster, BenchmarkMetric metric, double seconds) {
     results.add(metric, cluster.name(), seconds);
-    System.out.printf("%s %s: %.2f s, %s%n", Instant.now(), cluster.name(), seconds, metric.title);
+    System.out.printf(
+        "%s %s: %s, %s (s)%n",
+        Instant.now(), cluster.name(), ResultsTable.text(seconds), metric.title);
   }
 }

@@ -44,6 +44,16 @@ class ResultsTableTest {
   }
 
   @Test
+  void aFailoverThatDidNotHappenIsNeverAndHasNoRatio() {
+    results.add(BenchmarkMetric.HOLDER_DEADLOCKED, "Baton", 7);
+    results.add(BenchmarkMetric.HOLDER_DEADLOCKED, "etcd", Double.POSITIVE_INFINITY);
+    results.add(BenchmarkMetric.HOLDER_DEADLOCKED, "ZooKeeper", Double.POSITIVE_INFINITY);
+
+    assertThat(row("holder deadlocks"))
+        .endsWith("observed for 90 s, s | 7.00 | never | never | – |");
+  }
+
+  @Test
   void showsTheRatioToAnotherBatonVersion() {
     results.add(BenchmarkMetric.READS, "Baton", 18_000);
     results.add(BenchmarkMetric.READS, "Baton 5fbe061", 12_000);

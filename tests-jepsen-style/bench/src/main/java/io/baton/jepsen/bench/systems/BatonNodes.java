@@ -19,6 +19,7 @@ import io.baton.jepsen.bench.WatcherSet;
 import io.baton.jepsen.bench.membership.Roster;
 import io.baton.jepsen.bench.uptime.ElectionService;
 import io.baton.jepsen.bench.uptime.Holder;
+import io.baton.jepsen.bench.uptime.Workers;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.CoordinatorPlacement;
 import io.baton.jepsen.cluster.LocalCluster;
@@ -268,6 +269,15 @@ public final class BatonNodes implements ElectionService {
   @Override
   public Holder startHolder(int ttlMillis) throws InterruptedException {
     return new BatonHolder(this, ttlMillis);
+  }
+
+  @Override
+  public Workers createWorkers(int ttlMillis, Duration maxSilence) throws InterruptedException {
+    GroupSpec.Builder spec = GroupSpec.newBuilder().setTtlMillis(ttlMillis);
+    if (!maxSilence.isZero()) {
+      spec.setMaxSilenceMillis(maxSilence.toMillis());
+    }
+    return new BatonWorkers(createGroups(1, spec.build()));
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.baton.jepsen.bench.WatcherSet;
 import io.baton.jepsen.bench.membership.Roster;
 import io.baton.jepsen.bench.uptime.ElectionService;
 import io.baton.jepsen.bench.uptime.Holder;
+import io.baton.jepsen.bench.uptime.Workers;
 import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.jepsen.machine.TemporaryDirectories;
@@ -193,6 +194,11 @@ public final class EtcdNodes implements ElectionService {
   @Override
   public Holder startHolder(int ttlMillis) throws InterruptedException {
     return new EtcdHolder(this, ttlMillis);
+  }
+
+  @Override
+  public Workers createWorkers(int ttlMillis, Duration maxSilence) throws InterruptedException {
+    return new EtcdWorkers(createElections(1, ttlMillis));
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.baton.jepsen.bench.WatcherSet;
 import io.baton.jepsen.bench.membership.Roster;
 import io.baton.jepsen.bench.uptime.ElectionService;
 import io.baton.jepsen.bench.uptime.Holder;
+import io.baton.jepsen.bench.uptime.Workers;
 import io.baton.jepsen.machine.Await;
 import io.baton.jepsen.machine.ProcessSuspension;
 import io.baton.jepsen.machine.TemporaryDirectories;
@@ -229,6 +230,11 @@ public final class ZooKeeperNodes implements ElectionService {
   @Override
   public Holder startHolder(int ttlMillis) {
     return new ZooKeeperHolder(addresses(), ttlMillis);
+  }
+
+  @Override
+  public Workers createWorkers(int ttlMillis, Duration maxSilence) throws InterruptedException {
+    return new ZooKeeperWorkers(createElections(1, ttlMillis));
   }
 
   @Override

@@ -1,4 +1,4 @@
-/** Measures for how long faults of the servers stop a healthy holder. */
+/** Measures for how long faults of the servers stop a healthy holder, and a hang stops all work. */
 @NullMarked
 package io.baton.jepsen.bench.uptime;
 
