@@ -45,7 +45,9 @@ final class LoopCheck implements Check {
     if (thread == null) {
       return stall;
     } else if (!thread.isAlive()) {
-      return new IllegalStateException(stall.getMessage() + "; the loop's thread has ended");
+      return new IllegalStateException(
+          stall.getMessage(),
+          new IllegalStateException("thread \"" + thread.getName() + "\" has ended"));
     }
     ThreadStack stack = ThreadStack.of(thread);
     return new IllegalStateException(stall.getMessage() + " at " + stack.firstFrames(), stack);

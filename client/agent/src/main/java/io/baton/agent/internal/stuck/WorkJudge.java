@@ -48,8 +48,8 @@ final class WorkJudge {
   @Nullable Finding sample(
       Thread thread, long nowNanos, Duration maxSilence, boolean helperSign, Inspection threads) {
     boolean ownSign = work.takeSign();
-    boolean helped = isHelped(helperSign);
-    jointSigns += ownSign && helped ? 1 : 0;
+    boolean helped = isHelped(thread, helperSign);
+    jointSigns = Math.min(JOINT_SIGNS, jointSigns + (ownSign && helped ? 1 : 0));
     Silence.State state = silence.sample(nowNanos, ownSign || helped, maxSilence);
     followWaits(ownSign ? List.of() : threads.suspects(thread), threads);
     Reason reason = reason(state);
@@ -67,15 +67,16 @@ final class WorkJudge {
   }
 
   /**
-   * A task may hand its work to other threads, and wait. But threads that have also checked the
-   * lease while the task did, such as those of requests, must not hide its hang.
+   * A task may hand its work to other threads. Those that have also checked the lease while the
+   * task did may be unrelated, such as the threads of requests, so they count only while it waits
+   * for another thread.
    */
-  private boolean isHelped(boolean helperSign) {
+  private boolean isHelped(Thread thread, boolean helperSign) {
     WatchedLease lease = work.lease();
     return work.kind() == Kind.TASK
-        && jointSigns < JOINT_SIGNS
         && lease != null
-        && (lease.takeHelperSign() || helperSign);
+        && (lease.takeHelperSign() || helperSign)
+        && (jointSigns < JOINT_SIGNS || thread.getState() == Thread.State.WAITING);
   }
 
   /** The JVM is stopped for a consistent look only once two samples agree. */

@@ -10,8 +10,10 @@ import io.baton.agent.internal.stuck.WatchedWork.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -262,6 +264,32 @@ final class WorkWatcherTest {
 
       assertThat(pass(5, this::checkOnAnotherThread)).isEmpty();
     }
+  }
+
+  @Test
+  void aProducerThatWaitsBehindAWorkingConsumerIsNotSilent() {
+    group.maxSilence(Duration.ofSeconds(3));
+    BlockingQueue<Integer> queue = new SynchronousQueue<>();
+    Thread producer =
+        start(
+            as(
+                Kind.TASK,
+                () -> {
+                  while (lease.isValid()) {
+                    queue.put(1);
+                  }
+                }));
+    pass(
+        5,
+        () -> {
+          await().until(() -> queue.poll() != null);
+          lease.assertValid();
+          await().until(() -> isWaiting(producer));
+        });
+    await().until(() -> isWaiting(producer));
+
+    assertThat(pass(10, lease::assertValid)).isEmpty();
+    assertThat(pass(3)).containsExactly(Reason.SILENCE_EXCEEDED);
   }
 
   @Test
