@@ -49,10 +49,12 @@ final class MoveChanges {
       boolean mustLeave =
           MemberRules.isDrained(state, group, holder)
               || group.info().spec().preference().priority(holder) < 0;
+      // A successor on probation also regains its lease if its own drain is withdrawn.
+      boolean returns = !move.confirmed() || move.session() == lease.session();
       changes.put(
           group,
           slot.withMove(move.withAttemptBy(holder.id()))
-              .with(mustLeave ? lease.pin(state.revision()) : lease));
+              .with(mustLeave && returns ? lease.pin(state.revision()) : lease));
     }
   }
 

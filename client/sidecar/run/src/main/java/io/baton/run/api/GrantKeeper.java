@@ -10,6 +10,7 @@ import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardDeadline;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -132,7 +133,7 @@ final class GrantKeeper {
     GrantTimeline timeline = new GrantTimeline(System.nanoTime(), request.heartbeat());
     while (!awaitEnding(grant, open)) {
       boolean lost = terms.mustStop(grant);
-      HolderReports reports = open.reports().get();
+      HolderReports reports = Objects.requireNonNull(open.reports().get());
       GrantTimeline.Step step =
           timeline.next(
               new GrantTimeline.Observation(

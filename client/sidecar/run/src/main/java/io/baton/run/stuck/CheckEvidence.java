@@ -43,10 +43,10 @@ final class CheckEvidence implements UnaryOperator<Verdict> {
         var unused = reason.thenAccept(text -> report(checks, text));
         runOnNewThread(
             () -> {
-              var alsoUnused =
-                  reason.completeOnTimeout(
-                      checks.reason(), READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-              reason.complete(examine(checks));
+              reason
+                  .completeOnTimeout(
+                      checks.reason(), READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                  .complete(examine(checks));
             });
       } catch (OutOfMemoryError noThread) {
         reported = checks;
