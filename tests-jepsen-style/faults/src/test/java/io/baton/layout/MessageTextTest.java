@@ -34,6 +34,7 @@ final class MessageTextTest {
   private static final List<String> FOREIGN_TEXT =
       List.of(
           "CallFailure", // Netty
+          "FaultHandler", // the stack dumps of Python
           "HaproxyMaster",
           "HaproxySocket",
           "MetricsPage", // the JVM's name of a missing class
