@@ -1,6 +1,5 @@
 package io.baton.agent;
 
-import io.baton.files.internal.WorkVerdict;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -15,6 +14,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.baton.agent.replication.ReplicaOperations;
 import io.baton.connection.internal.AddressSelector;
 import io.baton.files.internal.LeaseFormulas;
+import io.baton.files.internal.WorkVerdict;
 import io.baton.testing.Tier;
 
 /** Enforces the allowed dependencies between the agent's packages. */
@@ -37,7 +37,7 @@ class LayersTest {
                       belongToAnyOf(
                           ActiveMember.class,
                           LeaseFormulas.class,
-WorkVerdict.class,
+                          WorkVerdict.class,
                           AddressSelector.class,
                           AgentProblem.class,
                           ProblemCode.class,

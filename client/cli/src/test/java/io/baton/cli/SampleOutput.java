@@ -118,8 +118,7 @@ public final class SampleOutput {
     status
         .getMembersBuilder(0)
         .setReadiness(Readiness.READINESS_UNHEALTHY)
-        .setReadinessDetail(
-            "stuck: deadlock at Ledger.post:41 < Worker.run:18");
+        .setReadinessDetail("stuck: deadlock at Ledger.post:41 < Worker.run:18");
     return run(11, "status --check", status.build());
   }
 

@@ -1,6 +1,5 @@
 package io.baton.coordinator;
 
-import io.baton.files.internal.WorkVerdict;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -17,6 +16,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.baton.files.internal.GroupKey;
 import io.baton.files.internal.LeaseFormulas;
+import io.baton.files.internal.WorkVerdict;
 import io.baton.testing.Tier;
 import java.util.Arrays;
 import java.util.List;
