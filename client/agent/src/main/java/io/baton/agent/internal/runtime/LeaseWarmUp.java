@@ -61,6 +61,7 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
             new RuntimeThreads(noThreads, noThreads, noThreads, noThreads, noThreads),
             network,
             (end, millis) -> advance(millis));
+    runtime.workWatcher().close();
     RunningAgent agent =
         (RunningAgent)
             RunningAgent.start(

@@ -107,10 +107,14 @@ public final class GroupWork implements AutoCloseable {
     for (WatchedWork work : running) {
       boolean unused = sample(work, nowNanos, helped, threads, findings);
     }
-    helpers
-        .values()
-        .removeIf(work -> !sample(work, nowNanos, false, threads, findings) && isOver(work));
-    findings.sort(Comparator.comparing(Finding::reason).thenComparing(Finding::kind));
+    if (!helpers.isEmpty()) {
+      helpers
+          .values()
+          .removeIf(work -> !sample(work, nowNanos, false, threads, findings) && isOver(work));
+    }
+    if (findings.size() > 1) {
+      findings.sort(Comparator.comparing(Finding::reason).thenComparing(Finding::kind));
+    }
     listener.onSample(nowNanos, findings);
   }
 
