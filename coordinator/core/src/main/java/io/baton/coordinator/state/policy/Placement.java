@@ -14,6 +14,7 @@ import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * pass a lease back and forth, and a healthy but busy member would never get it.
  */
 public final class Placement {
+  /** The number of failures that the status reports as a crash loop. */
+  private static final int CRASH_LOOP_FAILURES = 4;
+
   private final GroupRules rules;
   private final int maxListed;
 
@@ -194,6 +198,7 @@ public final class Placement {
       all = excludeUnlessAll(all, takeover()::hasObstacle);
       all = excludeUnlessAll(all, m -> tried.contains(m.id()));
       all = excludeUnlessAll(all, rules.members().onFailedHost(free));
+      all = withoutCrashLoops(all);
     }
     List<Member> remaining =
         handover == null || hasBestCopyAfterCrash(all, handover)
@@ -202,6 +207,20 @@ public final class Placement {
     return rules.members().clusterHas(Feature.PLACEMENT_BY_FAILURES)
         ? excludeUnlessAll(remaining, Member::startFailed)
         : remaining;
+  }
+
+  /**
+   * Removes the candidates that have failed much more often than another. A preferred member that
+   * crashes after every start would otherwise get the slot back for ever.
+   */
+  private List<Member> withoutCrashLoops(List<Member> all) {
+    if (!rules.members().clusterHas(Feature.CRASH_LOOPS_YIELD)) {
+      return all;
+    }
+    Map<String, Integer> counts = rules.group().info().operating().failures();
+    int fewest = all.stream().mapToInt(m -> counts.getOrDefault(m.id(), 0)).min().orElse(0);
+    return excludeUnlessAll(
+        all, m -> counts.getOrDefault(m.id(), 0) - fewest >= CRASH_LOOP_FAILURES);
   }
 
   /**

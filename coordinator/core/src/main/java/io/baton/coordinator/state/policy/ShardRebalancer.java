@@ -234,7 +234,8 @@ public final class ShardRebalancer {
           lease != null
               && !lease.isLeaving()
               && (moves > 0
-                  || (moves + rules.releasingLeases().size() > 0 && releases.isUrgent(lease)));
+                  || ((moves + rules.releasingLeases().size() > 0 || releases.hangs(lease))
+                      && releases.isUrgent(lease)));
       if (lease != null
           && mayMove
           && isOwn(slot)

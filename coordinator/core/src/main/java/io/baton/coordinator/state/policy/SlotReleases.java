@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Decides which slots of a sharded group may be taken from their holders, and for what cause. A
  * slot moves either to even out the distribution, or because its holder must give up all of its
  * slots. Holders give up all of their slots only as long as {@code min-active} other members
- * remain.
+ * remain. A holder whose work hangs serves none, so no limit applies to it.
  */
 final class SlotReleases {
   private final GroupRules rules;
@@ -58,6 +58,11 @@ final class SlotReleases {
         && holder.readiness() == MemberReadiness.UNHEALTHY
         && rules.mayMoveUnhealthy(lease)
         && !(isTakenByDrain(holder, lease) && releasingSessions.contains(holder.session()));
+  }
+
+  /** Returns whether the lease's holder does no work, so that its loss costs nothing. */
+  boolean hangs(Lease lease) {
+    return rules.members().takeover().hangs(holder(lease));
   }
 
   /**
@@ -202,6 +207,7 @@ final class SlotReleases {
     Set<Long> givingUp = sessionsWith(Lease::isLeaving);
     Set<Long> movable = sessionsWith(lease -> !lease.isPinned() && !isStranded(lease));
     List<GroupRules> zones = rules.forEachZone();
+    List<String> hung = new ArrayList<>();
     List<String> drained = new ArrayList<>();
     List<String> begun = new ArrayList<>();
     List<String> others = new ArrayList<>();
@@ -209,6 +215,14 @@ final class SlotReleases {
     int spare = -rules.spec().minActive();
     for (Member member : rules.group().members().values()) {
       Lease lease = oldestKeptLeases.get(member.session());
+      if (lease != null
+          && hangs(lease)
+          && hasCandidate
+          && !isStranded(lease)
+          && rules.mayMoveUnhealthy(lease)) {
+        hung.add(member.id());
+        continue;
+      }
       spare +=
           lease != null || zones.stream().anyMatch(zone -> zone.members().isCandidate(member))
               ? 1
@@ -228,10 +242,12 @@ final class SlotReleases {
         (hasBegun ? begun : others).add(member.id());
       }
     }
-    return Stream.of(drained.stream().limit(1), begun.stream(), others.stream())
-        .flatMap(ids -> ids)
-        .limit(Math.max(0, spare))
-        .collect(Collectors.toSet());
+    Stream<String> limited =
+        Stream.of(drained.stream().limit(1), begun.stream(), others.stream())
+            .flatMap(ids -> ids)
+            .limit(Math.max(0, spare));
+    // One at a time, because each failover affects the flap budget.
+    return Stream.concat(hung.stream().limit(1), limited).collect(Collectors.toSet());
   }
 
   /** A lease that only an operator can move must not hold up the members of other zones. */

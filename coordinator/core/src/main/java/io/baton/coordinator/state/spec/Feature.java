@@ -130,6 +130,8 @@ public enum Feature {
   CONFIRMED_RESTARTS(
       6,
       "A start after a failure of the work must be confirmed, so a crash loop is reported as down."),
+  CRASH_LOOPS_YIELD(
+      6, "A member that keeps failing gives way to a standby, whatever its priority."),
   HUNG_MEMBERS(
       6,
       "A member whose work hangs is no last resort, and no handover waits for it. The retained"
