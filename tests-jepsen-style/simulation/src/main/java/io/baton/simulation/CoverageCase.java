@@ -16,6 +16,7 @@ import io.baton.simulation.invariant.EpochNeverDecreases;
 import io.baton.simulation.invariant.FailoversEndInTime;
 import io.baton.simulation.invariant.FenceHolds;
 import io.baton.simulation.invariant.ForcedStopIsNeverClean;
+import io.baton.simulation.invariant.GroupsKeepWorking;
 import io.baton.simulation.invariant.HandoversWaitForTheHolder;
 import io.baton.simulation.invariant.HealthyHoldersKeepRoles;
 import io.baton.simulation.invariant.HealthyMembersKeepLeases;
@@ -43,6 +44,7 @@ import io.baton.simulation.invariant.ReplacedDisksNeverCount;
 import io.baton.simulation.invariant.ReplicasAgree;
 import io.baton.simulation.invariant.RestoredClustersWait;
 import io.baton.simulation.invariant.RevisionHasNoGaps;
+import io.baton.simulation.invariant.StatusShowsOutages;
 import io.baton.simulation.invariant.StoppedEpochIsNeverRevived;
 import io.baton.simulation.invariant.StoppingWorkIsCovered;
 import io.baton.simulation.invariant.StoppingWorkIsNotInterrupted;
@@ -144,6 +146,7 @@ public enum CoverageCase {
   GRANTED_BY_NEW_LEADER(EpochNeverDecreases.class, "first grant in a new term"),
 
   STALE_WRITE_REFUSED(FenceHolds.class, "stale write rejected"),
+  WOKEN_WRITE_REFUSED(FenceHolds.class, "write of work that had hung rejected"),
   LATE_WRITE_ACCEPTED(FenceHolds.class, "late write accepted before any successor had written"),
   WORKED_ON(FenceHolds.class, "write past the deadline, as the group's policy allows"),
   OVERLAP(FenceHolds.class, "two members active at once while guarantee 1 does not apply"),
@@ -333,6 +336,15 @@ public enum CoverageCase {
   ELECTED_AMONG_FIVE(FailoversEndInTime.class, "leader elected among five coordinators"),
   STOPPED_FOR_OTHER_ROLE(
       HealthyHoldersKeepRoles.class, "holder stopped because it could not report a failure"),
+
+  FAILED_LATE(GroupsKeepWorking.class, "work hung or failed after its start had settled"),
+  MEMBER_HUNG(GroupsKeepWorking.class, "member reported that it hangs"),
+  SLOT_HUNG(GroupsKeepWorking.class, "hang cost only its slot"),
+  STANDBY_WAITED(GroupsKeepWorking.class, "slot idle beside a member that could work"),
+  OUTAGE_SHOWN(StatusShowsOutages.class, "status of a group in which nobody works"),
+
+  RETURNED_LATE(PolicyIsRespected.class, "slot returned to its drained holder during a probation"),
+  PROBATION_PASSED(PolicyIsRespected.class, "successor passed its probation"),
 
   CRASH_REPORTED(OnlyTheDeadAreReported.class, "lease ended by a crash report"),
   REPORTED_AFTER_RESTART(

@@ -97,7 +97,13 @@ public enum Feature {
   BLOCKED_PORTS(FeatureLevel.FIRST, FeatureLevel.SIXTH),
 
   /** There are five coordinators instead of three, except with {@link #DISK_LOSS}. */
-  FIVE_COORDINATORS(FeatureLevel.FIRST, FeatureLevel.SIXTH);
+  FIVE_COORDINATORS(FeatureLevel.FIRST, FeatureLevel.SIXTH),
+
+  /**
+   * In groups without replication, the work of some members hangs or fails long after every start.
+   * The other faults last only a third of the usual time, and these flaws outlast them.
+   */
+  FAILING_WORK(FeatureLevel.SIXTH);
 
   private final int level;
   private final int drawnFrom;

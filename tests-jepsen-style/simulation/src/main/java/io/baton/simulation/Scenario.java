@@ -254,7 +254,8 @@ public record Scenario(
         || has(Feature.HANDOVERS)
         || has(Feature.REPLICATION)
         || has(Feature.ZONES)
-        || has(Feature.RESTORES);
+        || has(Feature.RESTORES)
+        || has(Feature.FAILING_WORK);
   }
 
   /** Returns the number of groups: the main groups of the setup, and possibly an extra one. */

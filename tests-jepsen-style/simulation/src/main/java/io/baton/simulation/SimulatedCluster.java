@@ -10,6 +10,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.Slot;
+import io.baton.simulation.fault.FailingWork;
 import io.baton.simulation.fault.FaultInjector;
 import io.baton.simulation.fault.FaultSchedule;
 import io.baton.simulation.fault.RollingUpgrades;
@@ -87,6 +88,7 @@ public final class SimulatedCluster {
   private final SubscribersSeeTrueViews views = new SubscribersSeeTrueViews(this);
   private final DiskLosses diskLosses;
   private final FaultInjector faults;
+  private final FailingWork failingWork;
   private final SimHistory history = new SimHistory(SeededHistory.events());
   private final SimOperator operator;
   private final SimAdministrator administrator;
@@ -128,6 +130,7 @@ public final class SimulatedCluster {
     this.diskLosses = new DiskLosses(this);
     this.faults =
         new FaultInjector(this, scenario.hasAgentFaults() && !scenario.isOtherwiseHealthy());
+    this.failingWork = new FailingWork(this);
     this.operator = new SimOperator(this, scenario);
     this.administrator = new SimAdministrator(this);
     this.observer = new SimulationObserver(this, !scenario.hasAgentFaults());
@@ -255,8 +258,15 @@ public final class SimulatedCluster {
     }
     begin(schedule);
     scheduler.runUntil(schedule.endMillis() * SimScheduler.MILLI);
+    if (has(Feature.FAILING_WORK)) {
+      stopFaults();
+      long calmUntil = (1 + FailingWork.CALM_FACTOR) * scheduler.now();
+      failingWork.beginCalm(calmUntil);
+      scheduler.runUntil(calmUntil);
+    }
+    long millis = scheduler.now() / SimScheduler.MILLI;
     settle();
-    return schedule.endMillis();
+    return millis;
   }
 
   private void runSingleFault(SingleFault single, FaultSchedule schedule) {
@@ -294,6 +304,9 @@ public final class SimulatedCluster {
     if (has(Feature.RESTORES)) {
       restores.begin();
     }
+    if (has(Feature.FAILING_WORK)) {
+      failingWork.begin();
+    }
     agents.stream().filter(a -> !isTwin(a)).forEach(SimAgent::start);
     groups.forEach(group -> new SimSubscriber(this, views, group).begin());
     faults.scheduleAll(schedule);
@@ -301,11 +314,15 @@ public final class SimulatedCluster {
     schedulePeriodicCheck();
   }
 
-  /** Ends all faults, and checks that the cluster recovers. */
-  private void settle() {
+  private void stopFaults() {
     upgrades.stop();
     faults.stop();
     settling = true;
+  }
+
+  /** Ends all faults, and checks that the cluster recovers. */
+  private void settle() {
+    stopFaults();
     jobs.runWithoutFaults();
     long end = scheduler.now();
     scheduler.runUntil(end + SETTLE_NANOS - CATCH_UP_NANOS);
@@ -385,6 +402,10 @@ public final class SimulatedCluster {
 
   public FaultInjector faults() {
     return faults;
+  }
+
+  public FailingWork failingWork() {
+    return failingWork;
   }
 
   public SimOperator operator() {

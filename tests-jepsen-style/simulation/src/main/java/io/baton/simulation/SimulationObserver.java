@@ -27,6 +27,7 @@ import io.baton.simulation.invariant.CommandsTakeEffectOnce;
 import io.baton.simulation.invariant.EpochNeverDecreases;
 import io.baton.simulation.invariant.FailoversEndInTime;
 import io.baton.simulation.invariant.FenceHolds;
+import io.baton.simulation.invariant.GroupsKeepWorking;
 import io.baton.simulation.invariant.HealthyHoldersKeepRoles;
 import io.baton.simulation.invariant.HealthyMembersKeepLeases;
 import io.baton.simulation.invariant.Invariant;
@@ -38,6 +39,7 @@ import io.baton.simulation.invariant.OnlyLaterKeepalivesConfirm;
 import io.baton.simulation.invariant.PeersKeepPromises;
 import io.baton.simulation.invariant.PlannedMovesKeepServing;
 import io.baton.simulation.invariant.RestoredClustersWait;
+import io.baton.simulation.invariant.StatusShowsOutages;
 import io.baton.simulation.invariant.ValidLeaseIsCovered;
 import io.baton.simulation.invariant.VotersKeepPromises;
 import io.baton.simulation.node.SimAgent;
@@ -50,6 +52,7 @@ import io.baton.simulation.tracking.HealthTracker;
 import io.baton.simulation.tracking.LeaseHistory;
 import io.baton.simulation.tracking.OperatorCommands;
 import io.baton.simulation.tracking.PolicyTracker;
+import io.baton.simulation.tracking.Probations;
 import io.baton.simulation.tracking.ReleaseTracker;
 import io.baton.simulation.tracking.ReplicaReports;
 import io.baton.simulation.tracking.Roster;
@@ -71,6 +74,8 @@ public final class SimulationObserver {
    * 10). It includes a margin for sessions that have just ended.
    */
   private static final int MASS_EXPIRY_MIN_SESSIONS = 4;
+
+  private static final long WORK_CHECK_NANOS = 5 * SimulatedCluster.CHECK_INTERVAL_NANOS;
 
   private final SimulatedCluster cluster;
   private final OneHolderPerSlot oneHolder = new OneHolderPerSlot();
@@ -95,7 +100,10 @@ public final class SimulationObserver {
   private final ReleaseTracker releases;
   private final OperatorCommands operatorCommands = new OperatorCommands();
   private final Roster roster;
+  private final Probations probations;
   private final PlannedMovesKeepServing moves;
+  private final GroupsKeepWorking working;
+  private final StatusShowsOutages status;
   private final CausesAreTrue causes;
   private final ReplicaReports replicaReports;
   private final PeersKeepPromises peers = new PeersKeepPromises();
@@ -109,7 +117,10 @@ public final class SimulationObserver {
   SimulationObserver(SimulatedCluster cluster, boolean agentsHealthy) {
     this.cluster = cluster;
     this.roster = new Roster(cluster, operatorCommands);
-    this.moves = new PlannedMovesKeepServing(cluster, roster);
+    this.probations = new Probations(cluster, roster);
+    this.moves = new PlannedMovesKeepServing(cluster, roster, probations);
+    this.working = new GroupsKeepWorking(cluster, roster, probations);
+    this.status = new StatusShowsOutages(cluster);
     this.causes = new CausesAreTrue(cluster, operatorCommands, roster);
     this.replicaReports = new ReplicaReports(roster);
     this.votes = new VotersKeepPromises(cluster);
@@ -152,6 +163,8 @@ public final class SimulationObserver {
         uptime,
         failovers,
         moves,
+        working,
+        status,
         expiries,
         causes);
   }
@@ -170,6 +183,14 @@ public final class SimulationObserver {
 
   public PlannedMovesKeepServing moves() {
     return moves;
+  }
+
+  public Probations probations() {
+    return probations;
+  }
+
+  public GroupsKeepWorking working() {
+    return working;
   }
 
   public Roster roster() {
@@ -192,6 +213,17 @@ public final class SimulationObserver {
   void updatePeriodically() {
     health.update();
     failovers.checkPeriodically();
+    SimCoordinator leader = health.leader();
+    if (leader == null) {
+      probations.onLeaderless();
+      return;
+    }
+    probations.update();
+    if (cluster.failingWork().isOnlyTrouble()
+        && cluster.scheduler().now() % WORK_CHECK_NANOS == 0) {
+      working.check(leader.state());
+      status.check(leader);
+    }
   }
 
   // ------------------------------------------------------------------ the replicated log
@@ -204,6 +236,7 @@ public final class SimulationObserver {
     causes.onRestored();
     failovers.onRestored();
     moves.onRestored();
+    probations.onRestored();
     policy.onRestored(restored, cluster);
     releases.onRestored(restored);
   }
@@ -218,6 +251,7 @@ public final class SimulationObserver {
     transferringLeader = null;
     health.onLeaderReady(leader);
     failovers.onLeaderReady();
+    probations.onLeaderless();
     newLeader = true;
   }
 
@@ -346,7 +380,9 @@ public final class SimulationObserver {
     healthyMembers.onEvent(event, cluster.scheduler().now());
     policy.onEvent(event, by.state(), cluster);
     causes.onEvent(event, releases.held(event.epoch()));
+    probations.onEvent(event, by.state());
     moves.onEvent(event, by.state());
+    working.onEvent(event, roster.spec(event.group()));
     if (event.revision() == by.state().revision()) {
       moves.check(by.state());
     }
@@ -532,16 +568,21 @@ public final class SimulationObserver {
     }
   }
 
-  /** Handles a write that arrives at the fenced resource of the writer's slot. */
-  public void onWrite(
+  /**
+   * Handles a write that arrives at the fenced resource of the writer's slot, and returns whether
+   * it is accepted.
+   */
+  public boolean onWrite(
       SimAgent by, SimProcess writer, LeaseLifecycle lifecycle, boolean stillValid) {
     SimSlot name = SimSlot.of(lifecycle);
     SimRegister register = registers.computeIfAbsent(name, n -> new SimRegister());
-    if (register.write(lifecycle.epoch())) {
+    boolean accepted = register.write(lifecycle.epoch());
+    if (accepted) {
       fence.onWriteAccepted(name, lifecycle.epoch(), by, writer);
       cluster.recordCase(CoverageCase.LATE_WRITE_ACCEPTED, !stillValid);
     } else {
       cluster.recordCase(CoverageCase.STALE_WRITE_REFUSED);
     }
+    return accepted;
   }
 }

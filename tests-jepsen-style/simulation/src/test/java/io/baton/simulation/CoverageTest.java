@@ -45,6 +45,7 @@ final class CoverageTest {
           new Seeds(Scenario.ZONES, 4),
           new Seeds(Scenario.REPLICATED_ZONES, 4),
           new Seeds(Scenario.mixed(Set.of(Feature.BROKEN_MEMBERS)), 8),
+          new Seeds(Scenario.mixed(Set.of(Feature.FAILING_WORK, Feature.BAD_SLOTS)), 4),
           new Seeds(Scenario.mixed(Set.of(Feature.SEVERAL_GROUPS)), 4),
           new Seeds(Scenario.mixed(Set.of(Feature.REPLICATION, Feature.RESTORES)), 2),
           new Seeds(Scenario.mixed(Set.of(Feature.RESTORES, Feature.OLD_AGENTS)), 2));
@@ -100,8 +101,9 @@ final class CoverageTest {
     for (long seed = 1; seed <= lastSeed && !isComplete(); seed++) {
       for (Seeds each : SEEDS) {
         if (seed <= each.last()) {
-          // These seeds reach every case with the releases up to level 5.
-          Scenario pinned = each.scenario().withLevel(Math.min(each.scenario().level(), 5));
+          // These seeds reach every case with the releases up to level 5, or that of the feature.
+          int level = each.scenario().has(Feature.FAILING_WORK) ? 6 : 5;
+          Scenario pinned = each.scenario().withLevel(Math.min(each.scenario().level(), level));
           COVERAGE.add(Simulation.run(pinned, seed, SimulationTrace.OFF).coverage());
         }
       }

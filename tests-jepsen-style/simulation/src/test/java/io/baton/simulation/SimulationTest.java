@@ -77,6 +77,7 @@ final class SimulationTest {
           case GRAY_FAILURES -> CoverageCase.EXTENDED;
           case BLOCKED_PORTS -> Fault.Kind.BLOCK_PORT;
           case FIVE_COORDINATORS -> CoverageCase.ELECTED_AMONG_FIVE;
+          case FAILING_WORK -> CoverageCase.FAILED_LATE;
         };
     return run.count(feature) > 0 && run.count(evidence) > 0;
   }

@@ -93,6 +93,7 @@ public record FaultMix(List<Kind> kinds) {
       case BUSY_COORDINATORS -> of(Collections.nCopies(5, Kind.OVERLOAD));
       case GRAY_FAILURES -> of(GRAY, GRAY);
       case BROKEN_MEMBERS -> of(List.of(Kind.SWITCHOVER, Kind.SWITCHOVER));
+      case FAILING_WORK -> of(List.of(Kind.SWITCHOVER, Kind.DRAIN, Kind.DRAIN, Kind.HOLD_STILL));
       case BAD_SLOTS -> of(List.of(Kind.DEPLOY));
       case SEVERAL_GROUPS -> of(Collections.nCopies(4, Kind.LEAVE));
       case BLOCKED_PORTS ->

@@ -1,5 +1,6 @@
 package io.baton.simulation.fault;
 
+import io.baton.simulation.Feature;
 import io.baton.simulation.Scenario;
 import io.baton.simulation.single.SingleFault;
 import java.math.BigDecimal;
@@ -55,11 +56,13 @@ public record FaultSchedule(List<TimedFault> faults) {
     List<TimedFault> generated = new ArrayList<>();
     double mean = scenario.setup().meanFaultMillis();
     boolean oneAtATime = !scenario.hasAgentFaults();
+    long until =
+        scenario.has(Feature.FAILING_WORK) ? millis / (1 + FailingWork.CALM_FACTOR) : millis;
     double at = 0;
     while (true) {
       boolean overlapping = !generated.isEmpty() && !oneAtATime && random.nextInt(6) == 0;
       at += overlapping ? random.nextInt(1_500) : 0.4 * mean + 1.6 * mean * random.nextDouble();
-      if (at >= millis) {
+      if (at >= until) {
         return new FaultSchedule(generated);
       }
       Fault.Kind kind = kinds.get(random.nextInt(kinds.size()));

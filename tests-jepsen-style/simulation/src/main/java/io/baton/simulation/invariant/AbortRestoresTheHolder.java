@@ -7,6 +7,7 @@ import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.SimSlot;
 import io.baton.simulation.tracking.LeaseHistory;
 import io.baton.simulation.tracking.LeaseMoveClassifier;
+import io.baton.simulation.tracking.Roster;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,7 @@ public final class AbortRestoresTheHolder extends Invariant {
     String member = event.group() + "/" + event.member();
     switch (event.type()) {
       case MEMBER_JOINED, READINESS_CHANGED -> {
-        if ("SYNCING".equals(event.details().get("readiness"))) {
+        if ("SYNCING".equals(event.details().get("readiness")) || Roster.reportsHang(event)) {
           ineligible.add(member);
         } else {
           ineligible.remove(member);

@@ -217,7 +217,7 @@ public final class CausesAreTrue extends Invariant {
       case DRAINED -> roster.isDrained(group, event.member());
       case UNHEALTHY -> roster.is(MemberReadiness.UNHEALTHY, group, event.member());
       case FAILBACK -> spec.failover().failback() == FailoverPolicy.Failback.PREFERRED;
-      case ROLLOUT -> cluster.has(Feature.BROKEN_MEMBERS);
+      case ROLLOUT -> cluster.has(Feature.BROKEN_MEMBERS) || cluster.has(Feature.FAILING_WORK);
       case ROLE_UNUSED -> !roster.wantsRole(group, event.member());
       case REBALANCED -> spec.mode() == GroupMode.SHARDED;
       case SPEC_CHANGED ->

@@ -8,7 +8,9 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference.MemberPreference;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.node.SimSlot;
 import io.baton.simulation.tracking.LeaseMoveClassifier;
+import io.baton.simulation.tracking.Roster;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -35,6 +37,7 @@ public final class EnoughStayActive extends Invariant {
   private static final class GroupState {
     final Map<String, MemberState> members = new HashMap<>();
     final Set<String> drained = new HashSet<>();
+    final Set<String> hung = new HashSet<>();
     final Map<Integer, LeaseState> leases = new HashMap<>();
   }
 
@@ -47,6 +50,11 @@ public final class EnoughStayActive extends Invariant {
   public void onEvent(HistoryEvent event, GroupSpec spec, String host, SimulatedCluster cluster) {
     GroupState group = groups.computeIfAbsent(event.group(), name -> new GroupState());
     String member = event.member();
+    if (Roster.reportsHang(event)) {
+      group.hung.add(member);
+    } else if (!readiness(event).isEmpty()) {
+      group.hung.remove(member);
+    }
     switch (event.type()) {
       case MEMBER_JOINED ->
           group.members.put(
@@ -69,8 +77,6 @@ public final class EnoughStayActive extends Invariant {
         if (lease != null
             && LeaseMoveClassifier.startsMove(event)
             && !cluster.observer().moves().rejectsSuccessor(event)
-            && !(event.cause() == ChangeCause.UNHEALTHY
-                && cluster.observer().moves().hasLastResort(event))
             && isOptionalMove(event.cause(), isUnwanted(spec, event.member()))) {
           checkMove(event, group, spec, lease, cluster);
         }
@@ -115,17 +121,21 @@ public final class EnoughStayActive extends Invariant {
       LeaseState taken,
       SimulatedCluster cluster) {
     int minActive = spec.minActive();
+    int returning = mayReturn(event, group, spec, cluster) ? 1 : 0;
     if (spec.mode() == GroupMode.SHARDED) {
       int others = countOtherSharers(group, spec, taken);
       cluster.recordCase(CoverageCase.TAKEN_FROM_FEW, others == minActive);
-      if (others < minActive) {
+      // The slot of a hung holder is not served, and one that returns keeps being served.
+      if (others < minActive && returning == 0 && !group.hung.contains(event.member())) {
         reportTooFew(event, others + " other members share the slots", minActive);
       }
       return;
     }
     int actives = (int) group.leases.values().stream().filter(EnoughStayActive::isActive).count();
     int candidates =
-        (int) group.members.values().stream().filter(m -> isCandidate(group, spec, m)).count();
+        returning
+            + (int)
+                group.members.values().stream().filter(m -> isCandidate(group, spec, m)).count();
     boolean slotRemains = spec.mode() != GroupMode.ALL_ACTIVE && event.slot() < spec.slots();
     int free = slotRemains ? spec.slots() - group.leases.size() : 0;
     int remaining = actives - (isActive(taken) ? 1 : 0);
@@ -144,6 +154,20 @@ public final class EnoughStayActive extends Invariant {
           eventually + " members remain active after " + candidates + " candidates take over",
           minActive);
     }
+  }
+
+  /** Returns whether a drained former holder can replace an unhealthy successor on probation. */
+  private boolean mayReturn(
+      HistoryEvent event, GroupState group, GroupSpec spec, SimulatedCluster cluster) {
+    String id =
+        cluster.observer().probations().formerHolder(new SimSlot(event.group(), event.slot()));
+    MemberState former = id == null ? null : group.members.get(id);
+    return event.cause() == ChangeCause.UNHEALTHY
+        && former != null
+        && former.readiness().equals("READY")
+        && !isUnwanted(spec, former.member())
+        && !isEligible(group, spec, former)
+        && !keepsLease(group, former);
   }
 
   private void reportTooFew(HistoryEvent event, String remaining, int minActive) {

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Checks, from the history, that with manual cross-zone failover a slot leaves the zone of its last
  * holder only by a failover or switchover to that member, a failover without a target, or a drain
  * of the zone. The first grant must be in the most preferred zone. In any group, a member of a
- * drained zone gets no lease, except when it regains its slot after an aborted handover. The return
- * after a failed handover belongs to the operator's command.
+ * drained zone gets no lease, except when it regains its slot after an aborted handover, or from a
+ * successor on probation. The return after a failed handover belongs to the operator's command.
  */
 public final class OnlyOperatorsCrossZones extends Invariant {
   private final Set<String> drainedZones = new HashSet<>();
@@ -94,7 +94,7 @@ public final class OnlyOperatorsCrossZones extends Invariant {
     boolean regained =
         event.cause() == ChangeCause.HANDOVER_ABORTED
             && member.equals(event.details().get("previous"));
-    if (drainedZones.contains(to) && !regained && !cluster.observer().moves().isLastResort(event)) {
+    if (drainedZones.contains(to) && !regained && !cluster.observer().probations().allows(event)) {
       recordViolation(slot + " was granted to " + member + " in the drained zone " + to);
     }
     GroupSpec spec = manualGroups.get(event.group());

@@ -14,6 +14,7 @@ import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.SimSlot;
 import io.baton.simulation.tracking.LeaseMoveClassifier;
+import io.baton.simulation.tracking.Probations;
 import io.baton.simulation.tracking.Roster;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,13 +32,10 @@ import org.jspecify.annotations.Nullable;
  * from feature level 5, to groups without replication.
  */
 public final class PlannedMovesKeepServing extends Invariant {
-  /** The manual's limit on the successors of one move. */
-  private static final int MAX_ATTEMPTS = 8;
-
   private final SimulatedCluster cluster;
   private final Roster roster;
+  private final Probations probations;
   private final Map<SimSlot, Move> open = new HashMap<>();
-  private final Map<SimSlot, Move> onProbation = new HashMap<>();
   private final Set<SimSlot> held = new HashSet<>();
   private final Map<Long, ChangeCause> revocations = new HashMap<>();
   private final Set<Long> startedEpochs = new HashSet<>();
@@ -51,9 +49,10 @@ public final class PlannedMovesKeepServing extends Invariant {
     }
   }
 
-  public PlannedMovesKeepServing(SimulatedCluster cluster, Roster roster) {
+  public PlannedMovesKeepServing(SimulatedCluster cluster, Roster roster, Probations probations) {
     this.cluster = cluster;
     this.roster = roster;
+    this.probations = probations;
   }
 
   /** Records that the program under this lease fails at its start, or soon after. */
@@ -79,20 +78,6 @@ public final class PlannedMovesKeepServing extends Invariant {
     return move != null && move.from.equals(grant.member()) && isPresent(grant.group(), move);
   }
 
-  /**
-   * Returns whether the former holder is still there to take the slot back after a late failure.
-   */
-  boolean hasLastResort(HistoryEvent event) {
-    Move move = onProbation.get(slotOf(event));
-    return move != null && isPresent(event.group(), move);
-  }
-
-  /** Returns whether the grant is such a return, which overrides only a drain. */
-  boolean isLastResort(HistoryEvent grant) {
-    Move move = onProbation.get(slotOf(grant));
-    return move != null && move.from.equals(grant.member()) && hasLastResort(grant);
-  }
-
   /** Checks a history event, given the state after its round. Call it after the queries above. */
   public void onEvent(HistoryEvent event, ClusterState state) {
     switch (event.type()) {
@@ -100,10 +85,7 @@ public final class PlannedMovesKeepServing extends Invariant {
       case LEASE_STARTED, LEASE_CONFIRMED -> {
         startedEpochs.add(event.epoch());
         if (!event.details().containsKey("unconfirmed") && !brokenEpochs.contains(event.epoch())) {
-          Move completed = open.remove(slotOf(event));
-          if (completed != null && state.cluster().featureLevel() >= FeatureLevel.SIXTH) {
-            onProbation.put(slotOf(event), completed);
-          }
+          open.remove(slotOf(event));
         }
       }
       case LEASE_REVOKED -> revocations.put(event.epoch(), Objects.requireNonNull(event.cause()));
@@ -120,7 +102,6 @@ public final class PlannedMovesKeepServing extends Invariant {
 
   public void onRestored() {
     open.clear();
-    onProbation.clear();
     held.clear();
   }
 
@@ -141,10 +122,12 @@ public final class PlannedMovesKeepServing extends Invariant {
         || cluster.isReplicated(event.group())
         || state.cluster().featureLevel() < FeatureLevel.FIFTH) {
       open.remove(slot);
+      probations.forget(slot);
     } else if (served && cause != null && LeaseMoveClassifier.isPlanned(cause)) {
       boolean owed = spec.minActive() > 0 && isVacant(event.group());
       long session = roster.session(event.group(), event.member());
       open.put(slot, new Move(event.member(), session, cause, owed, new ArrayList<>()));
+      probations.onMoveBegan(slot, event.member(), session);
     } else {
       open.computeIfPresent(
           slot, (same, move) -> mayStayFree(move, event, cause) ? move.excused() : move);
@@ -177,7 +160,8 @@ public final class PlannedMovesKeepServing extends Invariant {
       boolean repeats =
           roster.spec(event.group()).mode() != GroupMode.SHARDED
               && move.tried.contains(event.member());
-      if ((repeats || move.tried.size() >= MAX_ATTEMPTS) && couldServe(event.group(), move)) {
+      if ((repeats || move.tried.size() >= Probations.MAX_ATTEMPTS)
+          && couldServe(event.group(), move)) {
         recordViolation(
             "%s went to %s instead of returning: %s".formatted(slot, event.member(), move));
       }

@@ -20,7 +20,7 @@ import java.util.Set;
  *
  * <ul>
  *   <li>A drained member gets no lease, except when it regains its slot after an aborted or failed
- *       handover.
+ *       handover, or from a successor on probation when no other candidate is left to try.
  *   <li>While a group is paused, flapping (it has had too many failovers within its flap window) or
  *       waiting for an operator, no member gets a slot that another member lost, unless an operator
  *       approves it.
@@ -103,9 +103,12 @@ public final class PolicyIsRespected extends Invariant {
         event.cause() == ChangeCause.HANDOVER_ABORTED && to.equals(event.details().get("previous"));
     if (!regained
         && !cluster.observer().moves().isReturn(event)
-        && !cluster.observer().moves().isLastResort(event)
         && (drained.contains(slot.group() + "/" + to) || drainedHosts.contains(host))) {
-      recordViolation(slot + " was granted to " + to + ", which is drained");
+      if (cluster.observer().probations().allows(event)) {
+        cluster.recordCase(CoverageCase.RETURNED_LATE);
+      } else {
+        recordViolation(slot + " was granted to " + to + ", which is drained");
+      }
     }
     boolean holdsAnother =
         holders.entrySet().stream()

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * each member of a sharded group is less than one slot away from its weighted share. Members with a
  * negative priority hold no slots, except for as many members as {@code min_active} requires. Those
  * keep their slots, and the remaining slots are shared. With manual cross-zone failover, each
- * zone's slots are shared among that zone's members.
+ * zone's slots are shared among that zone's members. A member to which a move has failed gets its
+ * share only after its probation.
  */
 public final class SharesAreFair {
   private SharesAreFair() {}
@@ -37,7 +38,8 @@ public final class SharesAreFair {
         spec.mode() == GroupMode.SHARDED
             && spec.failover().kind() == FailoverPolicy.Kind.AUTOMATIC
             && preference.maxLag() == Preference.ANY_LAG
-            && group.membersWithRolloutId().isEmpty();
+            && group.membersWithRolloutId().isEmpty()
+            && group.members().values().stream().allMatch(member -> member.failedMoves() == 0);
     if (!guaranteed) {
       return null;
     }

@@ -59,7 +59,10 @@ public final class HandoverOperator {
     for (Lease lease : group.leases().toList()) {
       if (lease.pendingRelease() != null && !cluster.isSettling() && random.nextInt(6) == 0) {
         sendCommand(lease, random.nextBoolean());
-      } else if (lease.isPinned() && !lease.isLeaving() && cluster.isSettling()) {
+      } else if (lease.isPinned()
+          && !lease.isLeaving()
+          && cluster.isSettling()
+          && !cluster.failingWork().isCalm()) {
         cluster.operator().drainAndUndrain(lease.group(), lease.member());
       }
     }

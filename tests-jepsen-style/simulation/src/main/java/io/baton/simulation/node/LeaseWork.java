@@ -4,12 +4,21 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 
 /**
  * Records what a simulated service actually does under one lease, regardless of what its agent
- * reports. Only {@link SimWork} modifies it.
+ * reports. Only this package modifies it.
  */
 public final class LeaseWork {
   public final LeaseLifecycle lifecycle;
   boolean taskRunning;
   public boolean onPassiveBegan;
+
+  /** The true time since which the work runs; {@code Long.MAX_VALUE} if that is not known. */
+  long runningSince = Long.MAX_VALUE;
+
+  /** Whether the task hangs, so that it neither works nor returns. */
+  boolean hung;
+
+  /** Whether the agent has failed this slot alone, so that no other waits for its task. */
+  boolean isolated;
 
   /** Whether a task or onPassive was interrupted, failed, or stopped the service by force. */
   public boolean cutShort;

@@ -124,7 +124,9 @@ final class SimEffects implements CoreEffects {
   public void runOnPassive(List<LeaseLifecycle> lifecycles, Cause cause) {
     agent.threads().acquire();
     lifecycles.forEach(lifecycle -> cluster.observer().onEnded(agent, lifecycle, cause));
-    of(lifecycles.get(0)).callbacks().begin(lifecycles, CallbackType.ON_PASSIVE);
+    SimMembership membership = of(lifecycles.get(0));
+    membership.failures().beforeStop(lifecycles.get(0));
+    membership.callbacks().begin(lifecycles, CallbackType.ON_PASSIVE);
   }
 
   @Override
@@ -150,6 +152,16 @@ final class SimEffects implements CoreEffects {
   @Override
   public boolean hasTasksInFlight(LeaseLifecycle lifecycle) {
     return of(lifecycle).work().hasTask(lifecycle);
+  }
+
+  @Override
+  public boolean isSlotTaskRunning(LeaseLifecycle lifecycle) {
+    return of(lifecycle).work().stopsAlone(lifecycle);
+  }
+
+  @Override
+  public @Nullable String hangingPredecessor(LeaseLifecycle lifecycle) {
+    return of(lifecycle).hangs().obstacleTo(lifecycle.slot());
   }
 
   @Override

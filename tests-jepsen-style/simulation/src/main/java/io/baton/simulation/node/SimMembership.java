@@ -14,6 +14,7 @@ import io.baton.agent.internal.protocol.replica.ReplicaUpdate;
 import io.baton.agent.internal.protocol.replica.ReplicationView;
 import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
 import io.baton.simulation.CoverageCase;
+import io.baton.simulation.Feature;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.platform.DriftingClock;
 import io.baton.simulation.platform.SimProcess;
@@ -42,6 +43,8 @@ public final class SimMembership {
   private final SimWork work;
   private final SimCallbacks callbacks;
   private final SimProgram program;
+  private final SimHangs hangs;
+  private final SimFailures failures;
   private final SimLocks locks;
   private final ConfirmationTracker confirmations;
   private final AcknowledgedRenewals renewals;
@@ -49,6 +52,7 @@ public final class SimMembership {
   private long startProgressAt = NanoTimes.DISTANT_PAST;
   private long closingSince = Long.MAX_VALUE;
   private Runnable afterLeaving = () -> {};
+  private Readiness readiness = Readiness.READY;
   private boolean unhealthy;
   private boolean left;
 
@@ -62,6 +66,8 @@ public final class SimMembership {
     this.work = new SimWork(cluster, agent, this::taskReturned);
     this.callbacks = new SimCallbacks(cluster, work, this::runStep, new CallbackListener());
     this.program = new SimProgram(cluster, this);
+    this.hangs = new SimHangs(cluster, this);
+    this.failures = new SimFailures(cluster, this, hangs);
     this.locks = new SimLocks(cluster, this, process, clock);
     this.confirmations = new ConfirmationTracker(group);
     this.renewals = new AcknowledgedRenewals(group);
@@ -76,6 +82,9 @@ public final class SimMembership {
 
   void startWorkloads() {
     program.start();
+    if (cluster.has(Feature.FAILING_WORK) && !cluster.isReplicated(group)) {
+      failures.start();
+    }
     if (cluster.wantsLocks()) {
       locks.keepClaiming();
     }
@@ -96,6 +105,14 @@ public final class SimMembership {
     return work;
   }
 
+  public SimFailures failures() {
+    return failures;
+  }
+
+  public boolean isOfTwin() {
+    return cluster.isTwin(agent);
+  }
+
   public SimLocks locks() {
     return locks;
   }
@@ -106,6 +123,10 @@ public final class SimMembership {
 
   public ConfirmationTracker confirmations() {
     return confirmations;
+  }
+
+  SimHangs hangs() {
+    return hangs;
   }
 
   SimService service() {
@@ -135,9 +156,9 @@ public final class SimMembership {
         && work.unfinished().stream().anyMatch(each -> each.lifecycle.isReleaseRequested());
   }
 
-  /** Returns whether a fault makes the service's health checks fail. */
+  /** Returns whether the service's health checks fail, or it has noticed that it hangs. */
   public boolean isUnhealthy() {
-    return unhealthy;
+    return unhealthy || hangs.isFatal() || failures.failsCheck();
   }
 
   public boolean isJoined() {
@@ -204,8 +225,33 @@ public final class SimMembership {
     if (replica != null) {
       replica.setServiceReadiness(readiness);
     } else {
-      drive((core, now) -> core.setReadiness(now, group, readiness, "simulated"));
+      drive((core, now) -> setReadiness(core, now, readiness, "simulated"));
     }
+  }
+
+  /** Reports the readiness again, after a change of a check or of the verdict on hung work. */
+  void publishReadiness() {
+    drive((core, now) -> setReadiness(core, now, readiness, ""));
+  }
+
+  private void setReadiness(AgentCore core, AgentInstant now, Readiness own, String detail) {
+    readiness = own;
+    if (hangs.isFatal()) {
+      core.setReadiness(now, group, Readiness.UNHEALTHY, hangs.detail());
+    } else if (failures.failsCheck()) {
+      core.setReadiness(now, group, Readiness.UNHEALTHY, "simulated");
+    } else {
+      boolean warns = own == Readiness.READY && !hangs.detail().isEmpty();
+      core.setReadiness(now, group, own, warns ? hangs.detail() : detail);
+    }
+  }
+
+  void failSlot(LeaseWork failed, String reason) {
+    drive(
+        (core, now) -> {
+          failed.serviceFailed = true;
+          core.failSlot(now, failed.lifecycle, reason);
+        });
   }
 
   void report(ReportedObstacle obstacle) {
@@ -280,7 +326,7 @@ public final class SimMembership {
                   drive(
                       (core, now) -> {
                         unhealthy = false;
-                        core.setReadiness(now, group, Readiness.READY, "");
+                        setReadiness(core, now, Readiness.READY, "");
                       }));
     }
   }

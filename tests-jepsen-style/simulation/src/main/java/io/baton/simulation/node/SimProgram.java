@@ -3,6 +3,7 @@ package io.baton.simulation.node;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.takeover.Obstacle;
 import io.baton.agent.internal.protocol.takeover.ReportedObstacle;
+import io.baton.agent.internal.protocol.takeover.StartConfirmation;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.files.internal.MetadataKeys;
 import io.baton.simulation.Feature;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The program of one membership, for {@link Feature#BROKEN_MEMBERS}. It can have a flaw, which
  * comes with its release or lasts for a while, and which mostly shows only when the member is
- * promoted.
+ * promoted. With {@link Feature#FAILING_WORK} alone, it has only a release and a settle time.
  */
 final class SimProgram {
   private static final long CONFIRM_NANOS = 2 * SimScheduler.SECOND;
@@ -29,6 +30,7 @@ final class SimProgram {
   private final SimAgent agent;
   private final SimProcess process;
   private final boolean enabled;
+  private final boolean hasFlaws;
   private final long release;
   private Flaw passingFlaw = Flaw.NONE;
 
@@ -47,9 +49,10 @@ final class SimProgram {
     this.agent = membership.agent();
     this.process = agent.process();
     this.enabled =
-        cluster.has(Feature.BROKEN_MEMBERS)
+        (cluster.has(Feature.BROKEN_MEMBERS) || cluster.has(Feature.FAILING_WORK))
             && !cluster.isReplicated(membership.group())
             && cluster.upgrades().supportedLevel(agent.id()) >= FeatureLevel.FIFTH;
+    this.hasFlaws = enabled && cluster.has(Feature.BROKEN_MEMBERS);
     this.release = cluster.scheduler().now() / RELEASE_INTERVAL;
   }
 
@@ -62,7 +65,12 @@ final class SimProgram {
 
   void start() {
     if (enabled) {
-      membership.confirmAfter(CONFIRM_NANOS);
+      membership.confirmAfter(
+          cluster.has(Feature.FAILING_WORK)
+              ? StartConfirmation.DEFAULT_SETTLE_NANOS
+              : CONFIRM_NANOS);
+    }
+    if (hasFlaws) {
       changeFlawLater();
     }
   }
@@ -92,7 +100,7 @@ final class SimProgram {
         passingFlaw != Flaw.NONE
             ? passingFlaw
             : FLAWS_OF_RELEASES.get((int) (release % FLAWS_OF_RELEASES.size()));
-    if (!enabled
+    if (!hasFlaws
         || !cluster.faults().allowsSlowWork()
         || flaw == Flaw.NONE
         || flaw == Flaw.IGNORES_ROLE) {

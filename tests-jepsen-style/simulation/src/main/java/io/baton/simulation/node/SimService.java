@@ -95,10 +95,19 @@ final class SimService {
                       long now = clock.nanos();
                       if (lifecycle.isHeldAt(now)) {
                         cluster.recordCase(CoverageCase.WORKED_ON, !lifecycle.isValidAt(now));
-                        write(process, lifecycle);
+                        if (!agent.membership(lifecycle.group()).work().isHung(lifecycle)) {
+                          write(process, lifecycle);
+                        }
                         keepWriting(process, lifecycle);
                       }
                     }));
+  }
+
+  /** Performs the write for which work had checked its lease before it hung. */
+  void writeAfterHang(LeaseLifecycle lifecycle) {
+    boolean valid = lifecycle.isValidAt(clock.nanos());
+    boolean accepted = cluster.observer().onWrite(agent, agent.process(), lifecycle, valid);
+    cluster.recordCase(CoverageCase.WOKEN_WRITE_REFUSED, !accepted);
   }
 
   /**

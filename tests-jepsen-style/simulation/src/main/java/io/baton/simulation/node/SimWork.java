@@ -95,11 +95,30 @@ public final class SimWork {
     }
   }
 
+  /** Returns whether the lease's stop waits for its task, without holding up other slots. */
+  boolean stopsAlone(LeaseLifecycle lifecycle) {
+    LeaseWork work = of(lifecycle.epoch());
+    return work != null && work.isolated && work.taskRunning;
+  }
+
+  boolean isHung(LeaseLifecycle lifecycle) {
+    LeaseWork work = of(lifecycle.epoch());
+    return work != null && work.hung;
+  }
+
+  /** Lets a task that has hung return. */
+  void wake(LeaseWork work) {
+    work.hung = false;
+    work.taskRunning = false;
+    work.runningSince = Long.MAX_VALUE;
+    taskReturned.run();
+  }
+
   private void endTask(LeaseWork work, long afterNanos) {
     SimProcess process = agent.process();
     Runnable end =
         () -> {
-          if (work.taskRunning) {
+          if (work.taskRunning && !work.hung) {
             work.taskRunning = false;
             taskReturned.run();
           }

@@ -63,7 +63,7 @@ public final class ExpectedGrants {
   }
 
   /** Returns whether the slot may go to the member's zone without a further operator command. */
-  private static boolean isInReach(ClusterState state, GroupSpec spec, Slot slot, Member member) {
+  static boolean isInReach(ClusterState state, GroupSpec spec, Slot slot, Member member) {
     HomeZone home = slot.home();
     List<String> preferred = spec.preference().zones();
     if (CrossZoneFailover.of(spec) == CrossZoneFailover.AUTOMATIC

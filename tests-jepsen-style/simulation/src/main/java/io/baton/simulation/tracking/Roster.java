@@ -8,6 +8,7 @@ import io.baton.coordinator.state.model.Peer;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.Preference;
+import io.baton.files.internal.WorkVerdict;
 import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.node.SimAgent;
 import java.util.EnumSet;
@@ -175,6 +176,12 @@ public final class Roster {
   /** Returns whether the member has not reported that its program ignores the role. */
   public boolean wantsRole(String group, String member) {
     return !"ROLE_NOT_REQUESTED".equals(obstacles.get(joinRevision(group, member)));
+  }
+
+  /** Returns whether the event is a member's report that the work under its role hangs. */
+  public static boolean reportsHang(HistoryEvent event) {
+    return MemberReadiness.UNHEALTHY.name().equals(event.details().get("readiness"))
+        && WorkVerdict.isHang(event.details().getOrDefault("detail", ""));
   }
 
   public static boolean hasNegativePriority(GroupSpec spec, String member) {
