@@ -54,7 +54,8 @@ type Grant struct {
 // context is done with the caller's, with Lost, and for the role with Ending.
 //
 // Each call of that context's Err or Done is a sign of progress, which the group's max-silence
-// demands of work that makes such calls in a loop. Other work is watched only if it calls Progress.
+// demands of work that calls Err itself, or Done in a loop. Other work is watched only if it calls
+// Progress.
 //
 // exec.CommandContext kills only the process that it has started. After a cancellation, the grant
 // is therefore kept until the children of that process, which get SIGTERM, have exited too.
@@ -327,6 +328,24 @@ func (s site) function() string {
 
 const regularChecks = 3
 
+// polls returns whether a site belongs to a loop. One call of Err by the program's own code shows
+// that, unless the context has been passed on since. One call of Done may begin an endless wait.
+func (s *signs) polls(at site) bool {
+	return s.sites[at] >= regularChecks || at == s.latest && !at.done && isOwn(at.function())
+}
+
+// isOwn returns whether a function belongs to the program, and not to a library.
+func isOwn(function string) bool {
+	return strings.HasPrefix(function, "main.") || strings.HasPrefix(function, mainModule())
+}
+
+var mainModule = sync.OnceValue(func() string {
+	if build, ok := debug.ReadBuildInfo(); ok && build.Main.Path != "" {
+		return build.Main.Path
+	}
+	return "main"
+})
+
 type signsKey struct{}
 
 type checkedContext struct {
@@ -375,7 +394,7 @@ func (s *signs) take() string {
 	defer s.mutex.Unlock()
 	fresh := s.fresh
 	s.fresh = false
-	if s.idle || !s.explicit && !s.looping {
+	if s.idle || !s.explicit && !s.looping && !s.polls(s.latest) {
 		return "unknown"
 	}
 	return strconv.FormatBool(fresh)
@@ -413,9 +432,9 @@ func (s *signs) findHung(goroutines []goroutine) (hung goroutine, found bool) {
 		function := site.function()
 		for _, g := range goroutines {
 			depth := slices.IndexFunc(g.frames, func(f frame) bool { return f.function == function })
-			if depth == 0 && site.done && receiving.MatchString(g.state) {
+			if depth == 0 && (site.done || checks < regularChecks) && receiving.MatchString(g.state) {
 				waits = true
-			} else if depth >= 0 && checks >= regularChecks {
+			} else if depth >= 0 && s.polls(site) && (!found || site == s.latest) {
 				hung, found = g, true
 			}
 		}
@@ -444,14 +463,10 @@ type frame struct{ function, place string }
 
 // String returns the innermost frame and then the program's own, without their arguments.
 func (g goroutine) String() string {
-	module := "main"
-	if build, ok := debug.ReadBuildInfo(); ok && build.Main.Path != "" {
-		module = build.Main.Path
-	}
 	var shown []string
 	for i, f := range g.frames {
-		own := strings.HasPrefix(f.function, "main.") || strings.HasPrefix(f.function, module)
-		if place := filepath.Base(f.place); i == 0 || own && !strings.HasPrefix(place, "baton.go:") {
+		place := filepath.Base(f.place)
+		if i == 0 || isOwn(f.function) && !strings.HasPrefix(place, "baton.go:") {
 			shown = append(shown, filepath.Base(f.function)+" ("+place+")")
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -102,6 +103,36 @@ func TestAWatchShowsTheReportedReadiness(t *testing.T) {
 			}
 		}), context.Canceled)
 		cancel()
+	}
+}
+
+func TestOneCheckIsEnoughUnlessTheWorkMayWaitForItsEnd(t *testing.T) {
+	end := make(chan struct{})
+	defer close(end)
+	receive := func(from <-chan struct{}) { <-from }
+	ctx, cancel := context.WithCancel(background)
+	defer cancel()
+	for name, work := range map[string]func(context.Context){
+		"hangs":         func(ctx context.Context) { _ = ctx.Err(); receive(end) },
+		"waits":         func(ctx context.Context) { _ = ctx.Err(); <-ctx.Done() },
+		"waits on Lost": func(ctx context.Context) { _ = ctx.Err(); <-end },
+		"passes Done":   func(ctx context.Context) { _ = ctx.Err(); receive(ctx.Done()) },
+	} {
+		started := make(chan *signs, 1)
+		go func() {
+			s := newSigns(ctx, line{})
+			started <- s
+			work(&checkedContext{ctx, s})
+		}()
+		s := <-started
+		for !receiving.MatchString(goroutinesOf(s.goroutine)[0].state) {
+			runtime.Gosched()
+		}
+		s.take()
+		silent := s.take() == "false"
+		if _, found := s.findHung(goroutinesOf(s.goroutine)); (silent && found) != (name == "hangs") {
+			t.Errorf("work that %s: silent %v, hung %v", name, silent, found)
+		}
 	}
 }
 

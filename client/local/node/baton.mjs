@@ -31,7 +31,7 @@ import { isMainThread, Worker } from "node:worker_threads";
  * @property {AbortSignal} signal aborts with the caller's signal, with `lost`, and for the role
  *   with `ending`
  * @property {() => void} progress gives a sign of progress, as each check of a signal does. After
- *   the first call, a turn of the event loop no longer counts as one
+ *   the first call, the work must keep giving signs, even while it listens for the abort
  *
  * @typedef {object} Options
  * @property {AbortSignal} [signal] cancels the wait, and the work
@@ -183,18 +183,16 @@ async function hold(path, query, work, { signal, wait, heartbeat = 10_000 }) {
 }
 
 const REPORT_INTERVAL = 2000;
-const REGULAR_POLLS = 3;
 const POLL_GAP = 100;
 
 /**
- * The signs of progress of one call of a work function. A turn of the event loop is a sign, unless
- * the work has shown that it polls its grant, and nothing listens for the abort. Then only its
- * checks count, so that a promise that never settles is noticed.
+ * The signs of progress of one call of a work function. Once the program's own code has checked the
+ * grant, the work is judged by its checks, unless something listens for the abort. Otherwise only a
+ * blocked event loop is noticed, because a promise that never settles may be an idle server.
  */
 class Signs {
   #fresh = false;
   #explicit = false;
-  #polls = 0;
   #polledAt = -Infinity;
   #isListening = () => true;
   /** Where the program has recently checked its grant. A pending promise has no stack. */
@@ -231,22 +229,23 @@ class Signs {
     this.#fresh = true;
     const now = performance.now();
     if (now - this.#polledAt < POLL_GAP) return;
-    this.#polledAt = now;
     const trace = { stack: "" };
     Error.captureStackTrace(trace, check);
     const lines = String(trace.stack).split("\n").slice(1);
     const caller = lines.find((line) => !line.includes(import.meta.url)) ?? "node:";
     // A library checks the signal once per call, which a server makes only if it has requests.
     if (/node:|node_modules/.test(caller)) return;
-    this.#polls++;
+    this.#polledAt = now;
     this.place = `after the check ${caller.trim().replace(/[^ (]*\//, "")}`;
   }
 
-  /** Returns the `progress` of a heartbeat. */
-  take() {
+  /** Returns the `progress` of a heartbeat. @param {number} maxSilence */
+  take(maxSilence) {
     const fresh = this.#fresh;
     this.#fresh = false;
-    return fresh || (!this.#explicit && (this.#polls < REGULAR_POLLS || this.#isListening()));
+    if (this.#explicit || (this.place && !this.#isListening())) return fresh;
+    // A loop that sleeps with the signal between its checks is not reported as unwatched.
+    return performance.now() - this.#polledAt < maxSilence || "unknown";
   }
 }
 
@@ -428,7 +427,7 @@ async function open(path, query, heartbeat, end, signal, signs) {
     );
   const { maxSilence } = granted; // It is missing if the supervisor is older than 0.6.0.
   const judged = maxSilence > 0 && path === "/v1/active";
-  const beat = (progress = maxSilence === undefined ? undefined : signs.take()) => {
+  const beat = (progress = maxSilence === undefined ? undefined : signs.take(maxSilence)) => {
     if (judged) inspectAfter(granted.id, Math.min(heartbeat, maxSilence + REPORT_INTERVAL));
     return post("heartbeat", { progress });
   };
@@ -436,7 +435,10 @@ async function open(path, query, heartbeat, end, signal, signs) {
   const follow = async () => {
     for await (const { event } of events) {
       if (event === "finish" || event === "stop") end(event === "stop");
-      if (event === "inspect") signs.take() ? beat(true) : post("stack", { frames: signs.place });
+      if (event === "inspect") {
+        const progress = signs.take(maxSilence);
+        progress ? beat(progress) : post("stack", { frames: signs.place });
+      }
     }
   };
   const lose = () => end(true);

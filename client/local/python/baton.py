@@ -121,7 +121,7 @@ class Grant:
     def progress(self) -> None:
         """Gives a sign of progress from within a long step. It is cheap, and thread-safe.
 
-        After the first call, neither a turn of the event loop nor an endless wait counts as one.
+        After the first call, the block must keep giving signs, even while it waits for its end.
         """
         self._signs.explicit = True
         self._signs.count += 1
@@ -361,17 +361,14 @@ def _caller() -> object:
 class _Signs:
     """The signs of progress of one block, and the place where it runs.
 
-    A turn of the event loop is a sign, until the block's own task has shown that it polls its
-    grant. From then on only its checks count, so that an `await` that never returns is noticed.
+    An `async with` block is judged by its checks once its own task has made one. Until then, only
+    a blocked event loop is noticed, because an `await` that never returns may be an idle server.
     """
 
-    REGULAR_POLLS, POLL_GAP = 3, 0.1
-
     def __init__(self) -> None:
-        self.count = self._reported = self._polls = self._thread = 0
-        self.explicit = False
+        self.count = self._reported = self._thread = 0
+        self.explicit = self._polls = False
         self.timeouts: list[float | None] = []  # Of the threads that wait for the grant's end.
-        self._polled_at = 0.0
         self._task: asyncio.Task[Any] | None = None
         self._greenlet: Any = None
 
@@ -382,22 +379,18 @@ class _Signs:
 
     def note_check(self) -> None:
         self.count += 1
-        if self._task and self._polls < self.REGULAR_POLLS and _caller() is self._task:
-            now = time.monotonic()
-            if now - self._polled_at >= self.POLL_GAP:
-                self._polls, self._polled_at = self._polls + 1, now
+        if self._task and not self._polls and _caller() is self._task:
+            self._polls = True
 
     def take(self) -> str:
         """Returns the `progress` of a heartbeat. The block's event loop, if any, has turned."""
         count, timeouts = self.count, self.timeouts.copy()
         fresh, self._reported = count != self._reported, count
+        if self._task and not (self._polls or self.explicit):
+            return "unknown"
         if fresh or any(timeouts):
             return "true"
-        if self.explicit:
-            return "false"
-        if self._task and self._polls < self.REGULAR_POLLS:
-            return "true"
-        return "unknown" if timeouts else "false"
+        return "unknown" if timeouts and not self.explicit else "false"
 
     def stack(self, *, loop_turns: bool) -> str:
         """Returns the innermost frame, and then the program's own."""

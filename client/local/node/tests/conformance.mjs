@@ -53,8 +53,7 @@ async function batch() {
 
 /** @param {AbortSignal} signal */
 async function hang(signal) {
-  for (let i = 0; i < 5 && !signal.aborted; i++) await sleep(150);
-  await new Promise(() => {});
+  while (!signal.aborted) await new Promise(() => {});
 }
 
 function spin() {

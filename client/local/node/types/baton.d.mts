@@ -54,7 +54,7 @@ export function setReady(ready: boolean, reason?: string): Promise<void>;
  * @property {AbortSignal} signal aborts with the caller's signal, with `lost`, and for the role
  *   with `ending`
  * @property {() => void} progress gives a sign of progress, as each check of a signal does. After
- *   the first call, a turn of the event loop no longer counts as one
+ *   the first call, the work must keep giving signs, even while it listens for the abort
  *
  * @typedef {object} Options
  * @property {AbortSignal} [signal] cancels the wait, and the work
@@ -110,7 +110,7 @@ export type Grant = {
     signal: AbortSignal;
     /**
      * gives a sign of progress, as each check of a signal does. After
-     * the first call, a turn of the event loop no longer counts as one
+     * the first call, the work must keep giving signs, even while it listens for the abort
      */
     progress: () => void;
 };

@@ -60,10 +60,8 @@ async def run(mode: str, who: str) -> None:
 
 
 async def hang(grant: baton.Grant) -> None:
-    for _ in range(5):
-        assert not grant.ending.is_set()
-        await asyncio.sleep(0.15)
-    await asyncio.Semaphore(0).acquire()
+    while not grant.ending.is_set():
+        await asyncio.Semaphore(0).acquire()
 
 
 def spin() -> None:

@@ -48,7 +48,7 @@ func work(ctx context.Context, _ baton.Grant) error {
 }
 
 func hang(ctx context.Context) {
-	for full := make(chan int, 5); ctx.Err() == nil; {
+	for full := make(chan int); ctx.Err() == nil; {
 		full <- 0
 	}
 }

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
  * Checks for every client that {@code max-silence} moves hung work, and leaves idle work alone. The
  * clients' scenarios run at the same time, because each has to wait.
  *
- * <p>The scenario "hang" polls its grant, and then waits for ever. "spin" is a regular expression
- * that keeps all other code of the process from running.
+ * <p>The scenario "hang" waits for ever in the first iteration of its loop. "spin" is a regular
+ * expression that keeps all other code of the process from running.
  */
 @Tag(Tier.GATE)
 @Tag(Area.PROGRAMS)
@@ -63,19 +63,28 @@ final class StalledWorkIT {
   }
 
   @Test
-  void workThatOnlyWaitsForTheEndOfItsGrantKeepsTheRole() throws Exception {
+  void workThatOnlyWaitsForTheEndOfItsGrantKeepsTheRoleWithANote() throws Exception {
     Map<Client, WorkLog.Line> work = new EnumMap<>(Client.class);
     for (Client client : Client.values()) {
       work.put(client, GROUPS.get(client).begin("role", "sleep"));
     }
 
-    awaitHistory(GROUPS.get(Client.GO).group, "unwatched: ");
+    for (ConformanceGroup each : GROUPS.values()) {
+      Await.until(
+          "the note in " + each.group.name(), Duration.ofMinutes(2), () -> isUnwatched(each.group));
+    }
 
     for (Client client : Client.values()) {
       ConformanceGroup each = GROUPS.get(client);
       assertThat(each.log.lines()).last().isEqualTo(work.get(client));
       each.switchOver();
     }
+  }
+
+  private static boolean isUnwatched(TestGroup group) {
+    return group.actives().stream()
+        .flatMap(id -> group.member(id).stream())
+        .anyMatch(member -> member.getReadinessDetail().startsWith("unwatched: "));
   }
 
   private static void assertWorkMoves(String scenario, List<Client> clients) throws Exception {
