@@ -59,7 +59,7 @@ final class ProblemLog {
     boolean lasting = !replicated || isSame(problem, previous);
     previous = problem;
     if (lasting && !isSame(problem, logged)) {
-      log.accept(problem.isEmpty() ? "resolved: " + logged : problem);
+      log.accept(problem.isEmpty() ? "no longer reported: " + logged : problem);
       logged = problem;
     }
   }

@@ -39,6 +39,6 @@ final class ProblemLogTest {
     problems.sample(List.of());
     problems.sample(List.of());
 
-    assertThat(lines).containsExactly("loading 9%", "resolved: loading 9%");
+    assertThat(lines).containsExactly("loading 9%", "no longer reported: loading 9%");
   }
 }

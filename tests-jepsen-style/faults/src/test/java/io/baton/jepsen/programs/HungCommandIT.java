@@ -17,10 +17,11 @@ import org.junit.jupiter.api.Test;
 @Tag(Tier.GATE)
 @Requires({Need.PYTHON, Need.SYSTEMD_NOTIFY})
 final class HungCommandIT extends ProgramTestBase {
-  /** Exits with 0 on SIGTERM, which must not count as the end of its work. */
+  /** Hangs on SIGUSR1. Exits with 0 on SIGTERM, which must not count as the end of its work. */
   private static final String SERVER =
       """
-      import http.server, os, signal, sys
+      import http.server, os, signal, sys, time
+      signal.signal(signal.SIGUSR1, lambda *_: time.sleep(600))
       signal.signal(signal.SIGTERM, lambda *_: os._exit(0))
       server = http.server.HTTPServer(("127.0.0.1", int(sys.argv[1])), http.server.SimpleHTTPRequestHandler)
       open("pids", "a").write(f"{os.getpid()}\\n")
@@ -31,14 +32,7 @@ final class HungCommandIT extends ProgramTestBase {
   void theOnlyMemberRestartsAFrozenProgramOnceThePauseHasEnded() throws Exception {
     String port = Integer.toString(FreePorts.one());
     host.write("server.py", SERVER);
-    spec.getChecksBuilder()
-        .addChecks(
-            Check.newBuilder()
-                .setName("index")
-                .setHttp(HttpCheck.newBuilder().setUrl("http://127.0.0.1:" + port + "/"))
-                .setIntervalMillis(200)
-                .setTimeoutMillis(3_000)
-                .setFall(1));
+    addCheck("index", port);
     member("a")
         .options("--restart-unhealthy")
         .startActive(List.of("/usr/bin/python3", "server.py", port));
@@ -53,6 +47,57 @@ final class HungCommandIT extends ProgramTestBase {
     assertThat(history())
         .containsPattern("check spec/index: .*python\\S* is stopped by a signal")
         .contains("restart 1 of the unhealthy program: check spec/index");
+  }
+
+  @Test
+  void aCheckOfADependencyRestartsNothingAndOneOfTheProgramIsAVerdict() throws Exception {
+    String port = Integer.toString(FreePorts.one());
+    String backendPort = Integer.toString(FreePorts.one());
+    host.write("server.py", SERVER);
+    host.start("backend", List.of("/usr/bin/python3", "server.py", backendPort));
+    await("the backend").until(() -> pids().size() == 1);
+    addCheck("backend", backendPort);
+    addCheck("index", port);
+    spec.setMaxSilenceMillis(2_000);
+    member("a")
+        .options("--restart-unhealthy")
+        .startActive(List.of("/usr/bin/python3", "server.py", port));
+
+    host.run("kill " + pids().get(0));
+
+    await("the failure").until(() -> log("a").contains("check spec/backend: "));
+    await("some time").during(Duration.ofSeconds(5)).until(() -> true);
+    assertThat(log("a")).doesNotContain("restart 1", "stalled");
+
+    assertThat(baton("pause", GROUP).exitCode()).isZero();
+    host.run("kill -USR1 " + pids().get(1));
+
+    await("the verdict").until(() -> baton("status", "--check").output().startsWith("DOWN"));
+    assertThat(history()).containsPattern("stalled: python\\S* waits in .*check spec/index");
+  }
+
+  @Test
+  void workThatHangsInItsFirstIterationIsRestartedAgainAndAgain() throws Exception {
+    spec.setMaxSilenceMillis(2_000);
+    host.write(
+        "work.py",
+        """
+        import asyncio, baton, os
+        async def serve(grant):
+            open("pids", "a").write(f"{os.getpid()}\\n")
+            while not grant.ending.is_set():
+                await asyncio.Event().wait()
+        asyncio.run(baton.async_while_active(serve))
+        """);
+
+    member("a")
+        .options("--api", "--restart-unhealthy")
+        .variable("PYTHONPATH", home.resolve("clients/python").toString())
+        .start(List.of("/usr/bin/python3", "-B", "work.py"));
+
+    await("two restarts").until(() -> pids().stream().distinct().count() >= 3);
+    assertThat(history()).containsPattern("restart 2 of the unhealthy program: stalled: .*serve");
+    assertThat(log("a")).contains("has been started again").doesNotContain("resolved: group");
   }
 
   @Test
@@ -84,6 +129,17 @@ final class HungCommandIT extends ProgramTestBase {
     assertThat(log("a")).as("no wait for the lease").contains("had not stopped in time");
     assertThat(history())
         .contains("stalled: sleep is stopped by a signal", "stalled: sh waits in read");
+  }
+
+  private void addCheck(String name, String port) {
+    spec.getChecksBuilder()
+        .addChecks(
+            Check.newBuilder()
+                .setName(name)
+                .setHttp(HttpCheck.newBuilder().setUrl("http://127.0.0.1:" + port + "/"))
+                .setIntervalMillis(200)
+                .setTimeoutMillis(3_000)
+                .setFall(1));
   }
 
   private List<String> pids() throws Exception {

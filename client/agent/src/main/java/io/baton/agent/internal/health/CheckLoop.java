@@ -6,6 +6,7 @@ import io.baton.agent.health.CheckSettings;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.base.RuntimeServices;
 import io.baton.agent.internal.concurrent.InternalErrors;
+import io.baton.agent.internal.protocol.CheckDefinition;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -68,8 +69,9 @@ final class CheckLoop {
     return cause;
   }
 
-  ProbeStatus status() {
-    return new ProbeStatus(verdict, passedAtNanos);
+  ProbeStatus status(CheckDefinition definition) {
+    return new ProbeStatus(
+        SpecChecks.nameOf(definition), SpecChecks.addressOf(definition), verdict, passedAtNanos);
   }
 
   void start() {

@@ -1,14 +1,18 @@
 package io.baton.agent.internal.health;
 
 import io.baton.agent.health.Verdict;
+import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The state of a check in the group's spec that probes the service itself.
+ * The state of a check in the group's spec that probes a service.
  *
+ * @param address the unresolved address to which the check connects; empty for a command
  * @param passedAtNanos when a run last succeeded, by {@link System#nanoTime}; empty if none has
  */
-public record ProbeStatus(Verdict verdict, OptionalLong passedAtNanos) {
+public record ProbeStatus(
+    String name, Optional<InetSocketAddress> address, Verdict verdict, OptionalLong passedAtNanos) {
   /** Returns whether the check fails although it has passed before, so that it is no mistake. */
   public boolean hasBegunToFail() {
     return verdict.isUnhealthy() && passedAtNanos.isPresent();

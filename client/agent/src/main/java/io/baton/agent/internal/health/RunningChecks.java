@@ -145,7 +145,7 @@ final class RunningChecks implements HealthChecks {
   public synchronized List<ProbeStatus> probes() {
     return specLoops.entrySet().stream()
         .filter(entry -> SpecChecks.isProbe(entry.getKey(), commandsAllowed))
-        .map(entry -> entry.getValue().status())
+        .map(entry -> entry.getValue().status(entry.getKey()))
         .toList();
   }
 

@@ -5,10 +5,12 @@ import io.baton.agent.health.CheckSettings;
 import io.baton.agent.health.Checks;
 import io.baton.agent.internal.protocol.CheckDefinition;
 import io.baton.tls.HostPort;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,27 @@ public final class SpecChecks {
   /** Returns the check's display name. */
   static String nameOf(CheckDefinition check) {
     return PREFIX + check.name();
+  }
+
+  /** Returns the unresolved address to which the check connects, if it has a valid one. */
+  static Optional<InetSocketAddress> addressOf(CheckDefinition check) {
+    try {
+      return switch (check.kind()) {
+        case HTTP -> {
+          URI url = URI.create(check.target().get(0));
+          int defaultPort = "https".equalsIgnoreCase(url.getScheme()) ? 443 : 80;
+          int port = url.getPort() < 0 ? defaultPort : url.getPort();
+          yield Optional.of(InetSocketAddress.createUnresolved(url.getHost(), port));
+        }
+        case TCP, GRPC -> {
+          HostPort address = HostPort.parse(check.target().get(0));
+          yield Optional.of(InetSocketAddress.createUnresolved(address.host(), address.port()));
+        }
+        case DISK, COMMAND, UNKNOWN -> Optional.empty();
+      };
+    } catch (IllegalArgumentException invalid) {
+      return Optional.empty();
+    }
   }
 
   /**

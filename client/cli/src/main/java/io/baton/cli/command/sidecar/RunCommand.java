@@ -165,9 +165,9 @@ public final class RunCommand implements Callable<Integer> {
   @Option(
       names = "--restart-unhealthy",
       description =
-          "Restart the program if it hangs, or fails a health check that it has passed before, and"
-              + " no other member takes over. It is repeated at growing intervals, but not while"
-              + " the group is paused. Not with --recipe.")
+          "Restart the program if it hangs, or fails a health check of its own that it has passed"
+              + " before, and no other member takes over. It is repeated at growing intervals,"
+              + " but not while the group is paused. Not with --recipe.")
   boolean restartUnhealthy;
 
   @Option(

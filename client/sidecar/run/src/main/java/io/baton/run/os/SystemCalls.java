@@ -48,12 +48,13 @@ final class SystemCalls {
 
   /**
    * Returns the name of the call in the text of {@code /proc/PID/syscall}, or an empty string if
-   * the thread is in none. The call's arguments are left out.
+   * the thread is in none. The call's arguments are left out, but a standard stream is named.
    *
    * @param architecture as in the property {@code os.arch}
    */
   static String name(String text, String architecture) {
-    String number = text.strip().split(" ", -1)[0];
+    String[] fields = text.strip().split(" ", -1);
+    String number = fields[0];
     if (!number.matches("[0-9]+")) {
       return "";
     }
@@ -64,6 +65,11 @@ final class SystemCalls {
           default -> "";
         };
     Matcher entry = Pattern.compile("\\b" + number + "=(\\w+)").matcher(table);
-    return entry.find() ? entry.group(1) : "system call " + number;
+    String name = entry.find() ? entry.group(1) : "system call " + number;
+    return switch (name.startsWith("write") && fields.length > 1 ? fields[1] : "") {
+      case "0x1" -> name + " to standard output";
+      case "0x2" -> name + " to standard error";
+      default -> name;
+    };
   }
 }

@@ -32,13 +32,17 @@ public record ProcessEvidence(List<ThreadState> threads) {
 
   /** Reads these processes and their descendants. Those that are gone or hidden are left out. */
   public static ProcessEvidence ofTrees(List<Integer> roots) {
+    return new ProcessEvidence(
+        withDescendants(roots).stream().flatMap(pid -> ThreadState.allOf(pid).stream()).toList());
+  }
+
+  /** Returns a bounded number of these processes and their descendants, parents first. */
+  static List<Integer> withDescendants(List<Integer> roots) {
     List<Integer> pids = new ArrayList<>(roots);
-    List<ThreadState> threads = new ArrayList<>();
     for (int i = 0; i < Math.min(pids.size(), MAX_PROCESSES); i++) {
-      threads.addAll(ThreadState.allOf(pids.get(i)));
       childrenOf(pids.get(i)).stream().filter(child -> !pids.contains(child)).forEach(pids::add);
     }
-    return new ProcessEvidence(threads);
+    return pids.subList(0, Math.min(pids.size(), MAX_PROCESSES));
   }
 
   /** Returns the PIDs of a process's children. */

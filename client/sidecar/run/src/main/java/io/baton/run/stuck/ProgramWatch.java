@@ -1,5 +1,6 @@
 package io.baton.run.stuck;
 
+import io.baton.agent.internal.health.ProbeStatus;
 import io.baton.agent.internal.runtime.GroupTimes;
 import io.baton.agent.internal.runtime.Takeover;
 import io.baton.files.internal.WorkVerdict;
@@ -24,13 +25,15 @@ public final class ProgramWatch implements Runnable, AutoCloseable {
   private static final Verdict UNWATCHED =
       Verdict.remark(
           WorkVerdict.UNWATCHED,
-          "the program has no health check and sends no WATCHDOG=1, so only a stopped process or"
-              + " a blocked disk is noticed");
+          "the program has no health check and has not yet sent WATCHDOG=1, so only a stopped"
+              + " process or a blocked disk is noticed");
 
+  private final RunSettings settings;
   private final WatchedProgram program;
   private final AgentStatus status;
   private final Takeover takeover;
   private final Watchdog watchdog;
+  private final OwnChecks ownChecks;
   private final @Nullable UnhealthyRestarts restarts;
 
   /** Under {@code --api}, the holders of the grants give the signs of progress. */
@@ -48,6 +51,7 @@ public final class ProgramWatch implements Runnable, AutoCloseable {
   /** Creates the watch. This must precede the program's first start. */
   public ProgramWatch(
       RunSettings settings, WatchedProgram program, AgentStatus status, Takeover takeover) {
+    this.settings = settings;
     this.program = program;
     this.status = status;
     this.takeover = takeover;
@@ -58,6 +62,7 @@ public final class ProgramWatch implements Runnable, AutoCloseable {
             ? new UnhealthyRestarts(settings, program, status, takeover, evidence)
             : null;
     watchdog = new Watchdog(this::maxSilence, status::log);
+    ownChecks = new OwnChecks(() -> ListeningPorts.ofTrees(program.processes()), status::log);
     takeover.explainChecksWith(evidence);
     program.offer(watchdog);
   }
@@ -77,8 +82,13 @@ public final class ProgramWatch implements Runnable, AutoCloseable {
     long nowNanos = System.nanoTime();
     Duration maxSilence = maxSilence();
     Optional<Instance> instance = program.instance();
+    Optional<ProbeStatus> failed =
+        instance
+            .filter(
+                each -> (restarts != null || !maxSilence.isZero()) && !status.hasProgramProblem())
+            .flatMap(each -> ownChecks.failing(takeover.probes(), each.startedAtNanos()));
     if (instance.isPresent()) {
-      sample(nowNanos, instance.get(), maxSilence);
+      sample(nowNanos, instance.get(), failed, maxSilence);
     } else {
       watched = null;
       unkillable = false;
@@ -87,11 +97,20 @@ public final class ProgramWatch implements Runnable, AutoCloseable {
     }
     Optional<GroupTimes> known = times;
     if (restarts != null && known.isPresent()) {
-      restarts.sample(nowNanos, instance, known.get());
+      restarts.sample(nowNanos, instance, finding, failed, startTime(), known.get());
     }
   }
 
-  private void sample(long nowNanos, Instance instance, Duration maxSilence) {
+  private Duration startTime() {
+    Duration deadline = times.map(GroupTimes::promoteDeadline).orElse(Duration.ZERO);
+    return settings.mode() instanceof RunSettings.Warm warm
+            && warm.startTimeout().compareTo(deadline) > 0
+        ? warm.startTimeout()
+        : deadline;
+  }
+
+  private void sample(
+      long nowNanos, Instance instance, Optional<ProbeStatus> failed, Duration maxSilence) {
     Watched current = watched;
     if (current == null || current.startedAtNanos() != instance.startedAtNanos()) {
       current =
@@ -100,12 +119,20 @@ public final class ProgramWatch implements Runnable, AutoCloseable {
       finding = Finding.NONE;
     }
     Watchdog.Signs signs = watchdog.signs();
-    Finding next =
-        current.rule().sample(nowNanos, instance.phase(), current.main().read(), signs, maxSilence);
+    StallRule.Sample seen =
+        new StallRule.Sample(
+            nowNanos,
+            instance.phase(),
+            current.main().read(),
+            signs,
+            failed.isPresent(),
+            maxSilence,
+            startTime());
+    Finding next = current.rule().sample(seen);
     unkillable = current.rule().resistsKill();
     if (next == Finding.NONE) {
       Duration age = Duration.ofNanos(nowNanos - instance.startedAtNanos());
-      if (signs.keepalives() == 0 && isUnwatched(age, maxSilence)) {
+      if (!signs.due() && isUnwatched(age, maxSilence)) {
         status.setVerdict(SOURCE, UNWATCHED);
       } else {
         status.clearVerdict(SOURCE);
@@ -114,7 +141,7 @@ public final class ProgramWatch implements Runnable, AutoCloseable {
         status.log("the program makes progress again");
       }
     } else if (next != finding) {
-      report(next);
+      report(next, failed);
     }
     finding = next;
   }
@@ -126,11 +153,14 @@ public final class ProgramWatch implements Runnable, AutoCloseable {
         && !takeover.hasChecks();
   }
 
-  private void report(Finding found) {
+  private void report(Finding found, Optional<ProbeStatus> failed) {
     ProcessEvidence evidence = ProcessEvidence.ofTrees(program.processes());
     String cause =
         switch (found) {
           case NO_KEEPALIVE -> "the program has sent no WATCHDOG=1 within max-silence";
+          case NO_FIRST_KEEPALIVE -> "the program has not sent its first WATCHDOG=1 in time";
+          case CHECK_FAILS ->
+              "check " + failed.orElseThrow().name() + " has failed for max-silence";
           case TRIGGERED -> "the program has sent WATCHDOG=trigger";
           case UNKILLABLE -> "the program has not ended after SIGKILL";
           case BLOCKED -> "the main process has not moved within max-silence";

@@ -17,7 +17,7 @@ final class RestartSchedule {
   enum Health {
     /** Nothing calls for a restart, or a restart is not allowed. */
     FINE,
-    /** The instance has yet to pass a check that an earlier instance has passed. */
+    /** The instance has yet to pass a check, or to send a keepalive, as an earlier one did. */
     STARTING,
     UNHEALTHY
   }

@@ -6,10 +6,10 @@ import io.baton.agent.internal.runtime.Takeover;
 import io.baton.run.AgentStatus;
 import io.baton.run.RunSettings;
 import io.baton.run.stuck.RestartSchedule.Health;
+import io.baton.run.stuck.StallRule.Finding;
 import io.baton.run.stuck.WatchedProgram.Instance;
 import io.baton.run.stuck.WatchedProgram.Phase;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -25,6 +25,7 @@ final class UnhealthyRestarts {
   private final RestartSchedule schedule;
   private Optional<Instance> previous = Optional.empty();
   private boolean justRestarted;
+  private boolean awaitsStart;
   private boolean paused;
 
   UnhealthyRestarts(
@@ -41,13 +42,16 @@ final class UnhealthyRestarts {
     schedule = new RestartSchedule(settings.restartWindow());
   }
 
-  void sample(long nowNanos, Optional<Instance> instance, GroupTimes times) {
+  /** Records a sample. {@code failed} is a check of the program itself that has begun to fail. */
+  void sample(
+      long nowNanos,
+      Optional<Instance> instance,
+      Finding finding,
+      Optional<ProbeStatus> failed,
+      Duration startTime,
+      GroupTimes times) {
     paused = takeover.isPaused().orElse(paused);
     Optional<Verdict> hang = status.hang();
-    Optional<ProbeStatus> failed =
-        takeover.probes().stream()
-            .filter(ProbeStatus::hasBegunToFail)
-            .max(Comparator.comparingLong(probe -> probe.passedAtNanos().orElseThrow()));
     Optional<Instance> running = instance.filter(each -> each.phase() == Phase.RUNNING);
     // The restart is reported for at least one interval, so that the history gets it.
     if (!justRestarted
@@ -56,18 +60,18 @@ final class UnhealthyRestarts {
         && (failed.isEmpty() || running.isEmpty())) {
       status.setRestart("");
     }
+    if (awaitsStart && running.isPresent() && !running.equals(previous)) {
+      status.log("the program has been started again");
+      awaitsStart = false;
+    }
     previous = instance;
     justRestarted = false;
 
-    Health health;
-    if (running.isEmpty() || paused || status.hasProgramProblem()) {
-      health = Health.FINE;
-    } else if (hang.isPresent()) {
-      health = Health.UNHEALTHY;
-    } else {
-      health = failed.map(probe -> healthOf(running.get(), probe)).orElse(Health.FINE);
-    }
-    if (schedule.isDue(nowNanos, health, startTime(times))) {
+    Health health =
+        running.isEmpty() || paused || status.hasProgramProblem()
+            ? Health.FINE
+            : healthOf(running.get(), finding, failed, hang);
+    if (schedule.isDue(nowNanos, health, startTime)) {
       Duration grace =
           hang.isPresent()
               ? WatchedProgram.HUNG_STOP_GRACE
@@ -81,17 +85,19 @@ final class UnhealthyRestarts {
     }
   }
 
-  private static Health healthOf(Instance instance, ProbeStatus failed) {
-    return failed.passedAtNanos().orElseThrow() - instance.startedAtNanos() > 0
+  /** An instance that has yet to give its first sign may only be slow to start. */
+  private static Health healthOf(
+      Instance instance, Finding finding, Optional<ProbeStatus> failed, Optional<Verdict> hang) {
+    if (finding == Finding.NO_FIRST_KEEPALIVE) {
+      return Health.STARTING;
+    } else if (finding != Finding.CHECK_FAILS && hang.isPresent()) {
+      return Health.UNHEALTHY;
+    } else if (failed.isEmpty()) {
+      return Health.FINE;
+    }
+    return OwnChecks.hasPassedSince(failed.get(), instance.startedAtNanos())
         ? Health.UNHEALTHY
         : Health.STARTING;
-  }
-
-  private Duration startTime(GroupTimes times) {
-    return settings.mode() instanceof RunSettings.Warm warm
-            && warm.startTimeout().compareTo(times.promoteDeadline()) > 0
-        ? warm.startTimeout()
-        : times.promoteDeadline();
   }
 
   /** The number precedes the colon, because the coordinators record only changes of that part. */
@@ -99,5 +105,6 @@ final class UnhealthyRestarts {
     status.log(detail);
     status.setRestart(detail.substring(0, Math.min(detail.length(), MAX_DETAIL_LENGTH)));
     justRestarted = true;
+    awaitsStart = true;
   }
 }

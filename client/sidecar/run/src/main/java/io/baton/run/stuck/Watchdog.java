@@ -27,17 +27,20 @@ public final class Watchdog implements AutoCloseable {
    * What the current instance has sent.
    *
    * @param timeout what the instance was told, or zero if it got no socket
+   * @param due whether it has a socket, and it or an earlier instance has sent a keepalive
    * @param triggered whether it has reported its own failure with {@code WATCHDOG=trigger}
    * @param stopping whether it has announced its stop, during which no keepalives are due
    */
-  record Signs(Duration timeout, long keepalives, boolean triggered, boolean stopping) {
-    static final Signs NONE = new Signs(Duration.ZERO, 0, false, false);
+  record Signs(
+      Duration timeout, long keepalives, boolean due, boolean triggered, boolean stopping) {
+    static final Signs NONE = new Signs(Duration.ZERO, 0, false, false, false);
 
     Signs after(String message) {
       List<String> lines = message.lines().toList();
       return new Signs(
           timeout,
           keepalives + (lines.contains("WATCHDOG=1") ? 1 : 0),
+          due || lines.contains("WATCHDOG=1"),
           triggered || lines.contains("WATCHDOG=trigger"),
           // A worker of a daemon may announce its own stop, while the others go on.
           lines.contains("STOPPING=1") || (stopping && !lines.contains("WATCHDOG=1")));
@@ -48,13 +51,14 @@ public final class Watchdog implements AutoCloseable {
   private final Consumer<String> log;
   private @Nullable DatagramReceiver socket;
   private Signs signs = Signs.NONE;
+  private boolean used;
 
   Watchdog(Supplier<Duration> maxSilence, Consumer<String> log) {
     this.maxSilence = maxSilence;
     this.log = log;
   }
 
-  /** Forgets the previous instance, and returns the variables for the one that is starting. */
+  /** Returns the variables for the instance that is starting, whose signs count from now on. */
   public Map<String, String> onStart() {
     Duration timeout = maxSilence.get();
     try {
@@ -74,7 +78,7 @@ public final class Watchdog implements AutoCloseable {
     String name = "baton/notify/" + UUID.randomUUID();
     DatagramReceiver opened = new DatagramReceiver("\0" + name);
     socket = opened;
-    signs = new Signs(timeout, 0, false, false);
+    signs = new Signs(timeout, 0, used, false, false);
     Thread reader = new Thread(() -> read(opened), "baton-notify");
     reader.setDaemon(true);
     reader.start();
@@ -108,6 +112,7 @@ public final class Watchdog implements AutoCloseable {
   private synchronized void record(DatagramReceiver from, String message) {
     if (isCurrent(from)) {
       signs = signs.after(message);
+      used = signs.due();
     }
   }
 

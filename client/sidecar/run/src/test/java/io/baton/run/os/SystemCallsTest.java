@@ -14,6 +14,13 @@ final class SystemCallsTest {
   }
 
   @Test
+  void aWriteToAStandardStreamSaysSo() {
+    assertThat(SystemCalls.name("1 0x1 0x7f\n", "amd64")).isEqualTo("write to standard output");
+    assertThat(SystemCalls.name("66 0x2 0x7f\n", "aarch64")).isEqualTo("writev to standard error");
+    assertThat(SystemCalls.name("1 0x12 0x7f\n", "amd64")).isEqualTo("write");
+  }
+
+  @Test
   void aThreadThatRunsOrCannotBeReadIsInNoCall() {
     assertThat(SystemCalls.name("running\n", "amd64")).isEmpty();
     assertThat(SystemCalls.name("-1 0x7ffd16f49d48 0x7fcc225752ad\n", "amd64")).isEmpty();

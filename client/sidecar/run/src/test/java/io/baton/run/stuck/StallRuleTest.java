@@ -12,10 +12,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class StallRuleTest {
+  private static final Duration START_TIME = Duration.ofSeconds(30);
+
   private final StallRule rule = new StallRule(0);
   private Duration maxSilence = Duration.ofSeconds(10);
-  private Watchdog.Signs signs = new Watchdog.Signs(maxSilence, 0, false, false);
+  private Watchdog.Signs signs = new Watchdog.Signs(maxSilence, 0, false, false, false);
   private Phase phase = Phase.RUNNING;
+  private boolean checkFails;
   private long nowNanos;
   private long switches;
 
@@ -25,7 +28,10 @@ final class StallRuleTest {
     for (int i = 0; i < seconds; i++) {
       nowNanos += Duration.ofSeconds(1).toNanos();
       ThreadState main = new ThreadState(1, 1, "app", state, switches, "", "");
-      finding = rule.sample(nowNanos, phase, Optional.of(main), signs, maxSilence);
+      finding =
+          rule.sample(
+              new StallRule.Sample(
+                  nowNanos, phase, Optional.of(main), signs, checkFails, maxSilence, START_TIME));
     }
     return finding;
   }
@@ -63,6 +69,37 @@ final class StallRuleTest {
     signs = signs.after("STATUS=working\nWATCHDOG=1\n");
     assertThat(after(10, 'S')).isEqualTo(Finding.NONE);
     assertThat(after(1, 'S')).isEqualTo(Finding.NO_KEEPALIVE);
+  }
+
+  @Test
+  void aRestartedProgramOwesItsFirstKeepaliveAfterTheTimeForAStart() {
+    signs = new Watchdog.Signs(maxSilence, 0, true, false, false);
+    assertThat(after(29, 'S')).isEqualTo(Finding.NONE);
+    assertThat(after(1, 'S')).isEqualTo(Finding.NO_FIRST_KEEPALIVE);
+
+    signs = signs.after("WATCHDOG=1");
+    assertThat(after(10, 'S')).isEqualTo(Finding.NONE);
+    assertThat(after(1, 'S')).isEqualTo(Finding.NO_KEEPALIVE);
+  }
+
+  @Test
+  void aCheckThatFailsForMaxSilenceIsAVerdictUntilItPasses() {
+    checkFails = true;
+    assertThat(after(9, 'S')).isEqualTo(Finding.NONE);
+    assertThat(after(1, 'S')).isEqualTo(Finding.CHECK_FAILS);
+    checkFails = false;
+    assertThat(after(1, 'S')).isEqualTo(Finding.NONE);
+  }
+
+  @Test
+  void aFailingCheckIsNoFindingWithoutMaxSilenceOrDuringAStop() {
+    after(10, 'S');
+    checkFails = true;
+    phase = Phase.STOPPING;
+    assertThat(after(100, 'S')).isEqualTo(Finding.NONE);
+    phase = Phase.RUNNING;
+    maxSilence = Duration.ZERO;
+    assertThat(after(1_000, 'S')).isEqualTo(Finding.NONE);
   }
 
   @Test

@@ -20,7 +20,7 @@ final class WatchdogTest {
   }
 
   @Test
-  void otherMessagesAreIgnoredAndEachInstanceBeginsAfresh() throws Exception {
+  void otherMessagesAreIgnoredAndALaterInstanceOwesKeepalivesFromItsStart() throws Exception {
     try (Watchdog watchdog = new Watchdog(() -> Duration.ofSeconds(30), line -> {})) {
       Map<String, String> variables = watchdog.onStart();
       assertThat(variables).hasSize(2).containsEntry("WATCHDOG_USEC", "30000000");
@@ -33,6 +33,7 @@ final class WatchdogTest {
       until(() -> watchdog.signs().keepalives() == 1);
       assertThat(watchdog.onStart()).isNotEqualTo(variables);
       assertThat(watchdog.signs().keepalives()).isZero();
+      assertThat(watchdog.signs().due()).isTrue();
     }
   }
 }
