@@ -30,6 +30,9 @@ final class MoveChanges {
   /** This is shorter, because a member on which a move has failed waits as long for its share. */
   private static final long SHARD_PROBATION_MILLIS = 2 * 60 * 1000;
 
+  /** Limits the time between the retries of a failed start to about a day. */
+  private static final int MAX_DOUBLINGS = 6;
+
   private static final long MIN_BACKOFF_MILLIS = 30 * 1000;
   private static final long MAX_BACKOFF_MILLIS = 60 * 60 * 1000;
 
@@ -89,14 +92,23 @@ final class MoveChanges {
   }
 
   /**
-   * Keeps the obstacle for as long as it keeps the role on an unhealthy holder. Another attempt
-   * would only stop the service again.
+   * Lets a member be tried again. If its obstacle keeps the role on an unhealthy holder, the
+   * attempt stops the service and may well fail, so each one comes later than the last.
    */
   void onFailedStartElapsed(PendingDelay delay) {
     Group group = state.requireGroup(delay.group());
-    TakeoverRules takeover = new TakeoverRules(state, group);
-    if (group.leases().anyMatch(takeover::mayShareItsFailure)) {
-      changes.startDelay(delay.group(), delay.kind(), delay.number(), delay.millis());
+    Member member =
+        group.members().values().stream()
+            .filter(each -> each.session() == delay.number())
+            .findFirst()
+            .orElse(null);
+    if (member != null
+        && group.leases().anyMatch(new TakeoverRules(state, group)::mayShareItsFailure)) {
+      if (delay.millis() < FAILED_START_MILLIS << Math.min(member.failedMoves(), MAX_DOUBLINGS)) {
+        changes.startDelay(delay.group(), delay.kind(), delay.number(), 2 * delay.millis());
+      } else {
+        changes.put(group, member.withFailedMoves(member.failedMoves() + 1));
+      }
     }
     changes.markAssignmentChanged(delay.number(), delay.group());
   }

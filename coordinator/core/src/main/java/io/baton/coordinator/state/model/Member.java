@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param handlesReleaseRequests whether the member's agent handles release requests; false below
  *     feature level 3
  * @param obstacle what the member itself reports against its taking over, or null
- * @param failedMoves how many planned moves to this process have failed since it last passed its
- *     probation; 0 below feature level 6
+ * @param failedMoves how many planned moves to this process have failed, or were retries, since it
+ *     last passed its probation; 0 below feature level 6
  */
 public record Member(
     String group,
