@@ -49,8 +49,9 @@ final class DebianUnitsIT {
   void systemdKillsTheUnitsOfAFrozenSupervisor() throws Exception {
     web = new UnitGroup(testbed, "--ttl 15s");
     Guest a = boot("a");
-    a.run(web.install(UNITS));
+    a.run(web.install(UNITS + " --restart-unhealthy"));
     web.assertWorkOn("a", "nginx", "cron");
+    stoppedUnitsAreRestartedInPlace(a);
     web.startPlainMember();
     testbed.shell().awaitStatusOk();
 
@@ -102,6 +103,23 @@ final class DebianUnitsIT {
     assertServing(a);
 
     giveBack(b, a);
+  }
+
+  private void stoppedUnitsAreRestartedInPlace(Guest guest) throws InterruptedException {
+    long epoch = web.epoch();
+    web.baton("group set web --max-silence 5s");
+
+    guest.run("systemctl kill -s STOP nginx cron");
+
+    await(
+        "the restart",
+        () ->
+            testbed.operator().history().list("web").stream()
+                .anyMatch(event -> event.getText().contains("restart 1 of the")));
+    web.assertWorkOn("a", "nginx", "cron");
+    assertThat(web.baton("history web -o wide")).contains("is stopped by a signal");
+    assertThat(web.epoch()).isEqualTo(epoch);
+    web.baton("group set web --max-silence 0s");
   }
 
   private Guest boot(String name) throws InterruptedException {
