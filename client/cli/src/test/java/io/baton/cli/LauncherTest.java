@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.run.os.NativeText;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * environment, and fails if a file named {@code fail} exists.
  */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag(Tier.SLOW)
+@Tag(Tier.GATE)
+@Tag(Area.OPERATIONS)
 final class LauncherTest {
   private static final Path SOURCES = Path.of("../../deploy/src/main/dist");
   private static final String SERIAL = "-XX:+UseSerialGC";

@@ -14,6 +14,7 @@ import io.baton.operator.ReplicaTaskOptions;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Replica;
 import io.baton.proto.v1.SwitchoverRequest;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,7 +42,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * a real coordinator and the admin client.
  */
 @Timeout(120)
-@Tag(Tier.SLOW)
+@Tag(Tier.GATE)
+@Tag(Area.DATABASES)
 final class ReplicaMaintenanceEndToEndTest {
   private static final String GROUP = "db";
   private static final TestGroup SYNCHRONOUS = TestGroup.activePassive().synchronousReplication();

@@ -4,6 +4,7 @@ import static io.baton.coordinator.service.LargeCluster.TTL_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Measures, in simulated time, how long a failover takes if a whole host or site is lost. */
-@Tag(Tier.SLOW)
+@Tag(Tier.GATE)
+@Tag(Area.COORDINATORS)
 final class SiteLossTest {
   private static final long LIMIT_MILLIS = TTL_MILLIS * 115 / 100;
 

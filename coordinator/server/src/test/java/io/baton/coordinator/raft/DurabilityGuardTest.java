@@ -8,6 +8,7 @@ import io.baton.coordinator.raft.durability.CommitIndexFile;
 import io.baton.coordinator.raft.durability.ConfigurationListener;
 import io.baton.coordinator.raft.durability.DurabilityGuard;
 import io.baton.coordinator.raft.snapshot.TestNode;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +39,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs one follower and acts as its leader by sending it AppendEntries requests. */
-@Tag(Tier.SLOW)
+@Tag(Tier.GATE)
+@Tag(Area.COORDINATORS)
 class DurabilityGuardTest {
   private static final RaftPeerId LEADER = RaftPeerId.valueOf("n9");
   private static final long CONFIGURATION_INDEX = 3;

@@ -21,6 +21,7 @@ import io.baton.proto.v1.Join;
 import io.baton.proto.v1.Open;
 import io.baton.proto.v1.Readiness;
 import io.baton.proto.v1.SessionServiceGrpc;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.BlockingClientCall;
@@ -32,7 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the quotas of an account that may have one session, one lock claim and one run record. */
-@Tag(Tier.SLOW)
+@Tag(Tier.GATE)
+@Tag(Area.COORDINATORS)
 final class AccountQuotasTest extends SecuredApiFixture {
   private final ApiServer limited;
   private final long session;

@@ -23,6 +23,7 @@ import io.baton.proto.v1.Join;
 import io.baton.proto.v1.Open;
 import io.baton.proto.v1.Readiness;
 import io.baton.proto.v1.SessionServiceGrpc;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.BlockingClientCall;
@@ -34,7 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what an agent may do and read while access control is enabled. */
-@Tag(Tier.SLOW)
+@Tag(Tier.GATE)
+@Tag(Area.COORDINATORS)
 final class AgentAccessTest extends SecuredApiFixture {
   AgentAccessTest(@TempDir Path directory) throws Exception {
     super(directory);

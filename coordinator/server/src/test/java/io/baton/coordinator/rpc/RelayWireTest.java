@@ -28,6 +28,7 @@ import io.baton.proto.v1.Leave;
 import io.baton.proto.v1.ListGroupsRequest;
 import io.baton.proto.v1.Open;
 import io.baton.proto.v1.SessionServiceGrpc;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import io.baton.tls.Credentials;
 import io.baton.tls.Dialer;
@@ -65,7 +66,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests calls that a follower relays, as the client and the leader's core see them. */
-@Tag(Tier.SLOW)
+@Tag(Tier.GATE)
+@Tag(Area.COORDINATORS)
 @Timeout(120)
 final class RelayWireTest {
   private static final ListGroupsRequest LIST = ListGroupsRequest.getDefaultInstance();

@@ -21,6 +21,7 @@ import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.proto.v1.PresentMember;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.util.List;
 import java.util.Map;
@@ -196,7 +197,8 @@ final class GroupFeedTest {
   }
 
   @Test
-  @Tag(Tier.SLOW)
+  @Tag(Tier.GATE)
+  @Tag(Area.COORDINATORS)
   void aChunkStaysBelowFourMegabytesRegardlessOfMemberMetadata() {
     Map<String, String> tiny = new TreeMap<>();
     for (char c = 0; c < 4_096 - 16; c++) {

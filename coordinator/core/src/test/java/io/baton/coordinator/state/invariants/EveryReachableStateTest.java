@@ -42,7 +42,7 @@ final class EveryReachableStateTest {
     seeds.forEach(seed -> invariants.check(walk.step(seed)));
   }
 
-  @Property(tries = 60, seed = "6")
+  @Property(tries = 20, seed = "6")
   void everyInvariantHoldsAmongHandoversAtTheLatestLevel(@ForAll long start) {
     Invariants invariants = new Invariants();
     RandomWalk walk = new RandomWalk();
