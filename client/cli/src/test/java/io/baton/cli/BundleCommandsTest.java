@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.cli.bundle.Bundle;
 import io.baton.cli.bundle.Certificates;
 import io.baton.cli.bundle.CoordinatorHost;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import io.baton.tls.Credentials;
 import io.baton.tls.Pem;
@@ -30,7 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The offline subcommands: {@code bundle cluster}, {@code certs renew}, and reading a bundle. */
-@Tag(Tier.SLOW)
+@Tag(Tier.GATE)
+@Tag(Area.OPERATIONS)
 final class BundleCommandsTest {
   @TempDir Path directory;
 

@@ -9,6 +9,7 @@ import io.baton.coordinator.service.port.ReplicatedLog;
 import io.baton.coordinator.service.watch.LogFollowing;
 import io.baton.coordinator.state.command.Round;
 import io.baton.http.PageAuthorizer;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,7 +30,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag(Tier.SLOW)
+@Tag(Tier.GATE)
+@Tag(Area.OPERATIONS)
 class OpsServerTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -10,6 +10,7 @@ import io.baton.agent.NotActiveException;
 import io.baton.agent.Readiness;
 import io.baton.agent.RoleListener;
 import io.baton.proto.v1.AgentMessage;
+import io.baton.testing.Area;
 import io.baton.testing.Tier;
 import java.lang.reflect.Constructor;
 import java.util.List;
@@ -25,7 +26,8 @@ import org.junit.jupiter.api.Timeout;
  * replaced or it has run out of file descriptors.
  */
 @Timeout(60)
-@Tag(Tier.SLOW)
+@Tag(Tier.GATE)
+@Tag(Area.MEMBERS)
 class LostClassPathTest {
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private final IsolatedClassLoader loader = new IsolatedClassLoader();
