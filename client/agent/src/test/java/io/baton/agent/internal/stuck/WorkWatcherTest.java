@@ -15,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -270,23 +271,23 @@ final class WorkWatcherTest {
   void aProducerThatWaitsBehindAWorkingConsumerIsNotSilent() {
     group.maxSilence(Duration.ofSeconds(3));
     BlockingQueue<Integer> queue = new SynchronousQueue<>();
+    AtomicInteger checks = new AtomicInteger();
     Thread producer =
         start(
             as(
                 Kind.TASK,
                 () -> {
                   while (lease.isValid()) {
-                    queue.put(1);
+                    queue.put(checks.incrementAndGet());
                   }
                 }));
     pass(
         5,
         () -> {
-          await().until(() -> queue.poll() != null);
+          int taken = await().until(queue::poll, item -> item != null);
           lease.assertValid();
-          await().until(() -> isWaiting(producer));
+          await().until(() -> checks.get() > taken && isWaiting(producer));
         });
-    await().until(() -> isWaiting(producer));
 
     assertThat(pass(10, lease::assertValid)).isEmpty();
     assertThat(pass(3)).containsExactly(Reason.SILENCE_EXCEEDED);
