@@ -83,6 +83,27 @@ public final class PeerChannel {
     return channel;
   }
 
+  /**
+   * Runs the action once no earlier connection failure can fail a new call. gRPC fails a call
+   * before it publishes the channel's state, and may leave a reset to another thread.
+   */
+  void afterReset(Runnable action) {
+    afterPendingChanges(
+        () -> {
+          Channel unused = forCall(null);
+          afterPendingChanges(action);
+        });
+  }
+
+  /** The callback queues behind those changes, and is then due in any state of an open channel. */
+  private void afterPendingChanges(Runnable action) {
+    if (channel.isShutdown()) {
+      action.run();
+    } else {
+      channel.notifyWhenStateChanged(ConnectivityState.SHUTDOWN, action);
+    }
+  }
+
   private synchronized boolean isSilent(Probe probe, boolean connected) {
     long now = ticker.nanos();
     if (probe == Probe.VOTE && !connected) {

@@ -1,6 +1,7 @@
 package io.baton.coordinator.raft.peer;
 
 import com.google.common.base.Throwables;
+import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.protobuf.ByteString;
 import io.baton.coordinator.service.port.SnapshotStore;
 import io.baton.coordinator.service.port.SnapshotStore.Position;
@@ -22,6 +23,7 @@ import io.grpc.stub.BlockingClientCall;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.zip.CRC32C;
@@ -42,11 +44,13 @@ public final class PeerClient {
   private static final long FIRST_CHUNK_TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
   private final String clusterName;
+  private final PeerChannel channel;
   private final PeerBlockingStub stub;
 
-  PeerClient(String clusterName, PeerBlockingStub stub) {
+  PeerClient(String clusterName, PeerChannel channel) {
     this.clusterName = clusterName;
-    this.stub = stub;
+    this.channel = channel;
+    this.stub = PeerGrpc.newBlockingStub(channel.forCall(null));
   }
 
   /**
@@ -75,6 +79,10 @@ public final class PeerClient {
           throw toIoException(e.getStatus(), e);
         }
       }
+      CountDownLatch reset = new CountDownLatch(1);
+      channel.afterReset(reset::countDown);
+      boolean unused =
+          Uninterruptibles.awaitUninterruptibly(reset, REQUEST_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
   }
 

@@ -7,7 +7,6 @@ import io.baton.coordinator.raft.fitness.FitnessCodec;
 import io.baton.coordinator.raft.fitness.PeerPaths;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.internal.v1.Description;
-import io.baton.internal.v1.PeerGrpc;
 import io.baton.tls.Dialer;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
@@ -144,7 +143,7 @@ public final class PeerClients implements AutoCloseable {
   }
 
   public PeerClient at(String id, String advertised) {
-    return new PeerClient(config.clusterName(), PeerGrpc.newBlockingStub(channel(id, advertised)));
+    return new PeerClient(config.clusterName(), owner(id, advertised));
   }
 
   /** Returns a channel to another coordinator's API port, authenticated as this coordinator. */

@@ -59,7 +59,7 @@ class PeerClientTest {
 
   @Test
   void aTransferHasAChunkTimeoutButNoOverallDeadline() throws Exception {
-    PeerClient client = new PeerClient("test", PeerGrpc.newBlockingStub(channel));
+    PeerClient client = new PeerClient("test", new PeerChannel(channel, System::nanoTime));
     try (RocksStore store =
         new RocksStore(directory, Disks.UNLIMITED, IllegalStateException::new)) {
       await()

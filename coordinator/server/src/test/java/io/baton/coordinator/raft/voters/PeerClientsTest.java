@@ -16,8 +16,12 @@ import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.util.NetUtils;
 import org.junit.jupiter.api.Test;
@@ -53,6 +57,35 @@ final class PeerClientsTest {
       } finally {
         server.shutdownNow();
       }
+    }
+  }
+
+  @Test
+  void aCallOutlastsAConnectionAttemptFromBeforeThePeersRestart(@TempDir Path root)
+      throws Exception {
+    RaftConfig.Addresses peer = TestCluster.newPeer("n2");
+    RaftConfig config =
+        new TestCluster(root, TestCluster.tiny())
+            .config("n1", List.of(TestCluster.newPeer("n1"), peer));
+    InetSocketAddress address = NetUtils.createSocketAddr(peer.apiAddress());
+    Server server =
+        NettyServerBuilder.forAddress(address).addService(new TlsRequiringPeer()).build();
+    try (PeerClients peers = new PeerClients(config, TrustSettings.NONE)) {
+      CompletableFuture<Throwable> failure;
+      Socket attempt;
+      try (ServerSocket dying = new ServerSocket(address.getPort(), 1, address.getAddress())) {
+        dying.setSoTimeout((int) TestCluster.TIMEOUT.toMillis());
+        failure =
+            CompletableFuture.supplyAsync(
+                () -> catchThrowable(() -> peers.to(peer).describe("n1")));
+        attempt = dying.accept();
+      }
+      server.start();
+      attempt.close();
+
+      assertThat(String.valueOf(failure.get())).doesNotContain("UNAVAILABLE");
+    } finally {
+      server.shutdownNow();
     }
   }
 
