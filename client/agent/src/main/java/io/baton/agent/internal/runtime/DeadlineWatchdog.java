@@ -13,13 +13,17 @@ import org.jspecify.annotations.Nullable;
  * Wakes agents when their deadlines are due.
  *
  * <p>The watchdog must never be blocked (protocol rule 15). It has its own threads at the highest
- * priority, which do no I/O and wait for no lock that is held for more than microseconds. They read
- * the clock at least every 50 ms, because a suspension of the machine brings deadlines forward. One
+ * priority, which do no I/O and wait for no lock that is held for more than microseconds. One
  * thread would be enough; the second takes over if the first stalls anyway.
+ *
+ * <p>Both threads wake for each alarm. One of the waiting threads also reads the clock every 50 ms,
+ * because a suspension of the machine brings deadlines forward. These wake-ups are much of an idle
+ * agent's CPU time, so the other thread sleeps longer.
  */
 public final class DeadlineWatchdog implements AutoCloseable {
   private static final int THREADS = 2;
-  private static final long MAX_SLEEP_NANOS = 50_000_000L;
+  private static final long POLL_NANOS = 50_000_000L;
+  private static final long MAX_SLEEP_NANOS = 250_000_000L;
   private static final long PAUSE_AFTER_FAILURE_NANOS = 50_000_000L;
 
   /** Short, because several failed wake-ups must fit into a lease's margin. */
@@ -39,6 +43,9 @@ public final class DeadlineWatchdog implements AutoCloseable {
    * set since. It saves a scan of all alarms whenever one is set.
    */
   private long earliestAt = Long.MAX_VALUE;
+
+  /** Whether a waiting thread will read the clock within {@link #POLL_NANOS}. */
+  private boolean polled;
 
   private int suspensions;
   private volatile boolean closed;
@@ -95,7 +102,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
         firing = false;
         if (agentNanos < earliestAt) {
           earliestAt = agentNanos;
-          changed.signal();
+          changed.signalAll();
         }
       } finally {
         lock.unlock();
@@ -220,12 +227,20 @@ public final class DeadlineWatchdog implements AutoCloseable {
 
   /** Blocks until an alarm is due. */
   private void awaitDue() throws InterruptedException {
+    boolean polls = false;
     lock.lock();
     try {
       for (AgentInstant now = clock.reading(); !closed && !isAnyDue(now); now = clock.reading()) {
-        long unused = changed.awaitNanos(sleepNanos(now.nanos()));
+        polls |= !polled;
+        polled = true;
+        long limit = polls ? POLL_NANOS : MAX_SLEEP_NANOS;
+        long unused = changed.awaitNanos(sleepNanos(now.nanos(), limit));
       }
     } finally {
+      if (polls) {
+        polled = false;
+        changed.signalAll(); // this thread may stall, so the other one polls from now on
+      }
       lock.unlock();
     }
   }
@@ -235,10 +250,10 @@ public final class DeadlineWatchdog implements AutoCloseable {
     return now.suspensions() != suspensions || (earliest != null && earliest.at <= now.nanos());
   }
 
-  private long sleepNanos(long now) {
+  private long sleepNanos(long now, long limit) {
     Alarm earliest = earliest();
     earliestAt = earliest == null ? Long.MAX_VALUE : earliest.at;
-    return earliest == null ? MAX_SLEEP_NANOS : Math.min(MAX_SLEEP_NANOS, earliest.at - now);
+    return earliest == null ? limit : Math.min(limit, earliest.at - now);
   }
 
   @Override

@@ -162,6 +162,27 @@ class DeadlineWatchdogTest {
     }
   }
 
+  @Test
+  void aSuspensionIsNoticedWhileOneThreadIsBlocked() throws InterruptedException {
+    ManualClock clock = new ManualClock();
+    CountDownLatch blocked = new CountDownLatch(1);
+    CountDownLatch noticed = new CountDownLatch(1);
+    try (DeadlineWatchdog watchdog = new DeadlineWatchdog(clock, log).start()) {
+      watchdog.alarm(noticed::countDown).setTo(TimeUnit.DAYS.toNanos(1));
+      Runnable block =
+          () -> {
+            blocked.countDown();
+            awaitLatch(noticed);
+          };
+      watchdog.alarm(block).setTo(0);
+      blocked.await();
+
+      clock.suspensions.incrementAndGet();
+
+      assertThat(noticed.await(20, TimeUnit.SECONDS)).isTrue();
+    }
+  }
+
   /** Returns a clock that, once it is past 0, counts down the latch and throws on every reading. */
   private static ManualClock failing(CountDownLatch readings) {
     return new ManualClock() {
