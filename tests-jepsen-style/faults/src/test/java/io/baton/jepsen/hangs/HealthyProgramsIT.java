@@ -46,6 +46,8 @@ final class HealthyProgramsIT {
     List<CatalogEntry> entries =
         CatalogEntry.read("healthy.yaml", System.getProperty("cases", ".*"));
     assertThat(entries).as("selected programs").isNotEmpty();
+    // One program syncs all the time, so the coordinator needs a disk of its own.
+    testbed.machine("n1").withSmallDisk(8_192);
     testbed.startCluster(1);
     List<CatalogService> services = services(testbed, entries);
     CatalogPrograms programs = new CatalogPrograms(testbed, entries);
@@ -62,11 +64,7 @@ final class HealthyProgramsIT {
     int failedPolls = 0;
     while (Instant.now().isBefore(end)) {
       Thread.sleep(POLL_INTERVAL.toMillis());
-      // The coordinator shares its disk with the program that syncs all the time.
-      String status =
-          testbed
-              .shell()
-              .run("baton status --check --ignore disk-slow --timeout 1m || echo exit $?");
+      String status = testbed.shell().run("baton status --check --timeout 1m || echo exit $?");
       polls++;
       failedPolls += status.lines().anyMatch(line -> line.startsWith("exit ")) ? 1 : 0;
       status.lines().filter(statusLines::add).forEach(System.out::println);
