@@ -5,7 +5,6 @@ import io.baton.agent.Lease;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.runtime.FloatingIpCheck;
 import io.baton.agent.internal.runtime.GroupTimes;
-import io.baton.agent.internal.runtime.SlotFailure;
 import io.baton.agent.internal.runtime.Takeover;
 import io.baton.agent.internal.runtime.Vacancies;
 import io.baton.health.MemberWarning;
@@ -237,7 +236,7 @@ public final class AgentStatus implements MemberStatus, AddressKeeper.Holder {
 
   /** Gives up one lease because its work has failed, and keeps the others. */
   public void giveUpSlot(Lease lease, String why) {
-    SlotFailure.report(agent(), lease, why);
+    Takeover.of(agent(), lease.group()).onSlotFailure(lease, why);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.Agent;
+import io.baton.agent.Lease;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.health.CrashLoop;
 import io.baton.agent.internal.health.ProbeStatus;
@@ -70,6 +71,11 @@ public final class Takeover {
   public void onFailure() {
     crashLoop.onFailure();
     engine.drive((core, now) -> core.setWorkRunning(now, group, false));
+  }
+
+  /** Gives up one slot whose work has failed, unless its lease has ended. The others stay. */
+  public void onSlotFailure(Lease lease, String reason) {
+    engine.drive((core, now) -> core.failSlot(now, ((HeldLease) lease).lifecycle(), reason));
   }
 
   /** Gives up the lease as lapsed, because its work was killed at the lease's deadline. */

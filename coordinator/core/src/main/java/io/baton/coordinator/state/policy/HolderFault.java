@@ -3,7 +3,6 @@ package io.baton.coordinator.state.policy;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberReadiness;
-import io.baton.files.internal.WorkVerdict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,10 +21,10 @@ public enum HolderFault {
     if (holder == null || !lease.started()) {
       return NONE;
     }
-    boolean unhealthy = holder.readiness() == MemberReadiness.UNHEALTHY;
-    if (unhealthy && WorkVerdict.isHang(holder.readinessDetail())) {
+    if (holder.reportsHang()) {
       return HANGS;
     }
+    boolean unhealthy = holder.readiness() == MemberReadiness.UNHEALTHY;
     Lease.Revocation revocation = lease.revocation();
     boolean failedAgain = revocation != null && revocation.cause().isFailureOfWork();
     return holder.startFailed() && lease.unconfirmed() && (failedAgain || !unhealthy)
