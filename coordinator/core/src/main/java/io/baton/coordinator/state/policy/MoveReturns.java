@@ -84,7 +84,15 @@ public final class MoveReturns {
     return former != null
         && !rules.members().takeover().hasObstacle(former)
         && rules.mayMoveUnhealthy(lease)
-        && (rules.spec().mode().isSharded() || rules.countMovingSlots() == 0);
+        && (rules.spec().mode().isSharded()
+            ? keepsMinActive(rules, holder)
+            : rules.countMovingSlots() == 0);
+  }
+
+  /** The former holder counts besides the candidates. A holder that hangs serves no slot anyway. */
+  private static boolean keepsMinActive(GroupRules rules, Member holder) {
+    return holder.reportsHang()
+        || rules.members().countCandidates() + 1 >= rules.spec().minActive();
   }
 
   /** Returns the members that rank last for the slot, because it has been tried on them. */
