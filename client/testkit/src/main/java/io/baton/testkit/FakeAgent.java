@@ -59,6 +59,8 @@ import java.util.stream.Stream;
  *   <li>{@link GroupHandle#progress} accepts any loop until the test has called {@link #loops}.
  *   <li>If a task of {@link GroupHandle#runWhileActive} fails, the cause is {@link
  *       Cause#PROMOTION_FAILED} instead of {@link Cause#RESIGNED}.
+ *   <li>Requests are admitted before an {@link io.baton.agent.OpeningTask} has opened, and a
+ *       handover interrupts it at once.
  *   <li>Jobs have a manual clock.
  * </ul>
  *

@@ -250,7 +250,7 @@ final class HungWorkTest {
     await(() -> open.equals(Set.of(1 - slot)));
     assertThat(other.isValid()).isTrue();
     a.group().resign();
-    await(() -> open.isEmpty() || !other.isValid());
+    await(() -> !other.isValid());
     response.complete(null);
     await(
         () -> {
