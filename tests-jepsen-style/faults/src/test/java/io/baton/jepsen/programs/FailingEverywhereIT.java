@@ -3,6 +3,8 @@ package io.baton.jepsen.programs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.baton.agent.ActiveMember;
+import io.baton.agent.Agent;
 import io.baton.jepsen.testbed.TestGroup;
 import io.baton.jepsen.testbed.Testbed;
 import io.baton.jepsen.testbed.WithTestbed;
@@ -14,10 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Applies a check that can never pass to a running group of plain {@code baton run} members. */
+/** Tests what Baton does and reports if the service fails on every member. */
 @Tag(Tier.GATE)
 @Tag(Area.PROGRAMS)
 @WithTestbed
@@ -33,7 +36,8 @@ final class FailingEverywhereIT {
       """;
 
   @Test
-  void theServiceEndsUpRunningAndIsReportedAsUnhealthy(Testbed testbed) throws Exception {
+  void withAMistypedCheckTheServiceEndsUpRunningAndIsReportedAsUnhealthy(Testbed testbed)
+      throws Exception {
     testbed.startCluster(1);
     testbed.shell().run("baton group create web --ttl 30s --timeout 2m");
     TestGroup web = new TestGroup(testbed.operator(), "web");
@@ -50,6 +54,44 @@ final class FailingEverywhereIT {
     await().atMost(Duration.ofMinutes(2)).until(() -> staysBesideACandidate(web));
     assertThat(web.member(web.actives().get(0)).orElseThrow().getReadinessDetail())
         .contains("mistyped");
+  }
+
+  @Test
+  void aTaskThatKeepsFailingAfterItsSettleTimeIsACrashLoop(Testbed testbed) throws Exception {
+    testbed.startCluster(1);
+    testbed.shell().run("baton group create web --ttl 30s --timeout 2m");
+    for (String member : List.of("a", "b")) {
+      Agent agent =
+          testbed.closeAfterwards(
+              Agent.builder()
+                  .endpoints(testbed.cluster().apiAddress(0))
+                  .group("web")
+                  .member(member)
+                  .readiness(io.baton.agent.Readiness.READY)
+                  .settleTime(Duration.ZERO)
+                  .start());
+      new Thread(new FutureTask<>(() -> failAtEveryStart(agent)), member).start();
+    }
+
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(
+            () ->
+                assertThat(testbed.shell().run("baton status --check --timeout 1m || :"))
+                    .containsPattern("web keeps failing: .*the queue is corrupt"));
+  }
+
+  private static Void failAtEveryStart(Agent agent) throws InterruptedException {
+    agent
+        .group()
+        .runWhileActive(
+            lease -> {
+              await()
+                  .until(
+                      () -> agent.group().activeMember().filter(ActiveMember::started).isPresent());
+              throw new IllegalStateException("the queue is corrupt");
+            });
+    return null;
   }
 
   /** Returns whether an unhealthy holder keeps its lease, although the other member is ready. */

@@ -4,11 +4,13 @@ import io.baton.coordinator.rpc.auth.GroupScope;
 import io.baton.coordinator.rpc.codec.FieldValidation;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.health.problem.CrashLoopRule;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.RecentFailures;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,17 +29,45 @@ public final class FailureTracker implements StatusFacts {
   /** Ordered by the last failure, so that the outdated series are at the front. */
   private final Map<String, Series> byGroup = new LinkedHashMap<>();
 
+  /** The latest resignation in each group, until its member's readiness shows why it resigned. */
+  private final Map<String, HistoryEvent> resignations = new HashMap<>();
+
   /** Takes note of a new event. */
   public void onEvent(HistoryEvent event) {
     ChangeCause cause = event.cause();
+    if (cause == ChangeCause.RESIGNED) {
+      resignations.put(event.group(), event);
+    }
     switch (event.type()) {
       case LEASE_REVOKED, LEASE_ENDED -> {
         if (cause != null && cause.isFailure()) {
           onFailure(event, cause);
         }
       }
-      case GROUP_REMOVED -> byGroup.remove(event.group());
+      case READINESS_CHANGED -> onReadiness(event);
+      case GROUP_REMOVED -> {
+        byGroup.remove(event.group());
+        resignations.remove(event.group());
+      }
       default -> {}
+    }
+  }
+
+  /**
+   * An agent resigns if its task throws. It then reports that it is unhealthy, whereas a member
+   * that resigns on purpose is only syncing until it is ready again.
+   */
+  private void onReadiness(HistoryEvent event) {
+    HistoryEvent resignation = resignations.get(event.group());
+    String readiness = event.details().get("readiness");
+    if (resignation == null
+        || !resignation.member().equals(event.member())
+        || MemberReadiness.SYNCING.name().equals(readiness)) {
+      return;
+    }
+    resignations.remove(event.group());
+    if (MemberReadiness.UNHEALTHY.name().equals(readiness)) {
+      onFailure(resignation, ChangeCause.SERVICE_FAILED);
     }
   }
 

@@ -39,6 +39,26 @@ final class FailureTrackerTest {
   }
 
   @Test
+  void aResignationIsAFailureIfTheMemberThenReportsThatItIsUnhealthy() {
+    resignations("SYNCING", "READY", "UNHEALTHY");
+    assertThat(published(GroupScope.ALL)).isEmpty();
+
+    resignations("SYNCING", "UNHEALTHY", "UNHEALTHY", "READY");
+    assertThat(published(GroupScope.ALL))
+        .singleElement()
+        .satisfies(failures -> assertThat(failures.getAtMillisList()).hasSize(4));
+  }
+
+  private void resignations(String... readinessAfterEach) {
+    for (int i = 0; i < 4; i++) {
+      event(HistoryEvent.Type.LEASE_RELEASE_REQUESTED, ++revision, ChangeCause.RESIGNED);
+      for (String readiness : readinessAfterEach) {
+        event(HistoryEvent.Type.READINESS_CHANGED, 0, null, Map.of("readiness", readiness));
+      }
+    }
+  }
+
+  @Test
   void leasesThatWereHeldTogetherAndLostTogetherAreNoLoop() {
     for (long epoch = 1; epoch <= 10; epoch++) {
       event(HistoryEvent.Type.LEASE_ENDED, epoch, ChangeCause.SESSION_EXPIRED);
@@ -65,6 +85,11 @@ final class FailureTrackerTest {
   }
 
   private void event(HistoryEvent.Type type, long epoch, ChangeCause cause) {
+    event(type, epoch, cause, Map.of("detail", "exited with status 3"));
+  }
+
+  private void event(
+      HistoryEvent.Type type, long epoch, ChangeCause cause, Map<String, String> details) {
     revision++;
     tracker.onEvent(
         new HistoryEvent(
@@ -80,7 +105,7 @@ final class FailureTrackerTest {
             new Actor("", ""),
             List.of(),
             0,
-            Map.of("detail", "exited with status 3"),
+            details,
             null,
             HistoryLane.GENERAL));
   }
