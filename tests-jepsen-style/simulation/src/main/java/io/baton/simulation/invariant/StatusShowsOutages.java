@@ -31,6 +31,7 @@ public final class StatusShowsOutages extends Invariant {
 
   private final SimulatedCluster cluster;
   private final Map<String, Long> explainedAt = new HashMap<>();
+  private final Map<String, Long> failedCheckAt = new HashMap<>();
 
   public StatusShowsOutages(SimulatedCluster cluster) {
     this.cluster = cluster;
@@ -45,12 +46,14 @@ public final class StatusShowsOutages extends Invariant {
       if (cluster.isReplicated(name) || members.stream().anyMatch(StatusShowsOutages::seemsWell)) {
         explainedAt.put(name, now);
       }
-      long idleMillis =
-          (now - explainedAt.computeIfAbsent(name, first -> now)) / SimScheduler.MILLI;
-      if (idleMillis > group.info().spec().ttlMillis() + MARGIN_MILLIS) {
+      if (members.stream().anyMatch(each -> each.failures().failsCheck())) {
+        failedCheckAt.put(name, now);
+      }
+      long noticedAt = now - (group.info().spec().ttlMillis() + MARGIN_MILLIS) * SimScheduler.MILLI;
+      if (explainedAt.computeIfAbsent(name, first -> now) < noticedAt) {
         explainedAt.put(name, now);
-        boolean failsCheck = members.stream().anyMatch(each -> each.failures().failsCheck());
-        Severity expected = failsCheck ? Severity.WARNING : Severity.DOWN;
+        boolean workedInPart = failedCheckAt.getOrDefault(name, Long.MIN_VALUE) >= noticedAt;
+        Severity expected = workedInPart ? Severity.WARNING : Severity.DOWN;
         leader.api().read(false, view -> problems(view, group), new Check(name, expected));
       }
     }
