@@ -148,7 +148,7 @@ public final class LeaseMoves {
   private boolean awaitsFollower() {
     MemberRules members = rules.members();
     return members.replicas() != null
-        && !areEnoughOthersActive()
+        && rules.countActive() <= rules.spec().minActive()
         && rules.group().nonSyncingMembers().stream()
             .noneMatch(member -> members.isCandidate(member) && members.canCatchUp(member));
   }
@@ -177,7 +177,7 @@ public final class LeaseMoves {
   private @Nullable Event moveIfSurplus(Slot slot, Lease lease) {
     return isSurplus(slot)
             && !lease.isPinned()
-            && ((!lease.started() && !rules.isRecovering(lease)) || areEnoughOthersActive())
+            && ((!lease.started() && !rules.isRecovering(lease)) || areEnoughOthersActive(lease))
         ? LeaseTerminations.move(rules.group(), lease, ChangeCause.SPEC_CHANGED, "")
         : null;
   }
@@ -202,11 +202,20 @@ public final class LeaseMoves {
   }
 
   private boolean mayGiveUp(Slot slot, Lease lease) {
-    return hasSuccessor(slot, successorsOf(lease)) || areEnoughOthersActive();
+    return hasSuccessor(slot, successorsOf(lease)) || areEnoughOthersActive(lease);
   }
 
-  private boolean areEnoughOthersActive() {
-    return rules.countActive() > rules.spec().minActive();
+  /** Other holders that hang do not count, or a drain could stop the last member that works. */
+  private boolean areEnoughOthersActive(Lease lease) {
+    long hung =
+        rules
+            .group()
+            .leases()
+            .filter(other -> other.slot() != lease.slot() && other.started() && !other.isLeaving())
+            .map(rules.group()::holder)
+            .filter(rules.members().takeover()::hangs)
+            .count();
+    return rules.countActive() - hung > rules.spec().minActive();
   }
 
   /**
@@ -240,7 +249,7 @@ public final class LeaseMoves {
   private @Nullable Event moveUnhealthy(Slot slot, Lease lease, Member holder) {
     boolean replaceable =
         rules.spec().mode().hasSlotPerMember()
-            ? areEnoughOthersActive()
+            ? areEnoughOthersActive(lease)
             : hasSuccessor(slot, rules.members().takeover().worthFailingOver(lease));
     if (!replaceable || rules.isRecovering(lease)) {
       return null;
