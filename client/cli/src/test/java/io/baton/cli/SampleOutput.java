@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.files.internal.MetadataKeys;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.Candidate;
 import io.baton.proto.v1.Cause;
@@ -35,7 +36,9 @@ import io.baton.proto.v1.Replica;
 import io.baton.proto.v1.Replication;
 import io.baton.proto.v1.Role;
 import io.baton.proto.v1.RolloutState;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -45,6 +48,7 @@ import java.util.regex.Pattern;
 public final class SampleOutput {
   private static final long EPOCH = 1_795_248_000_142L;
   private static final long HOUR = 3_600_000;
+  private static final long FRIDAY_MORNING = Instant.parse("2026-11-20T06:30:00Z").toEpochMilli();
 
   private SampleOutput() {}
 
@@ -55,7 +59,8 @@ public final class SampleOutput {
       case "status-check" -> checkWithoutStandby();
       case "status-stuck" -> statusWithHungHolder();
       case "status-lost-coordinator" -> checkWithLostCoordinator();
-      case "status-replicas" -> statusOfReplicas();
+      case "status-replicas" -> statusOfReplicas("db", Replication.REPLICATION_SYNCHRONOUS);
+      case "status-redis" -> statusOfReplicas("cache", Replication.REPLICATION_ASYNCHRONOUS);
       case "groups" ->
           run(
               "groups",
@@ -68,32 +73,42 @@ public final class SampleOutput {
       case "members" -> unhealthyMembers();
       case "rollout" -> failedRollout();
       case "leases" -> releasingLease();
-      case "handovers" -> handovers();
-      case "jobs" -> jobs();
+      case "members-java" -> pairOfMembers("scheduler", "a", "b", Map.of());
+      case "members-api" -> pairOfMembers("web", "a", "b", Map.of());
+      case "members-spring" -> pairOfMembers("billing", "billing-1", "billing-2", Map.of());
+      case "members-ip" ->
+          pairOfMembers("web", "n1", "n2", Map.of(MetadataKeys.FLOATING_IP, "192.0.2.10/24"));
+      case "handovers" -> handovers(Samples.failedOver());
+      case "handovers-crash" -> handovers(reportedCrash());
+      case "jobs" -> jobs("reports", "invoices", "every 1h", AT - AT % HOUR, HOUR);
+      case "jobs-cron" ->
+          jobs("batch", "backup", "crontab 30 6 * * 1-5 (UTC)", FRIDAY_MORNING, 72 * HOUR);
+      case "jobs-spring" ->
+          jobs("billing", "reminders", "*/10 * * * * * (UTC)", AT - AT % 10_000, 10_000);
       case "locks" -> locks();
       default -> throw new IllegalArgumentException("there is no sample output " + name);
     };
   }
 
-  private static String statusOfReplicas() {
+  private static String statusOfReplicas(String name, Replication mode) {
     Replica.Builder copy =
         Replica.newBuilder()
             .setLineage(EPOCH)
             .setOffset(500)
             .setLag(0)
             .setPresent(true)
-            .setInSync(true);
+            .setInSync(mode == Replication.REPLICATION_SYNCHRONOUS);
     Group.Builder group = group();
-    group.getSpecBuilder().setReplication(Replication.REPLICATION_SYNCHRONOUS);
+    group.getSpecBuilder().setReplication(mode);
     group
         .getReplicationBuilder()
-        .setMode(Replication.REPLICATION_SYNCHRONOUS)
+        .setMode(mode)
         .setLineage(EPOCH)
-        .setPrimary("db1")
+        .setPrimary(name + 1)
         .setOffset(500)
-        .addReplicas(copy.clone().setMember("db1"))
-        .addReplicas(copy.clone().setMember("db2").setFollowing(true));
-    return run("status db", pair(group, "db").build());
+        .addReplicas(copy.clone().setMember(name + 1))
+        .addReplicas(copy.clone().setMember(name + 2).setFollowing(true));
+    return run("status " + name, pair(group, name).build());
   }
 
   private static String checkWithoutStandby() {
@@ -202,6 +217,15 @@ public final class SampleOutput {
         status(group, member("db2").setGroup("db").setExcludedBy("NOT_IN_SYNC")));
   }
 
+  private static String pairOfMembers(
+      String group, String holder, String standby, Map<String, String> metadata) {
+    return run(
+        "members " + group,
+        members(
+            active(holder).setGroup(group).putAllMetadata(metadata),
+            member(standby).setGroup(group).putAllMetadata(metadata)));
+  }
+
   private static String unhealthyMembers() {
     return run(
         "members pay",
@@ -240,20 +264,29 @@ public final class SampleOutput {
         ListLeasesResponse.newBuilder().addLeases(lease().setRelease(release)).build());
   }
 
-  private static String handovers() {
+  private static Event reportedCrash() {
+    Event.Builder event = Samples.failedOver().toBuilder();
+    event
+        .getHandoverBuilder()
+        .setCause(Cause.CAUSE_CRASHED)
+        .setEndedCause(Cause.CAUSE_CRASHED)
+        .clearSilentMillis();
+    return event.build();
+  }
+
+  private static String handovers(Event failover) {
     Event.Builder event =
-        Samples.failedOver().toBuilder().setGroup("pay").setMember("pay-2").setEpoch(EPOCH + 9);
+        failover.toBuilder().setGroup("pay").setMember("pay-2").setEpoch(EPOCH + 9);
     event.getHandoverBuilder().setFrom("pay-1").setEpoch(EPOCH);
     return run("history pay --handovers", ListEventsResponse.newBuilder().addEvents(event).build());
   }
 
-  private static String jobs() {
-    long due = AT - AT % HOUR;
+  private static String jobs(String group, String name, String schedule, long due, long untilNext) {
     JobRecord.Builder job =
         JobRecord.newBuilder()
-            .setGroup("reports")
-            .setName("invoices")
-            .setSchedule("every 1h")
+            .setGroup(group)
+            .setName(name)
+            .setSchedule(schedule)
             .setDueMillis(due)
             .setSucceededDueMillis(due)
             .setOutcome(JobOutcome.JOB_OUTCOME_SUCCEEDED)
@@ -261,9 +294,9 @@ public final class SampleOutput {
             .setMember("a")
             .setStartedMillis(due + 12)
             .setEndedMillis(due + 2_512)
-            .setNextDueMillis(due + HOUR)
+            .setNextDueMillis(due + untilNext)
             .setAsOfMillis(AT);
-    return run("jobs reports", ListJobsResponse.newBuilder().addJobs(job).build());
+    return run("jobs " + group, ListJobsResponse.newBuilder().addJobs(job).build());
   }
 
   private static String locks() {
