@@ -11,32 +11,32 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the configurations, switches and rule numbers from the model's files. */
-final class ModelSources {
-  static final Path DIRECTORY = Checkout.root().resolve("tests-jepsen-style/model");
+/** Reads the configurations, switches and rule numbers from a model's files. */
+record ModelSources(Path directory) {
+  static final ModelSources LEASES =
+      new ModelSources(Checkout.root().resolve("tests-jepsen-style/model"));
+  static final ModelSources CLAIMS = new ModelSources(LEASES.directory().resolve("claims"));
 
   private static final Pattern RULE_OR_SWITCH =
-      Pattern.compile("/\\* (Rules? \\d.*?) \\*/|FOLLOWS\\(([A-Z]\\w+)\\)");
+      Pattern.compile("/\\* (Rules?(?: \\d|:).*?) \\*/|FOLLOWS\\(([A-Z]\\w+)\\)");
 
-  private ModelSources() {}
-
-  static List<Path> files() throws IOException {
-    try (Stream<Path> files = Files.list(DIRECTORY)) {
+  List<Path> files() throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
       return files.filter(file -> file.toString().endsWith(".pml")).sorted().toList();
     }
   }
 
-  static List<String> configurations() throws IOException {
+  List<String> configurations() throws IOException {
     return matches("defined\\((\\w+)\\)", read("configurations.pml"));
   }
 
-  static List<String> declaredSwitches() throws IOException {
+  List<String> declaredSwitches() throws IOException {
     String declaration = matches("(?s)Nothing,(.*?)}", read("switches.pml")).get(0);
     return matches("(\\w+)", declaration.replaceAll("/\\*.*?\\*/", ""));
   }
 
   /** Returns each switch that the model uses, with the statement of the rule that precedes it. */
-  static Map<String, String> rulesBySwitch() throws IOException {
+  Map<String, String> rulesBySwitch() throws IOException {
     Map<String, String> rules = new TreeMap<>();
     for (Path file : files()) {
       Matcher matcher = RULE_OR_SWITCH.matcher(Files.readString(file));
@@ -54,7 +54,7 @@ final class ModelSources {
   }
 
   /** Returns the numbers in citations such as "Rule 7" and "rules 5 and 9". */
-  static List<String> citedRules() throws IOException {
+  List<String> citedRules() throws IOException {
     StringBuilder text = new StringBuilder(read("README.md"));
     for (Path file : files()) {
       text.append(Files.readString(file));
@@ -63,8 +63,8 @@ final class ModelSources {
     return matches("(\\d+)", String.join(" ", citations));
   }
 
-  static String read(String name) throws IOException {
-    return Files.readString(DIRECTORY.resolve(name));
+  String read(String name) throws IOException {
+    return Files.readString(directory.resolve(name));
   }
 
   /** Returns the first group of each match. */

@@ -1,5 +1,6 @@
 package io.baton.simulation.model;
 
+import static io.baton.simulation.model.ModelSources.LEASES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -100,11 +101,11 @@ final class ProtocolModelTest {
   }
 
   static Stream<String> configurations() throws IOException {
-    return ModelSources.configurations().stream().filter(name -> !name.startsWith(SOAK_PREFIX));
+    return LEASES.configurations().stream().filter(name -> !name.startsWith(SOAK_PREFIX));
   }
 
   static Stream<String> largeConfigurations() throws IOException {
-    return ModelSources.configurations().stream().filter(name -> name.startsWith(SOAK_PREFIX));
+    return LEASES.configurations().stream().filter(name -> name.startsWith(SOAK_PREFIX));
   }
 
   @ParameterizedTest
@@ -126,7 +127,7 @@ final class ProtocolModelTest {
   }
 
   private void assertHoldsIn(String configuration) throws IOException {
-    Spin.Search search = new Spin(directory, List.of(configuration)).searchAll(MAX_DEPTH);
+    Spin.Search search = new Spin(LEASES, directory, List.of(configuration)).searchAll(MAX_DEPTH);
 
     System.out.printf(
         "%s: no violation in %,d states (%.1f s)%n",
@@ -143,9 +144,9 @@ final class ProtocolModelTest {
     macros.addAll(omission.narrowing());
     macros.add("OMIT=" + omission.name());
 
-    List<String> steps = new Spin(directory, macros).findShortestPath();
+    List<String> steps = new Spin(LEASES, directory, macros).findShortestPath();
 
-    print(macros + "\n" + ModelSources.rulesBySwitch().get(omission.name()), steps);
+    Spin.print(macros + "\n" + LEASES.rulesBySwitch().get(omission.name()), steps);
     assertThat(steps).anyMatch(step -> step.matches("Standby \\w+ becomes active"));
   }
 
@@ -157,9 +158,9 @@ final class ProtocolModelTest {
     List<String> macros = new ArrayList<>(NARROWEST);
     macros.addAll(List.of("UNREPORTED_FAILURE", "OMIT=" + FAILOVER_SWITCH, "FIND=FailoverIsLate"));
 
-    List<String> steps = new Spin(directory, macros).findShortestPath();
+    List<String> steps = new Spin(LEASES, directory, macros).findShortestPath();
 
-    print(macros.toString(), steps);
+    Spin.print(macros.toString(), steps);
     assertThat(steps).contains("A's service fails");
   }
 
@@ -181,9 +182,9 @@ final class ProtocolModelTest {
     macros.addAll(NARROWEST);
     macros.add("FIND=" + state);
 
-    List<String> steps = new Spin(directory, macros).findShortestPath();
+    List<String> steps = new Spin(LEASES, directory, macros).findShortestPath();
 
-    print(macros.toString(), steps);
+    Spin.print(macros.toString(), steps);
     assertThat(steps).isNotEmpty();
   }
 
@@ -192,19 +193,19 @@ final class ProtocolModelTest {
   @Tag(Area.SIMULATION)
   @Requires(Need.SPIN)
   void aTruncatedSearchDoesNotPass() throws IOException {
-    Spin spin = new Spin(directory, List.of("RENEWALS"));
+    Spin spin = new Spin(LEASES, directory, List.of("RENEWALS"));
 
     assertThatThrownBy(() -> spin.searchAll(5)).hasMessageContaining("is incomplete");
   }
 
   @Test
   void everySwitchIsUsedCheckedAndExplained() throws IOException {
-    List<String> declared = ModelSources.declaredSwitches();
+    List<String> declared = LEASES.declaredSwitches();
 
-    assertThat(ModelSources.rulesBySwitch().keySet()).containsExactlyInAnyOrderElementsOf(declared);
+    assertThat(LEASES.rulesBySwitch().keySet()).containsExactlyInAnyOrderElementsOf(declared);
     assertThat(Stream.concat(omissions().stream().map(Omission::name), Stream.of(FAILOVER_SWITCH)))
         .containsExactlyInAnyOrderElementsOf(declared);
-    assertThat(ModelSources.matches("(?m)^\\| \\d+ \\| `(\\w+)`", ModelSources.read("README.md")))
+    assertThat(ModelSources.matches("(?m)^\\| \\d+ \\| `(\\w+)`", LEASES.read("README.md")))
         .as("the counterexamples in README.md")
         .containsExactlyInAnyOrderElementsOf(declared);
   }
@@ -219,18 +220,10 @@ final class ProtocolModelTest {
   void everySwitchCitesARuleOfTheArchitecturePage() throws IOException {
     String page = Files.readString(Checkout.root().resolve("docs/internals/architecture.md"));
 
-    assertThat(ModelSources.rulesBySwitch())
+    assertThat(LEASES.rulesBySwitch())
         .allSatisfy((name, rule) -> assertThat(rule).as("the comment on " + name).isNotEmpty());
-    assertThat(ModelSources.citedRules())
+    assertThat(LEASES.citedRules())
         .isNotEmpty()
         .isSubsetOf(ModelSources.matches("(?m)^\\| (\\d+) \\|", page));
-  }
-
-  private static void print(String title, List<String> steps) {
-    System.out.println(title);
-    for (int i = 0; i < steps.size(); i++) {
-      System.out.printf("%4d. %s%n", i + 1, steps.get(i));
-    }
-    System.out.println();
   }
 }

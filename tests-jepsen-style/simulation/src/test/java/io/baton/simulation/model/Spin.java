@@ -31,10 +31,10 @@ final class Spin {
    *
    * @param macros the preprocessor's definitions, each as NAME or NAME=VALUE
    */
-  Spin(Path directory, List<String> macros) throws IOException {
+  Spin(ModelSources model, Path directory, List<String> macros) throws IOException {
     this.directory = directory;
     this.macros = macros;
-    for (Path file : ModelSources.files()) {
+    for (Path file : model.files()) {
       Files.copy(file, directory.resolve(file.getFileName()));
     }
   }
@@ -73,6 +73,15 @@ final class Spin {
         .dropWhile(line -> line.startsWith("spin: warning")) // if the files have the same time
         .takeWhile(line -> !line.startsWith("spin:"))
         .toList();
+  }
+
+  /** Prints a numbered path, for the test's log. */
+  static void print(String title, List<String> steps) {
+    System.out.println(title);
+    for (int i = 0; i < steps.size(); i++) {
+      System.out.printf("%4d. %s%n", i + 1, steps.get(i));
+    }
+    System.out.println();
   }
 
   private String verify(List<String> compilerOptions, List<String> searchOptions) {

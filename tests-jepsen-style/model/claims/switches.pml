@@ -1,0 +1,14 @@
+/* The rules that can be omitted, one at a time, with -DOMIT=NAME. Each is stated where FOLLOWS names it. */
+
+mtype:Switch = {
+  Nothing,
+  ClaimNeedsValidLease, ClaimFreezesPeerLists, StoppedClaimantStaysStopped, AcceptanceKeepsAgreement,
+  LaterGrantRefusesClaim, ClaimIsMadeAfterWait, WaitIsOfThisRestore, ClaimNeedsRestorePause, PromisesPauseTheGroup,
+  OnlyClaimantIsInSync
+}
+
+#ifndef OMIT
+#define OMIT Nothing
+#endif
+
+#define FOLLOWS(rule) (OMIT != rule)
