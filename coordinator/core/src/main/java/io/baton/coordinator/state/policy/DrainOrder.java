@@ -171,7 +171,7 @@ public final class DrainOrder {
    */
   public @Nullable String nextInTurn(String after) {
     return queues().entrySet().stream()
-        .map(each -> each.getValue().inTurn(each.getKey().maxMovingGroups(state)).higher(after))
+        .map(each -> each.getValue().nextInTurn(after, each.getKey().maxMovingGroups(state)))
         .filter(Objects::nonNull)
         .min(Comparator.naturalOrder())
         .orElse(null);
