@@ -36,6 +36,9 @@ import org.slf4j.LoggerFactory;
  * still grants votes by term and log, so a wrong conclusion costs only an unnecessary leader
  * change.
  *
+ * <p>Only the coordinator with the best log starts. If the others followed it after a delay, they
+ * would split the vote whenever its confirmations take longer than theirs.
+ *
  * <p>A frozen leader is left to Ratis's timer, which can take two election timeouts. An exact timer
  * would also replace more leaders that only pause for a garbage collection.
  */
@@ -52,16 +55,12 @@ final class FastElection implements AutoCloseable {
   private static final int CONNECT_TIMEOUT_MILLIS = 100;
   private static final long CONFIRMATION_TIMEOUT_MILLIS = 500;
 
-  /** The head start that each coordinator with a better log gets for its election. */
-  private static final long HEAD_START_MILLIS = 120;
-
   private static final long COOL_DOWN_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final RaftConfig config;
   private final RaftServer server;
   private final RaftServer.Division division;
   private final PeerClients peers;
-  private final DiskAllowance disk;
   private final LongConsumer onLeaderDown;
   private final ExecutorService peerExecutor =
       Executors.newCachedThreadPool(DaemonThreads.named("raft-witness"));
@@ -85,14 +84,12 @@ final class FastElection implements AutoCloseable {
       RaftServer server,
       RaftServer.Division division,
       PeerClients peers,
-      DiskAllowance disk,
       LongConsumer onLeaderDown) {
     this.onLeaderDown = onLeaderDown;
     this.config = config;
     this.server = server;
     this.division = division;
     this.peers = peers;
-    this.disk = disk;
   }
 
   /**
@@ -130,11 +127,11 @@ final class FastElection implements AutoCloseable {
     List<LogEnd> confirmations = confirmations(leader, voters);
     LogEnd own = logEnd();
     if (own == null || !own.isMajorityWith(confirmations, voters.size())) {
-      return;
-    }
-    TimeUnit.MILLISECONDS.sleep(
-        own.rankAmong(confirmations) * (scale(HEAD_START_MILLIS) + disk.expectedVoteMillis()));
-    if (leader.equals(division.getInfo().getLeaderId())
+      LOG.info(
+          "leader {} seems to be down, but no majority confirms that; waiting for the election timeout",
+          RaftPeers.name(leader));
+    } else if (own.isBestAmong(confirmations)
+        && leader.equals(division.getInfo().getLeaderId())
         && term == division.getInfo().getCurrentTerm()) {
       lastElectionNanos = System.nanoTime();
       LOG.info("leader {} is down; starting an election", RaftPeers.name(leader));

@@ -20,11 +20,8 @@ record LogEnd(String coordinator, long term, long index, boolean avoidsLeadershi
     return 2 * (others.size() + 1) > voters;
   }
 
-  /**
-   * Returns how many of the others should start an election before this coordinator. Every
-   * coordinator computes the same order.
-   */
-  long rankAmong(Collection<LogEnd> others) {
-    return others.stream().filter(other -> BEST_FIRST.compare(other, this) < 0).count();
+  /** Returns whether this coordinator should stand. Every coordinator computes the same order. */
+  boolean isBestAmong(Collection<LogEnd> others) {
+    return others.stream().allMatch(other -> BEST_FIRST.compare(this, other) < 0);
   }
 }

@@ -70,15 +70,16 @@ class FastElectionTest {
   }
 
   @Test
-  void ranksCandidatesByNewestLogThenById() {
+  void onlyTheCoordinatorWithTheNewestLogAndThenTheLowestIdStands() {
     LogEnd newerTerm = new LogEnd("n5", 3, 7, false);
     LogEnd longer = new LogEnd("n4", 2, 9, false);
     LogEnd first = new LogEnd("n1", 2, 8, false);
     LogEnd second = new LogEnd("n2", 2, 8, false);
 
-    assertThat(newerTerm.rankAmong(List.of(longer, first, second))).isZero();
-    assertThat(longer.rankAmong(List.of(newerTerm, first, second))).isEqualTo(1);
-    assertThat(first.rankAmong(List.of(newerTerm, longer, second))).isEqualTo(2);
-    assertThat(second.rankAmong(List.of(newerTerm, longer, first))).isEqualTo(3);
+    assertThat(newerTerm.isBestAmong(List.of(longer, first, second))).isTrue();
+    assertThat(longer.isBestAmong(List.of(newerTerm, first, second))).isFalse();
+    assertThat(longer.isBestAmong(List.of(first, second))).isTrue();
+    assertThat(first.isBestAmong(List.of(second))).isTrue();
+    assertThat(second.isBestAmong(List.of(first))).isFalse();
   }
 }
