@@ -54,7 +54,7 @@ final class OperationCostsTest {
     Cost cost = cluster.costOf(() -> active.core.close(active.now()));
 
     assertThat(standby.roles()).isOne();
-    assertAtMost(cost, 6, 2, 13);
+    assertAtMost(cost, 6, 2, 12);
   }
 
   @Test
@@ -95,7 +95,7 @@ final class OperationCostsTest {
         cluster.costOf(() -> cluster.submit(new OperatorCommand.DrainHost("a", true, 0, 1_000)));
 
     assertThat(standby.roles()).isEqualTo(1_000);
-    assertAtMost(cost, 2_001, 12, 12_500);
+    assertAtMost(cost, 2_001, 9, 12_128);
   }
 
   @Test
@@ -105,6 +105,6 @@ final class OperationCostsTest {
     Cost cost = cluster.costOf(() -> active.core.close(active.now()));
 
     assertThat(standby.roles()).isEqualTo(1_000);
-    assertAtMost(cost, 5_001, 16, 11_000);
+    assertAtMost(cost, 4_793, 13, 8_928);
   }
 }

@@ -562,7 +562,7 @@ public final class GroupMembership {
   void start(LeaseLifecycle lease, long now) {
     usedEpochs.markUsed(lease.slot(), lease.epoch());
     lease.start(deadline.at(), now + promoteNanos);
-    onPhaseChanged(lease);
+    context.effects().phaseChanged(lease); // A report does not list a lease that is starting.
   }
 
   void onStarted(LeaseLifecycle lease, long now) {

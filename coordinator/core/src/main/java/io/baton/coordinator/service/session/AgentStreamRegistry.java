@@ -190,12 +190,17 @@ public final class AgentStreamRegistry {
    * anything from that round is acknowledged.
    */
   public void sendAssignments(RoundResult result, long nowNanos) {
+    // Work may be waiting for a holder's assignment, but not for that of a former holder.
+    List<MembershipRef> others = new ArrayList<>();
     for (MembershipRef ref : result.orders()) {
-      AgentConnection connection = bySession.get(ref.session());
-      if (connection != null) {
-        connection.sendAssignment(ref.group());
+      Session session = core.state().session(ref.session());
+      if (session != null && !session.slotsIn(ref.group()).isEmpty()) {
+        sendAssignment(ref);
+      } else {
+        others.add(ref);
       }
     }
+    others.forEach(this::sendAssignment);
     for (ClaimRef ref : result.claims()) {
       AgentConnection connection = bySession.get(ref.session());
       if (connection != null) {
@@ -204,6 +209,13 @@ public final class AgentStreamRegistry {
     }
     views.changed(result.views());
     sendViews(nowNanos);
+  }
+
+  private void sendAssignment(MembershipRef ref) {
+    AgentConnection connection = bySession.get(ref.session());
+    if (connection != null) {
+      connection.sendAssignment(ref.group());
+    }
   }
 
   /**
